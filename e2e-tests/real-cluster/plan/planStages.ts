@@ -71,6 +71,8 @@ const FIRST: readonly PlannedStage[] = [
     apps: [consul],
     steps: [run => logsRead(run, consul)],
   },
+  // Last of these, as it takes a minute until the use of a new volume is known.
+  { name: 'disk-use', when: 'first', apps: EVERY_APP, steps: [allDiskUse] },
 ];
 
 const SERVER_CAME_BACK: PlannedStage = {
@@ -193,12 +195,11 @@ function lossesOf(app: AppUnderTest, steps: Step[]): PlannedStage {
 }
 
 async function allSteady(run: Run): Promise<void> {
-  await Promise.all(
-    EVERY_APP.map(async app => {
-      await steady(run, app, app.title, 60_000);
-      await diskUse(run, app);
-    }),
-  );
+  await Promise.all(EVERY_APP.map(app => steady(run, app, app.title, 60_000)));
+}
+
+async function allDiskUse(run: Run): Promise<void> {
+  await Promise.all(EVERY_APP.map(app => diskUse(run, app)));
 }
 
 /** One pod after the other goes, by turns with grace and by force. */
