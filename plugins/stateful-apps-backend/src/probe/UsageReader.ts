@@ -83,7 +83,7 @@ export class UsageReader {
   /** Why the disk use of an app is not known, where a node of it does not tell. */
   unknown(ref: AppRef): string | undefined {
     if (!this.#cluster.nodeStats) {
-      return 'Kubelets are asked only with usage.kubeletStats, which takes get on nodes/proxy.';
+      return 'It takes usage.kubeletStats and get on nodes/proxy.';
     }
     for (const node of this.#apps.get(stringifyAppRef(ref))?.nodes ?? []) {
       const known = this.#nodes.get(node);
