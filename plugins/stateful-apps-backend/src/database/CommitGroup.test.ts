@@ -28,8 +28,16 @@ describe('a group of writes', () => {
     const texts = Array.from({ length: 90 }, (_, n) => String(n + 10));
     expect(await Promise.all(texts.map(write))).toEqual(texts);
     expect(await notes()).toEqual(texts);
-    // The first one does not wait for the others.
-    expect(commits()).toBe(2);
+    expect(commits()).toBe(3);
+  });
+
+  it('lets requests have their turn between two commits', async () => {
+    const { write, commits } = await prepare();
+    const writes = Array.from({ length: 90 }, (_, n) => write(String(n)));
+    await writes[0];
+    await new Promise(resolve => setImmediate(resolve));
+    expect(commits()).toBeLessThan(3);
+    await Promise.all(writes);
   });
 
   it('keeps what others write when one of them fails', async () => {

@@ -1,8 +1,9 @@
 import { Knex } from 'knex';
+import { setImmediate } from 'node:timers/promises';
 import { isSqlite } from './isSqlite';
 
 /** What one commit takes, so that others who write do not wait long. */
-const MOST = 100;
+const MOST = 30;
 
 interface Waiting {
   work: (tx: Knex.Transaction) => Promise<unknown>;
@@ -43,6 +44,8 @@ export class CommitGroup {
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
     while (this.#waiting.length > 0) {
+      // SQLite answers without the event loop: requests would wait for all groups.
+      await setImmediate();
       const group = this.#waiting.splice(0, MOST);
       if (await this.#write(group)) continue;
       for (const each of group) await this.#writeAlone(each);

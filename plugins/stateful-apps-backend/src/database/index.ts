@@ -6,3 +6,4 @@ export * from './isInMemory';
 export * from './isSqlite';
 export * from './openDatabase';
 export * from './OutageLog';
+export { readTogether } from './readTogether';

@@ -61,6 +61,48 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(await restarted.list('one', 'set')).toEqual(changes);
   });
 
+  it('loads a fleet with few queries, and gives each set its own', async () => {
+    const { store, knex } = await create();
+    const sets = Array.from({ length: 60 }, (_, n) => ({
+      cluster: n % 2 ? 'one' : 'two',
+      uid: `set-${Math.floor(n / 2)}`,
+      history: {
+        incarnations: { 0: incarnation(`pod-${n}`) },
+        changes: [
+          change(1, `old-${n}`, SEEN_AT),
+          change(0, `pod-${n}`, '2026-11-22T11:00:00.000Z'),
+        ],
+      },
+    }));
+    for (const { cluster, uid, history } of sets) {
+      await store.save({ ...REF, cluster }, uid, history, SEEN_AT);
+    }
+    const onQuery = jest.fn();
+    knex.on('query', onQuery);
+    expect(
+      await Promise.all(
+        sets.map(({ cluster, uid }) => store.load(cluster, uid)),
+      ),
+    ).toEqual(sets.map(({ history }) => history));
+    expect(onQuery.mock.calls.length).toBeLessThan(10);
+  });
+
+  it('loads the others where a row of one set is damaged', async () => {
+    const { store, knex } = await create();
+    const history = { incarnations: { 0: incarnation('a') }, changes: [] };
+    for (const uid of ['damaged', 'whole'])
+      await store.save(REF, uid, history, SEEN_AT);
+    await knex('identities')
+      .where({ set_uid: 'damaged' })
+      .update({ incarnation: '{' });
+    expect(
+      await Promise.allSettled([
+        store.load('one', 'damaged'),
+        store.load('one', 'whole'),
+      ]),
+    ).toMatchObject([{ status: 'rejected' }, { value: history }]);
+  });
+
   it('remembers how far raft got, and keeps it where it is as it was', async () => {
     const { store, open } = await create();
     const raft: RaftRecord = {

@@ -4,15 +4,18 @@ import {
   IdentityIncarnation,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { CommitGroup, inParts } from '../database';
+import { CommitGroup, inParts, readTogether } from '../database';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 
-interface ChangeRow {
+interface SetKey {
   cluster: string;
+  set_uid: string;
+}
+
+interface ChangeRow extends SetKey {
   namespace: string;
   name: string;
-  set_uid: string;
   ordinal: number;
   to_pod_uid: string;
   at: string;
@@ -20,17 +23,13 @@ interface ChangeRow {
   to_incarnation: string;
 }
 
-interface IdentityRow {
-  cluster: string;
-  set_uid: string;
+interface IdentityRow extends SetKey {
   ordinal: number;
   seen_at: string;
   incarnation: string;
 }
 
-interface RaftRow {
-  cluster: string;
-  set_uid: string;
+interface RaftRow extends SetKey {
   seen_at: string;
   record: string;
 }
@@ -42,6 +41,9 @@ const YEAR_MS = 365 * 24 * 3_600_000;
 export class DatabaseHistoryStore implements HistoryStore {
   readonly #knex: Knex;
   readonly #writes: CommitGroup;
+  readonly #rowsOf = readTogether((sets: readonly SetKey[]) =>
+    readRows(this.#knex, sets),
+  );
 
   /** @param knex - as `openDatabase` gives it. */
   constructor(knex: Knex) {
@@ -50,19 +52,15 @@ export class DatabaseHistoryStore implements HistoryStore {
   }
 
   async load(cluster: string, setUid: string): Promise<AppHistory> {
-    const rows = await this.#knex<IdentityRow>('identities').where({
+    const { identities, changes, raft } = await this.#rowsOf({
       cluster,
       set_uid: setUid,
     });
-    const changes = await this.list(cluster, setUid);
-    const raft = await this.#knex<RaftRow>('raft_records')
-      .where({ cluster, set_uid: setUid })
-      .first('record');
     return {
       incarnations: Object.fromEntries(
-        rows.map(row => [row.ordinal, parse(row.incarnation)]),
+        identities.map(row => [row.ordinal, parse(row.incarnation)]),
       ),
-      changes: changes.reverse(),
+      changes: changes.slice(-MAX_CHANGES).map(changeOf),
       ...(raft && { raft: JSON.parse(raft.record) }),
     };
   }
@@ -126,12 +124,7 @@ export class DatabaseHistoryStore implements HistoryStore {
         { column: 'ordinal', order: 'desc' },
       ])
       .limit(MAX_CHANGES);
-    return rows.map(row => ({
-      ordinal: row.ordinal,
-      at: row.at,
-      from: parse(row.from_incarnation),
-      to: parse(row.to_incarnation),
-    }));
+    return rows.map(changeOf);
   }
 
   async prune(before: string): Promise<void> {
@@ -157,6 +150,41 @@ export class DatabaseHistoryStore implements HistoryStore {
         .delete();
     }
   }
+}
+
+/** The rows of each StatefulSet, changes oldest first. They are not parsed here, so that a damaged one fails its own set alone. */
+async function readRows(knex: Knex, sets: readonly SetKey[]) {
+  const from = (table: string) =>
+    knex(table)
+      .whereIn('cluster', [...new Set(sets.map(set => set.cluster))])
+      .whereIn(
+        'set_uid',
+        sets.map(set => set.set_uid),
+      );
+  const identities: IdentityRow[] = await from('identities');
+  const changes: ChangeRow[] = await from('identity_changes').orderBy([
+    'at',
+    'ordinal',
+  ]);
+  const rafts: RaftRow[] = await from('raft_records');
+  return sets.map(set => {
+    const isOwn = (row: SetKey) =>
+      row.set_uid === set.set_uid && row.cluster === set.cluster;
+    return {
+      identities: identities.filter(isOwn),
+      changes: changes.filter(isOwn),
+      raft: rafts.find(isOwn),
+    };
+  });
+}
+
+function changeOf(row: ChangeRow): IdentityChange {
+  return {
+    ordinal: row.ordinal,
+    at: row.at,
+    from: parse(row.from_incarnation),
+    to: parse(row.to_incarnation),
+  };
 }
 
 function parse(text: string): IdentityIncarnation {

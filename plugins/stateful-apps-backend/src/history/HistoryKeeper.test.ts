@@ -9,6 +9,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { eventually } from '../clusters/__testUtils__/eventually';
 import { openDatabase } from '../database';
+import { AppHistory } from './AppHistory';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
 import { HistoryKeeper } from './HistoryKeeper';
 import { HistoryStore } from './HistoryStore';
@@ -54,10 +55,11 @@ describe('HistoryKeeper', () => {
   }
 
   /** Waits until what was observed is in the database. */
-  async function saved(changes: number): Promise<void> {
-    while ((await store.list('one', SET.uid)).length < changes) {
-      await new Promise(resolve => setTimeout(resolve, 5));
-    }
+  async function saved(holds: (history: AppHistory) => boolean): Promise<void> {
+    await eventually(
+      async () => holds(await store.load('one', SET.uid)),
+      'the history in the database',
+    );
   }
 
   function observe(keeper: HistoryKeeper, inputs: AppInputs) {
@@ -79,16 +81,13 @@ describe('HistoryKeeper', () => {
     expect(observe(first, observation('a', '2026-11-22T10:00:00Z'))).toEqual(
       [],
     );
-    let known = {};
-    while (!Object.keys(known).length) {
-      ({ incarnations: known } = await store.load('one', SET.uid));
-    }
+    await saved(({ incarnations }) => 0 in incarnations);
     const second = await started();
     const changes = observe(second, observation('b', '2026-11-22T11:00:00Z'));
     expect(changes).toMatchObject([
       { ordinal: 0, from: { podUid: 'a' }, to: { podUid: 'b' } },
     ]);
-    await saved(1);
+    await saved(history => history.changes.length >= 1);
   });
 
   it('adds the node id that is known only later', async () => {
@@ -96,9 +95,8 @@ describe('HistoryKeeper', () => {
     observe(keeper, observation('a', '2026-11-22T10:00:00Z', 'node-a'));
     observe(keeper, observation('b', '2026-11-22T10:00:01Z'));
     observe(keeper, observation('b', '2026-11-22T10:00:09Z', 'node-b'));
-    await saved(1);
-    let [change] = await store.list('one', SET.uid);
-    while (!change.to.nodeId) [change] = await store.list('one', SET.uid);
+    await saved(({ changes }) => changes[0]?.to.nodeId !== undefined);
+    const [change] = await store.list('one', SET.uid);
     expect(change).toMatchObject({
       at: '2026-11-22T10:00:01Z',
       from: { nodeId: 'node-a' },
@@ -122,9 +120,7 @@ describe('HistoryKeeper', () => {
     const before = loadFixture('consul-persistent-healthy');
     before.statefulSet.uid = SET.uid;
     expect(first.observe(before).raft?.lost).toBeUndefined();
-    while (!(await store.load('one', SET.uid)).raft) {
-      await new Promise(resolve => setTimeout(resolve, 5));
-    }
+    await saved(({ raft }) => raft !== undefined);
     const second = await started();
     const anew = loadFixture('consul-no-volume');
     anew.statefulSet.uid = SET.uid;
@@ -156,9 +152,7 @@ describe('HistoryKeeper', () => {
     const first = await started();
     first.observe(among(0, 1, 2));
     first.observe(among(1, 2));
-    while ((await store.load('one', SET.uid)).raft?.former?.length !== 1) {
-      await new Promise(resolve => setTimeout(resolve, 5));
-    }
+    await saved(({ raft }) => raft?.former?.length === 1);
     const second = await started();
     expect(second.observe(among(0)).raft?.lost).toBeUndefined();
     expect(first.observe(among(0)).raft?.lost).toBeDefined();
@@ -182,7 +176,7 @@ describe('HistoryKeeper', () => {
     save.mockRestore();
     load.mockRestore();
     observe(keeper, observation('c', '2026-11-22T10:00:04Z'));
-    await saved(2);
+    await saved(history => history.changes.length >= 2);
     await eventually(
       () => logger.info.mock.calls.length === 1,
       'it says that it works again',

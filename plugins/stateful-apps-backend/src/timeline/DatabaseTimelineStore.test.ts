@@ -59,6 +59,25 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     return { knex, open, store, sentences };
   }
 
+  it('loads a fleet with few queries, and gives each app its own', async () => {
+    const { store, knex } = await create();
+    const refs = Array.from({ length: 60 }, (_, n) => ({
+      cluster: `cluster-${n % 3}`,
+      namespace: `namespace-${n % 4}`,
+      name: `app-${n % 5}`,
+    }));
+    const known = [];
+    for (const [n, ref] of refs.entries()) {
+      const anew = seen(change(`state-${n}`, n));
+      const { last } = await store.keep(ref, anew);
+      known.push({ marks: anew.marks, last });
+    }
+    const onQuery = jest.fn();
+    knex.on('query', onQuery);
+    expect(await Promise.all(refs.map(ref => store.load(ref)))).toEqual(known);
+    expect(onQuery.mock.calls.length).toBeLessThan(10);
+  });
+
   it('remembers over a restart, each app by itself', async () => {
     const { store, open } = await create();
     await store.keep(REF, seen(change('failed', 1)));

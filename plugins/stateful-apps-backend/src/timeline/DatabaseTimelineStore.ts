@@ -4,7 +4,7 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns, CommitGroup, inParts } from '../database';
+import { appColumns, CommitGroup, inParts, readTogether } from '../database';
 import {
   KnownTimeline,
   MAX_ENTRIES,
@@ -27,6 +27,7 @@ interface MarksRow extends AppRef {
 
 const ENTRIES = 'timeline_entries';
 const MARKS = 'timeline_marks';
+const APP_KEY = ['cluster', 'namespace', 'name'] as const;
 
 /** Marks of an app that does not change are seen at each start of the backend only. */
 const YEAR_MS = 365 * 24 * 3_600_000;
@@ -35,6 +36,9 @@ const YEAR_MS = 365 * 24 * 3_600_000;
 export class DatabaseTimelineStore implements TimelineStore {
   readonly #knex: Knex;
   readonly #writes: CommitGroup;
+  readonly #knownOf = readTogether((refs: readonly AppRef[]) =>
+    readKnown(this.#knex, refs),
+  );
 
   /** @param knex - as `openDatabase` gives it. */
   constructor(knex: Knex) {
@@ -43,13 +47,8 @@ export class DatabaseTimelineStore implements TimelineStore {
   }
 
   async load(ref: AppRef): Promise<KnownTimeline> {
-    const row = await this.#knex<MarksRow>(MARKS)
-      .where(appColumns(ref))
-      .first();
-    return {
-      marks: new Map(row ? JSON.parse(row.marks) : []),
-      last: await lastOf(this.#knex, ref),
-    };
+    const { marks = '[]', last = 0 } = await this.#knownOf(ref);
+    return { marks: new Map(JSON.parse(marks)), last };
   }
 
   async keep(
@@ -61,7 +60,7 @@ export class DatabaseTimelineStore implements TimelineStore {
       // Writing the row first makes other replicas wait, until it is known what is new to them.
       await tx<MarksRow>(MARKS)
         .insert({ ...key, seen_at: seenAt, marks: '[]' })
-        .onConflict(['cluster', 'namespace', 'name'])
+        .onConflict(APP_KEY)
         .merge(['seen_at']);
       const row = await tx<MarksRow>(MARKS).where(key).first('marks');
       const marks = new Map<string, string>(JSON.parse(row?.marks ?? '[]'));
@@ -123,6 +122,26 @@ export class DatabaseTimelineStore implements TimelineStore {
     const yearBefore = new Date(Date.parse(before) - YEAR_MS).toISOString();
     await this.#knex(MARKS).where('seen_at', '<', yearBefore).delete();
   }
+}
+
+/** Of each app its marks, not parsed yet, and the number of its last entry. */
+async function readKnown(knex: Knex, refs: readonly AppRef[]) {
+  const from = (table: string) =>
+    APP_KEY.reduce(
+      (query, column) =>
+        query.whereIn(column, [...new Set(refs.map(ref => ref[column]))]),
+      knex(table),
+    );
+  const marks: MarksRow[] = await from(MARKS);
+  const lasts = await from(ENTRIES)
+    .groupBy(...APP_KEY)
+    .max({ last: 'id' })
+    .select<(AppRef & { last: number })[]>(...APP_KEY);
+  return refs.map(ref => {
+    const isOwn = (row: AppRef) =>
+      APP_KEY.every(column => row[column] === ref[column]);
+    return { marks: marks.find(isOwn)?.marks, last: lasts.find(isOwn)?.last };
+  });
 }
 
 async function lastOf(knex: Knex, ref: AppRef): Promise<number> {
