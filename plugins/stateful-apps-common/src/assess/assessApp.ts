@@ -54,7 +54,11 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
     if (replaced) view.replaced = replaced;
     const verdict = assessIdentity({ context, slot, view, rollout, consul });
     const { state, reason, sentence, since, next } = verdict;
-    const complete: IdentityView = { ...view, state, reason, sentence };
+    const complete: IdentityView = Object.assign(view, {
+      state,
+      reason,
+      sentence,
+    });
     if (since) complete.since = since;
     if (next) complete.next = next;
     return { view: complete, verdict };

@@ -32,10 +32,15 @@ export interface GossipAbout {
   led: ReadonlySet<number>;
 }
 
+function statusOf([, { status }]: Word): Gossip {
+  return status === 'none' ? 'unknown' : status;
+}
+
 function group(words: readonly Word[]): Map<Gossip, number[]> {
   const groups = new Map<Gossip, number[]>();
-  for (const [ordinal, { status }] of words) {
-    const key = status === 'none' ? 'unknown' : status;
+  for (const word of words) {
+    const [ordinal] = word;
+    const key = statusOf(word);
     const ordinals = groups.get(key);
     if (ordinals) ordinals.push(ordinal);
     else groups.set(key, [ordinal]);
@@ -43,8 +48,13 @@ function group(words: readonly Word[]): Map<Gossip, number[]> {
   return groups;
 }
 
+function areUnanimous(words: readonly Word[]): boolean {
+  return words.every(word => statusOf(word) === statusOf(words[0]));
+}
+
 /** The status that most words give; `undefined` for a draw. */
 function majority(words: readonly Word[]): Gossip | undefined {
+  if (words.length > 0 && areUnanimous(words)) return statusOf(words[0]);
   const groups = [...group(words)];
   const most = Math.max(...groups.map(([, ordinals]) => ordinals.length));
   const first = groups.filter(([, ordinals]) => ordinals.length === most);
@@ -162,6 +172,6 @@ export function agreedGossip(
   return {
     status: status ?? 'unknown',
     seenAliveBy,
-    ...(group(heard).size > 1 && { disagreement: toldApart(heard) }),
+    ...(!areUnanimous(heard) && { disagreement: toldApart(heard) }),
   };
 }

@@ -113,15 +113,13 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   const configuration =
     raftConfiguration(views) ?? recordedConfiguration(context, views);
   const roster = buildRoster(context, views, configuration);
-  const fates = new Map(
-    roster.map(entry => [entry, fateOf(context, views, entry)] as const),
-  );
-  const alive = new Map(
-    [...fates].map(
-      ([entry, fate]) =>
-        [entry, isSucceeded(views, entry) || isAlive(fate)] as const,
-    ),
-  );
+  const fates = new Map<RosterEntry, Fate>();
+  const alive = new Map<RosterEntry, boolean | undefined>();
+  for (const entry of roster) {
+    const fate = fateOf(context, views, entry);
+    fates.set(entry, fate);
+    alive.set(entry, isSucceeded(views, entry) || isAlive(fate));
+  }
   const leader = findLeader(views, roster, alive);
   const cutOff = findCutOff(views, alive, leader.entry);
   const peers = raftPeers(views);

@@ -104,15 +104,18 @@ function hasAddressOf(
   );
 }
 
+function isTaken(slot: IdentitySlot, roster: readonly RosterEntry[]): boolean {
+  return roster.some(entry => entry.slot === slot);
+}
+
 /** Joins servers that do not tell their node id by what else tells in which pod they are. */
 function joinSilent(
   context: AssessContext,
   roster: readonly RosterEntry[],
   isIn: typeof isStillIn,
 ) {
-  const taken = new Set(roster.map(entry => entry.slot));
   for (const slot of context.slots) {
-    if (!slot.pod || taken.has(slot)) continue;
+    if (!slot.pod || isTaken(slot, roster)) continue;
     const entry = roster.find(item => !item.slot && isIn(context, slot, item));
     if (entry) entry.slot = slot;
   }
@@ -120,10 +123,9 @@ function joinSilent(
 
 /** A server that access control hides is known by its pod alone. */
 function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
-  const taken = new Set(entries.map(entry => entry.slot));
   for (const view of views) {
     const { slot } = view;
-    if (taken.has(slot) || !isHidden(view)) continue;
+    if (isTaken(slot, entries) || !isHidden(view)) continue;
     const entry = newEntry(slot.name, 'server', undefined);
     entry.slot = slot;
     if (slot.pod?.podIP) entry.address = slot.pod.podIP;

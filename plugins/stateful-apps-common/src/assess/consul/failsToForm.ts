@@ -13,6 +13,7 @@ export function failsToForm(
   context: AssessContext,
   { views, empty }: ConsulFinding,
 ): boolean {
+  if (!empty) return false;
   const { replicas, app } = context.set;
   const ages = views
     .map(({ slot }) => {
@@ -21,5 +22,5 @@ export function failsToForm(
     })
     .sort((a, b) => b - a);
   const last = ages[(app.bootstrapExpect ?? replicas) - 1] ?? 0;
-  return empty && last > THRESHOLDS.notInRaft;
+  return last > THRESHOLDS.notInRaft;
 }

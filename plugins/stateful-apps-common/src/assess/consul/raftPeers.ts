@@ -12,7 +12,7 @@ export function raftPeers(views: readonly ServerView[]): ReadonlySet<string> {
   for (const { probe } of views) {
     const { peers = [] } = probe;
     if (peers.length <= most.size) continue;
-    const hosts = new Set(peers.flatMap(it => hostOf(it) ?? []));
+    const hosts = new Set(peers.map(hostOf).filter(host => host !== undefined));
     if (hosts.size > most.size) most = hosts;
   }
   return most;

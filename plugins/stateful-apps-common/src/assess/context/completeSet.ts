@@ -15,13 +15,16 @@ export function completeSet(
   slots: readonly IdentitySlot[],
 ): StatefulSetFacts {
   const { app } = statefulSet;
-  const agents = slots.flatMap(({ pod }): AskedAgent[] => {
+  const agents: AskedAgent[] = [];
+  for (const { pod } of slots) {
     const probe = pod && probes.get(pod.uid);
-    return probe?.kind === 'consul' ? [{ pod: pod!, probe }] : [];
-  });
+    if (pod && probe?.kind === 'consul') agents.push({ pod, probe });
+  }
   if (app.consul?.mayBeClient && runsClients(agents)) {
     return { ...statefulSet, app: { kind: 'other', settings: [] } };
   }
-  const configs = agents.flatMap(({ probe }) => probe.config ?? []);
+  const configs = agents
+    .map(({ probe }) => probe.config)
+    .filter(config => config !== undefined);
   return { ...statefulSet, app: completeApp(app, configs) };
 }
