@@ -139,7 +139,9 @@ describe('Timeline', () => {
       return 'blob:timeline';
     };
     URL.revokeObjectURL = () => {};
-    const many = Array.from({ length: 250 }, () => entry());
+    const many = Array.from({ length: 250 }, (_, index) =>
+      entry({ sentence: `Entry ${index}.` }),
+    );
     await open({
       timeline: [
         entry({
