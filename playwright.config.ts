@@ -3,12 +3,15 @@ import { defineConfig, devices } from '@playwright/test';
 const ports = (process.env.E2E_PORTS ?? '7117,7118').split(',');
 const isRoot = process.getuid?.() === 0;
 
-/** These wait for their cluster most of the time, which leaves room for the others. */
-const WAITING = /(repair|sizes|whenAllAreLost)\.test\.ts$/;
+/**
+ * These wait for their cluster most of the time, which leaves room for the
+ * others. With `states` among them both projects end at about the same time.
+ */
+const CHANGES = /(repair|sizes|states|whenAllAreLost)\.test\.ts$/;
 
 const projects = [
-  { name: 'pages', testIgnore: WAITING },
-  { name: 'changes', testMatch: WAITING },
+  { name: 'pages', testIgnore: CHANGES },
+  { name: 'changes', testMatch: CHANGES },
 ].map((project, at) => ({
   ...project,
   // One cluster stands behind its tests, and some of them disturb it.

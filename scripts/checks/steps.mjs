@@ -102,19 +102,20 @@ const check =
 
 /**
  * What `npm test` does, in this order. A step that needs another one is left
- * out when that one failed.
+ * out when that one failed. Those that are `concurrent` need nothing and have no
+ * time limits, so that they lose nothing by sharing the machine.
  */
 export const steps = [
-  { name: 'prettier', execute: check('prettier:check') },
-  { name: 'types', execute: check('tsc') },
-  { name: 'lint', execute: check('lint') },
+  { name: 'types', concurrent: true, execute: check('tsc') },
+  { name: 'prettier', concurrent: true, execute: check('prettier:check') },
+  { name: 'openapi', concurrent: true, execute: check('openapi:lint') },
+  { name: 'knip', concurrent: true, execute: check('knip') },
+  { name: 'lint', concurrent: true, execute: check('lint') },
   {
     name: 'api-reports',
     needs: 'types',
     execute: check('api-reports', '--ci'),
   },
-  { name: 'openapi', execute: check('openapi:lint') },
-  { name: 'knip', execute: check('knip') },
   { name: 'scripts', execute: scriptTests },
   { name: 'unit', execute: unitTests },
   { name: 'build', execute: check('build:all') },

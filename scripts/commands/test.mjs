@@ -1,4 +1,5 @@
 import { addCounts, describeCounts, NONE } from '../checks/counts.mjs';
+import { runSteps } from '../checks/runSteps.mjs';
 import { steps } from '../checks/steps.mjs';
 import { Problem } from '../lib/Problem.mjs';
 import { readOptions } from '../lib/readOptions.mjs';
@@ -18,23 +19,6 @@ function chooseSteps(only) {
   return steps.filter(({ name }) => names.includes(name));
 }
 
-async function runStep(step, results) {
-  const needed = results.find(({ name }) => name === step.needs);
-  if (needed && needed.state !== 'passed') {
-    return { state: 'skipped', reason: `${step.needs} did not pass` };
-  }
-  say(`${step.name} ...`);
-  let outcome;
-  try {
-    outcome = await step.execute();
-  } catch (error) {
-    return { state: 'failed', reason: error.message };
-  }
-  const { ok, skipped, counts, reasons } = outcome;
-  if (skipped) return { state: 'skipped', reason: skipped, counts };
-  return { state: ok ? 'passed' : 'failed', counts, reasons };
-}
-
 /** A failed step whose tests do not say so, as lint's, counts as one failed test. */
 function countsOf({ state, counts = NONE }) {
   return state === 'failed' && counts.failed === 0
@@ -45,13 +29,7 @@ function countsOf({ state, counts = NONE }) {
 /** All checks and tests; the last line says how many there were. */
 export default async function test(args) {
   const { only } = readOptions(args, { only: { type: 'string' } });
-  const results = [];
-  for (const step of chooseSteps(only)) {
-    const started = Date.now();
-    const result = await runStep(step, results);
-    const seconds = Math.round((Date.now() - started) / 1000);
-    results.push({ name: step.name, seconds, ...result });
-  }
+  const results = await runSteps(chooseSteps(only), say);
   const lines = results.map(({ name, state, seconds, reason, counts }) => {
     const details = [counts && describeCounts(counts), reason];
     return [
