@@ -34,6 +34,17 @@ describe('to release a pod', () => {
     expect(steps.at(-1)!.action).toEqual({ type: 'await', until: 'voters' });
   });
 
+  it('does not wait for a pod that another lost node holds, whatever its server said last', () => {
+    const { nodeName } = said.pods.find(({ ordinal }) => ordinal === 1)!;
+    const nodes = said.nodes.map(node =>
+      node.name === nodeName ? { ...node, ready: 'Unknown' as const } : node,
+    );
+    for (const probes of [said.probes, new Map()]) {
+      const { steps } = plan({ ...said, nodes, probes });
+      expect(steps.map(({ action }) => action?.type)).toEqual(['delete-pods']);
+    }
+  });
+
   it.each<[string, Partial<AppInputs>]>([
     [
       'on an earlier outage',

@@ -48,6 +48,16 @@ function lossOf(subject: SmallCase, { name, nodeName, ordinal }: PodFacts) {
   } satisfies LossStatement;
 }
 
+/** To wait for it would keep back its own release, as an app has one repair at a time. */
+function isAnotherHeld({ context }: SmallCase, { uid }: PodFacts): boolean {
+  return context.slots.some(
+    ({ pod }) =>
+      pod?.nodeName &&
+      pod.uid !== uid &&
+      context.nodes.get(pod.nodeName)?.ready === 'Unknown',
+  );
+}
+
 /** A pod that a lost node holds is let go, so that its identity gets another one. @internal */
 export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
   const pod = podOf(subject, ordinal);
@@ -65,7 +75,8 @@ export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
   }
   const loss = lossOf(subject, pod);
   // Nobody votes again before the quorum is repaired, for which this pod has to go first.
-  const canBeWhole = !subject.consul?.quorumLost;
+  const canBeWhole =
+    !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
   return {
     guards: [isOff(subject, pod)],
     why: `Kubernetes makes no other ${name} before it knows that this one has ended, and ${nodeName} will never say so.`,
