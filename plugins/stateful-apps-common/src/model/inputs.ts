@@ -75,6 +75,8 @@ export interface IdentityIncarnation {
   nodeName?: string;
   /** Claim uids by the name of the pod's volume. */
   claimUids: Readonly<Record<string, string>>;
+  /** Whether its pod names claims: where these cannot be read, there are no uids of them. */
+  hasClaims?: boolean;
   /** Consul node id, once a probe told it. */
   nodeId?: string;
   /** Where the server with this id keeps its data, by its own word; left out where that is on no claim, and in what was stored before it was noted. */

@@ -60,6 +60,7 @@ export function incarnationOf(
     podUid: pod.uid,
     ...(pod.nodeName && { nodeName: pod.nodeName }),
     claimUids: asTextMap(claimUids, { entries: 128, valueLength: 128 }),
+    ...(pod.volumes.some(volume => volume.claimName) && { hasClaims: true }),
     ...(nodeId && { nodeId }),
     ...(data && { data }),
     ...(nodeId && votes(inputs, nodeId) && { hasVoted: true }),

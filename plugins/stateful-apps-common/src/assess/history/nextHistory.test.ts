@@ -66,6 +66,21 @@ describe('nextHistory', () => {
     );
   });
 
+  it('does not say of a pod whose claims cannot be read that it has none', () => {
+    const history = recorder();
+    history.observe({
+      ...loadFixture('consul-persistent-healthy'),
+      claims: [],
+    });
+    for (const known of [{}, { nodeId: 'another' }]) {
+      const inputs = { ...replaced(known), claims: [] };
+      history.observe(inputs);
+      expect(history.view(inputs).identities[1].replaced?.claim).toBe(
+        'unknown',
+      );
+    }
+  });
+
   it('tells that a pod gave way to another, and completes it when the node id is known', () => {
     const history = recorder();
     const first = loadFixture('consul-persistent-healthy');

@@ -38,6 +38,7 @@ function merge(
       before.claimUids,
       seen.claimUids,
     ),
+    ...(seen.hasClaims && { hasClaims: true }),
     ...(nodeId && { nodeId }),
     ...(data && { data }),
     ...(hasVoted && { hasVoted }),

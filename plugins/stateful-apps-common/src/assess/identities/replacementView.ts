@@ -4,7 +4,9 @@ function compareClaims(change: IdentityChange): ReplacementView['claim'] {
   const { claimUids: from } = change.from;
   const { claimUids: to } = change.to;
   const names = new Set([...Object.keys(from), ...Object.keys(to)]);
-  if (names.size === 0) return 'none';
+  if (names.size === 0) {
+    return change.from.hasClaims || change.to.hasClaims ? 'unknown' : 'none';
+  }
   let result: ReplacementView['claim'] = 'same';
   for (const name of names) {
     if (from[name] === undefined || to[name] === undefined) return 'unknown';

@@ -28,7 +28,7 @@ export function isMissed({
   );
   if (!server) return false;
   // With a claim its id comes back: whoever is alive under it may be the new one.
-  return Object.keys(last.claimUids).length > 0
+  return last.hasClaims || Object.keys(last.claimUids).length > 0
     ? server.gossip === 'failed'
     : server.gossip !== 'left';
 }
