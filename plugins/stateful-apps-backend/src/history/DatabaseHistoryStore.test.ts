@@ -87,6 +87,18 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(onQuery.mock.calls.length).toBeLessThan(10);
   });
 
+  it('loads the last 200 changes of each set', async () => {
+    const { store } = await create();
+    const changes = Array.from({ length: 205 }, (_, n) =>
+      change(n, `pod-${n}`, SEEN_AT),
+    );
+    const uids = ['a', 'b'];
+    for (const uid of uids)
+      await store.save(REF, uid, { incarnations: {}, changes }, SEEN_AT);
+    const loaded = await Promise.all(uids.map(uid => store.load('one', uid)));
+    for (const each of loaded) expect(each.changes).toEqual(changes.slice(5));
+  });
+
   it('loads the others where a row of one set is damaged', async () => {
     const { store, knex } = await create();
     const history = { incarnations: { 0: incarnation('a') }, changes: [] };

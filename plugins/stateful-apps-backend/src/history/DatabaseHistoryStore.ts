@@ -60,7 +60,7 @@ export class DatabaseHistoryStore implements HistoryStore {
       incarnations: Object.fromEntries(
         identities.map(row => [row.ordinal, parse(row.incarnation)]),
       ),
-      changes: changes.slice(-MAX_CHANGES).map(changeOf),
+      changes: changes.map(changeOf),
       ...(raft && { raft: JSON.parse(raft.record) }),
     };
   }
@@ -152,7 +152,7 @@ export class DatabaseHistoryStore implements HistoryStore {
   }
 }
 
-/** The rows of each StatefulSet, changes oldest first. They are not parsed here, so that a damaged one fails its own set alone. */
+/** The rows of each StatefulSet, of its last changes the oldest first. They are not parsed here, so that a damaged one fails its own set alone. */
 async function readRows(knex: Knex, sets: readonly SetKey[]) {
   const from = (table: string) =>
     knex(table)
@@ -162,10 +162,17 @@ async function readRows(knex: Knex, sets: readonly SetKey[]) {
         sets.map(set => set.set_uid),
       );
   const identities: IdentityRow[] = await from('identities');
-  const changes: ChangeRow[] = await from('identity_changes').orderBy([
-    'at',
-    'ordinal',
-  ]);
+  const ranked = from('identity_changes').select(
+    '*',
+    knex.raw(
+      'row_number() over (partition by ??, ?? order by ?? desc, ?? desc) as age',
+      ['cluster', 'set_uid', 'at', 'ordinal'],
+    ),
+  );
+  const changes: ChangeRow[] = await knex
+    .from(ranked.as('ranked'))
+    .where('age', '<=', MAX_CHANGES)
+    .orderBy('age', 'desc');
   const rafts: RaftRow[] = await from('raft_records');
   return sets.map(set => {
     const isOwn = (row: SetKey) =>
