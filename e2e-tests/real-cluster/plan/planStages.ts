@@ -47,8 +47,13 @@ const EVERY_APP = Object.values(APPS);
 /** The roles to read and to probe have to be enough while something is lost, too. */
 const CONSUL_BY_ROLES = byRolesAlone(consulPersistent);
 
-/** Once two of three nodes have lost their power, these have no quorum any more. */
-const WITHOUT_CLAIMS = [consul, consulEmptyDir, CONSUL_OF_FIVE];
+const EVERY_CONSUL = [
+  consul,
+  consulEmptyDir,
+  consulPersistent,
+  CONSUL_OF_FIVE,
+  SMALL_REPAIRS,
+];
 
 /** For a smoke run, whose scenarios have neither: an app of which nobody can tell how it is, and a web server that fails. */
 const ONE_OF_EACH = ['AccessPrevented', 'MissingIndex'];
@@ -164,15 +169,16 @@ const FULL: readonly PlannedStage[] = [
     apps: [consulEmptyDir],
     steps: [run => backendAsleep(run, consulEmptyDir)],
   },
-  // Only scenarios may follow, which have apps of their own. What has no claims
-  // does not come back, and would hold elections beside them for ever.
+  // Only scenarios may follow, which have apps of their own. A node that boots
+  // hands out its addresses anew, and a leader of before would send its log to
+  // whichever empty server has that of a voter.
   {
     name: 'power-cut',
     when: 'alone',
     apps: [SMALL_REPAIRS, consulPersistent],
     steps: [
       run => powerCut(run, SMALL_REPAIRS, consulPersistent),
-      run => removeApps(run, WITHOUT_CLAIMS),
+      run => removeApps(run, EVERY_CONSUL),
     ],
   },
 ];

@@ -1,13 +1,16 @@
 import { AppUnderTest } from '../AppUnderTest';
 import { namespaceOf, Run } from '../Run';
 
-/** Takes apps away for good, those that this run has. */
+/** Takes apps away for good, those that this run has, and waits until they are gone. */
 export async function removeApps(
   run: Run,
   apps: readonly AppUnderTest[],
 ): Promise<void> {
-  await run.kubectl.run([
-    ...['delete', 'namespace', '--wait=false', '--ignore-not-found'],
-    ...apps.map(app => namespaceOf(run, app)),
-  ]);
+  await run.kubectl.run(
+    [
+      ...['delete', 'namespace', '--timeout=180s', '--ignore-not-found'],
+      ...apps.map(app => namespaceOf(run, app)),
+    ],
+    { timeoutMs: 190_000 },
+  );
 }

@@ -62,6 +62,20 @@ export const MACHINES: readonly Scenario[] = [
     tells: [tell('QuorumAway', 15), tell('Healthy', 60, 80)],
     // One of them is back a moment before the other, and with it the quorum.
     may: ['NodeLost', 'TerminatingStuck'],
+    // The one that comes after the election has to earn its vote again.
+    otherwise: {
+      steps: [
+        node('power-cut', 'follower-1'),
+        node('power-cut', 'follower-2'),
+        watch(80),
+        node('start', 'follower-1'),
+        watch(4),
+        node('start', 'follower-2'),
+        watch(70),
+      ],
+      tells: [tell('QuorumAway', 15), tell('Healthy', 60, 80)],
+      may: ['NodeLost', 'TerminatingStuck'],
+    },
   },
   {
     name: 'leader-without-power',
