@@ -1,4 +1,4 @@
-/** A check takes one core and gigabytes of memory. */
+/** A check may take gigabytes of memory. */
 const AT_ONCE = 2;
 
 async function runStep(step, results, say) {

@@ -100,17 +100,32 @@ const check =
   (...args) =>
   async () => ({ ok: await yarn(args) });
 
+/** What it prints is shown at its end, so that it is not taken for another's. */
+const concurrentCheck = (name, script) => ({
+  name,
+  concurrent: true,
+  async execute() {
+    const { code, output } = await run('yarn', [script], {
+      cwd: root,
+      env: { ...process.env, CI: 'true' },
+      quiet: true,
+    });
+    if (output) process.stdout.write(`${name}:\n${output}`);
+    return { ok: code === 0 };
+  },
+});
+
 /**
  * What `npm test` does, in this order. A step that needs another one is left
  * out when that one failed. Those that are `concurrent` need nothing and have no
  * time limits, so that they lose nothing by sharing the machine.
  */
 export const steps = [
-  { name: 'types', concurrent: true, execute: check('tsc') },
-  { name: 'prettier', concurrent: true, execute: check('prettier:check') },
-  { name: 'openapi', concurrent: true, execute: check('openapi:lint') },
-  { name: 'knip', concurrent: true, execute: check('knip') },
-  { name: 'lint', concurrent: true, execute: check('lint') },
+  concurrentCheck('types', 'tsc'),
+  concurrentCheck('prettier', 'prettier:check'),
+  concurrentCheck('openapi', 'openapi:lint'),
+  concurrentCheck('knip', 'knip'),
+  concurrentCheck('lint', 'lint'),
   {
     name: 'api-reports',
     needs: 'types',
