@@ -1,4 +1,5 @@
 import { AppBoard } from './support/AppBoard';
+import { expectHealthy } from './support/expectHealthy';
 import { expect, test } from './support/test';
 
 test('what if two of three servers without volumes are lost, told before it happens', async ({
@@ -8,8 +9,9 @@ test('what if two of three servers without volumes are lost, told before it happ
   picture,
 }) => {
   await open('/catalog/default/component/consul/stateful');
-  const { root } = new AppBoard(page, 'consul');
-  const section = root.getByRole('region', { name: 'What if' });
+  const board = new AppBoard(page, 'consul');
+  await expectHealthy(board, { timeout: 60_000 });
+  const section = board.root.getByRole('region', { name: 'What if' });
   await section.getByRole('button', { name: 'Ask what would happen' }).click();
   await section.getByRole('checkbox', { name: 'consul-1' }).check();
   await section.getByRole('button', { name: 'Show what would happen' }).click();
