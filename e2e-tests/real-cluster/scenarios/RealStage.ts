@@ -184,6 +184,7 @@ export class RealStage implements ClusterStage {
         break;
       case 'storage':
         await failuresOf(this.run).storage(deed.on ? 'on' : 'off');
+        if (deed.on) await this.remindScheduler();
         break;
       default:
         await this.kubectl(
@@ -194,6 +195,17 @@ export class RealStage implements ClusterStage {
         );
     }
     return undefined;
+  }
+
+  /** It may miss that a claim has got the default class, and then leaves its pod waiting for minutes. */
+  private async remindScheduler(): Promise<void> {
+    const claims = ['persistentvolumeclaims', '--all'];
+    await this.kubectl(
+      'wait',
+      ...claims,
+      '--for=jsonpath={.spec.storageClassName}',
+    );
+    await this.kubectl('annotate', ...claims, '--overwrite', 'touched=true');
   }
 
   /** As `kubectl drain` does it, so that disruption budgets are asked; answers why one of them refuses. */
