@@ -27,8 +27,6 @@ import { SharedNode } from './SharedNode';
 
 const ANSWER_MS = 2_000;
 const COMMAND_MS = 300_000;
-/** A scheduler that has not missed a claim is done with it by then; one that is at it fails when the claim changes. */
-const SCHEDULING_MS = 3_000;
 const SET = 'consul';
 
 /** What the API server answers to an eviction. */
@@ -207,7 +205,6 @@ export class RealStage implements ClusterStage {
       ...claims,
       '--for=jsonpath={.spec.storageClassName}',
     );
-    await this.pass(SCHEDULING_MS);
     await this.kubectl('annotate', ...claims, '--overwrite', 'touched=true');
   }
 

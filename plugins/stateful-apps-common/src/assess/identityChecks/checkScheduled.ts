@@ -13,6 +13,11 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
     'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.',
   ],
   [
+    /running (Reserve|PreBind) plugin "VolumeBinding"/,
+    'VolumeUnavailable',
+    'The scheduler tries again by itself. If it goes on failing, look at what provides the volumes.',
+  ],
+  [
     /pod anti-affinity/i,
     'PendingByAntiAffinity',
     'Add a node, or bring back one that is missing. To let two of them share a node costs both when it fails.',
