@@ -25,3 +25,14 @@ describe('a pod whose volume lies on a node that is gone', () => {
     expect(adviceAfter(['last'])).toMatch(/^Delete the claim.* Do not bring/);
   });
 });
+
+describe('a pod whose volume the scheduler fails to bind', () => {
+  it('is not said to lack a node', () => {
+    const inputs = loadFixture('pending-no-node-fits');
+    inputs.pods[0].conditions[0].message =
+      'running Reserve plugin "VolumeBinding": the claim is out of sync';
+    const { reason, next } = assessApp(inputs, 1).verdict;
+    expect(reason).toBe('VolumeUnavailable');
+    expect(next?.sentence).toContain('tries again by itself');
+  });
+});
