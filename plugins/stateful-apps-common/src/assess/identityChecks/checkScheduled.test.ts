@@ -1,12 +1,16 @@
 import { loadFixture } from '../../__fixtures__';
 import { assessApp } from '../assessApp';
 
-/** What is to be done where the node is gone that has the volume of a pod. */
-function adviceAfter(leftOut: string[]): string {
+const NODE_GONE =
+  "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node affinity.";
+const BINDING_FAILED =
+  'running Reserve plugin "VolumeBinding": the claim is out of sync';
+
+/** What is to be done where the scheduler says this of a pod. */
+function adviceAfter(leftOut: string[], message = NODE_GONE): string {
   const inputs = loadFixture('pending-no-node-fits');
   const [pod] = inputs.pods;
-  pod.conditions[0].message =
-    "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node affinity.";
+  pod.conditions[0].message = message;
   const { ordinal = 0, uid: podUid } = pod;
   const seen = (nodeId: string) => ({ podUid: nodeId, claimUids: {}, nodeId });
   const at = inputs.now;
@@ -29,10 +33,15 @@ describe('a pod whose volume lies on a node that is gone', () => {
 describe('a pod whose volume the scheduler fails to bind', () => {
   it('is not said to lack a node', () => {
     const inputs = loadFixture('pending-no-node-fits');
-    inputs.pods[0].conditions[0].message =
-      'running Reserve plugin "VolumeBinding": the claim is out of sync';
+    inputs.pods[0].conditions[0].message = BINDING_FAILED;
     const { reason, next } = assessApp(inputs, 1).verdict;
     expect(reason).toBe('VolumeUnavailable');
     expect(next?.sentence).toContain('tries again by itself');
+  });
+
+  it('keeps its claim, also where a repair has left out the server before', () => {
+    expect(adviceAfter(['last'], BINDING_FAILED)).toContain(
+      'tries again by itself',
+    );
   });
 });

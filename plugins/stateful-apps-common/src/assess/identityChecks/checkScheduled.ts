@@ -5,12 +5,15 @@ import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
 
+const BRING_BACK =
+  'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';
+
 /** The scheduler's words for what keeps a pod from every node, the one that a person does most about first. */
 const CAUSES: Array<[RegExp, FailureMode, string]> = [
   [
     /volume node affinity|PersistentVolume's node affinity|unbound immediate PersistentVolumeClaims|persistentvolumeclaim "[^"]*" (not found|is being deleted)/i,
     'VolumeUnavailable',
-    'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.',
+    BRING_BACK,
   ],
   [
     /running (Reserve|PreBind) plugin "VolumeBinding"/,
@@ -64,9 +67,7 @@ export const checkScheduled: IdentityCheck = item => {
     sentence: `No node takes its pod: ${firstSentence(message)}`,
     next: isStuck
       ? personStep(
-          mode === 'VolumeUnavailable' && isLeftOut(context, slot)
-            ? LEFT_OUT
-            : remedy,
+          remedy === BRING_BACK && isLeftOut(context, slot) ? LEFT_OUT : remedy,
         )
       : nextStep(
           'A node may become free, or be added.',
