@@ -25,12 +25,13 @@ function freshReport(name) {
   return file;
 }
 
-async function yarn(args, env = {}) {
-  const { code } = await run('yarn', args, {
+async function yarn(args, { env, quiet } = {}) {
+  const { code, output } = await run('yarn', args, {
     cwd: root,
     env: { ...process.env, CI: 'true', ...env },
+    quiet,
   });
-  return code === 0;
+  return { ok: code === 0, output };
 }
 
 async function scriptTests() {
@@ -58,7 +59,7 @@ async function scriptTests() {
 async function unitTests() {
   const file = freshReport('jest.json');
   const postgres = await startPostgres();
-  const ok = await yarn(
+  const { ok } = await yarn(
     [
       'backstage-cli',
       'repo',
@@ -67,7 +68,7 @@ async function unitTests() {
       '--json',
       `--outputFile=${file}`,
     ],
-    postgres?.env,
+    { env: postgres?.env },
   );
   await postgres?.stop();
   if (!existsSync(file)) return { ok };
@@ -79,14 +80,16 @@ async function browserTests() {
   const { executable, reason } = await findChromium();
   const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   if (!executable) {
-    await yarn(['playwright', 'test', '--list', '--reporter=json'], env);
+    await yarn(['playwright', 'test', '--list', '--reporter=json'], { env });
     const skipped = listPlaywright(file).length;
     return { ok: true, skipped: reason, counts: { ...NONE, skipped } };
   }
-  const ok = await yarn(['playwright', 'test', '--reporter=list,json'], {
-    ...env,
-    PLAYWRIGHT_CHROMIUM: executable,
-    E2E_PORTS: (await Promise.all([freePort(), freePort()])).join(),
+  const { ok } = await yarn(['playwright', 'test', '--reporter=list,json'], {
+    env: {
+      ...env,
+      PLAYWRIGHT_CHROMIUM: executable,
+      E2E_PORTS: (await Promise.all([freePort(), freePort()])).join(),
+    },
   });
   if (!existsSync(file)) return { ok };
   return {
@@ -98,20 +101,17 @@ async function browserTests() {
 
 const check =
   (...args) =>
-  async () => ({ ok: await yarn(args) });
+  () =>
+    yarn(args);
 
 /** What it prints is shown at its end, so that it is not taken for another's. */
 const concurrentCheck = (name, script) => ({
   name,
   concurrent: true,
   async execute() {
-    const { code, output } = await run('yarn', [script], {
-      cwd: root,
-      env: { ...process.env, CI: 'true' },
-      quiet: true,
-    });
+    const { ok, output } = await yarn([script], { quiet: true });
     if (output) process.stdout.write(`${name}:\n${output}`);
-    return { ok: code === 0 };
+    return { ok };
   },
 });
 

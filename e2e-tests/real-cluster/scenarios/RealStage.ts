@@ -23,10 +23,13 @@ import { assertMayDisturb } from '../cluster/disturb';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { setRaftPort } from '../cluster/setRaftPort';
 import { CLUSTER, failuresOf, Run } from '../Run';
+import { eventually } from '../settle';
+import { claimsHaveClass } from '../stages/claimsHaveClass';
 import { SharedNode } from './SharedNode';
 
 const ANSWER_MS = 2_000;
 const COMMAND_MS = 300_000;
+const CLASS_MS = 30_000;
 const SET = 'consul';
 
 /** What the API server answers to an eviction. */
@@ -199,13 +202,14 @@ export class RealStage implements ClusterStage {
 
   /** It may miss that a claim has got the default class, and then leaves its pod waiting for minutes. */
   private async remindScheduler(): Promise<void> {
-    const claims = ['persistentvolumeclaims', '--all'];
+    await eventually(CLASS_MS, () => claimsHaveClass(this.run, this.namespace));
     await this.kubectl(
-      'wait',
-      ...claims,
-      '--for=jsonpath={.spec.storageClassName}',
+      'annotate',
+      'pvc',
+      '--all',
+      '--overwrite',
+      'touched=true',
     );
-    await this.kubectl('annotate', ...claims, '--overwrite', 'touched=true');
   }
 
   /** As `kubectl drain` does it, so that disruption budgets are asked; answers why one of them refuses. */

@@ -3,6 +3,7 @@ import { disturb } from '../cluster/disturb';
 import { failuresOf, namespaceOf, refOf, Run } from '../Run';
 import { agree, eventually } from '../settle';
 import { applyApp, rolledOut } from './applyApps';
+import { claimsHaveClass } from './claimsHaveClass';
 import { compareObjects } from './compareApp';
 import { byRolesAlone } from './readOnly';
 import { steady } from './steady';
@@ -52,15 +53,4 @@ async function whyPending(run: Run, app: AppUnderTest): Promise<string> {
     );
   }
   return claim.why;
-}
-
-async function claimsHaveClass(run: Run, namespace: string): Promise<void> {
-  const claims = await run.kubectl.get([
-    '--namespace',
-    namespace,
-    'persistentvolumeclaims',
-  ]);
-  if (claims.some(({ spec }) => !spec.storageClassName)) {
-    throw new Error('The claims get no storage class.');
-  }
 }

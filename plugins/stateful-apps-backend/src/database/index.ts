@@ -4,6 +4,7 @@ export * from './freeBytes';
 export * from './inParts';
 export * from './isInMemory';
 export * from './isSqlite';
+export * from './KeyBatch';
 export * from './openDatabase';
 export * from './OutageLog';
-export { readTogether } from './readTogether';
+export * from './readTogether';

@@ -4,14 +4,13 @@ import {
   IdentityIncarnation,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { CommitGroup, inParts, readTogether } from '../database';
+import { CommitGroup, inParts, KeyBatch, readTogether } from '../database';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 
-interface SetKey {
-  cluster: string;
-  set_uid: string;
-}
+const SET_KEY = ['cluster', 'set_uid'] as const;
+
+type SetKey = Record<(typeof SET_KEY)[number], string>;
 
 interface ChangeRow extends SetKey {
   namespace: string;
@@ -60,7 +59,7 @@ export class DatabaseHistoryStore implements HistoryStore {
       incarnations: Object.fromEntries(
         identities.map(row => [row.ordinal, parse(row.incarnation)]),
       ),
-      changes: changes.map(changeOf),
+      changes: changes.map(changeOf).reverse(),
       ...(raft && { raft: JSON.parse(raft.record) }),
     };
   }
@@ -111,19 +110,15 @@ export class DatabaseHistoryStore implements HistoryStore {
           seen_at: seenAt,
           record: JSON.stringify(history.raft),
         })
-        .onConflict(['cluster', 'set_uid'])
+        .onConflict(SET_KEY)
         .merge(['seen_at', 'record']);
     });
   }
 
   async list(cluster: string, setUid: string): Promise<IdentityChange[]> {
-    const rows = await this.#knex<ChangeRow>('identity_changes')
-      .where({ cluster, set_uid: setUid })
-      .orderBy([
-        { column: 'at', order: 'desc' },
-        { column: 'ordinal', order: 'desc' },
-      ])
-      .limit(MAX_CHANGES);
+    const [rows] = await lastChanges(this.#knex, [
+      { cluster, set_uid: setUid },
+    ]);
     return rows.map(changeOf);
   }
 
@@ -152,37 +147,33 @@ export class DatabaseHistoryStore implements HistoryStore {
   }
 }
 
-/** The rows of each StatefulSet, of its last changes the oldest first. They are not parsed here, so that a damaged one fails its own set alone. */
+/** The rows of each StatefulSet. They are not parsed here, so that a damaged one fails its own set alone. */
 async function readRows(knex: Knex, sets: readonly SetKey[]) {
-  const from = (table: string) =>
-    knex(table)
-      .whereIn('cluster', [...new Set(sets.map(set => set.cluster))])
-      .whereIn(
-        'set_uid',
-        sets.map(set => set.set_uid),
-      );
-  const identities: IdentityRow[] = await from('identities');
-  const ranked = from('identity_changes').select(
-    '*',
-    knex.raw(
-      'row_number() over (partition by ??, ?? order by ?? desc, ?? desc) as age',
-      ['cluster', 'set_uid', 'at', 'ordinal'],
-    ),
+  const batch = new KeyBatch(knex, SET_KEY, sets);
+  const identities = batch.split<IdentityRow>(await batch.from('identities'));
+  const changes = await lastChanges(knex, sets);
+  const rafts = batch.split<RaftRow>(await batch.from('raft_records'));
+  return sets.map((_set, at) => ({
+    identities: identities[at],
+    changes: changes[at],
+    raft: rafts[at].at(0),
+  }));
+}
+
+/** Of each StatefulSet no more than `MAX_CHANGES`, newest first. */
+async function lastChanges(
+  knex: Knex,
+  sets: readonly SetKey[],
+): Promise<ChangeRow[][]> {
+  const batch = new KeyBatch(knex, SET_KEY, sets);
+  const age = knex.raw(
+    'row_number() over (partition by ??, ?? order by ?? desc, ?? desc) as age',
+    [...SET_KEY, 'at', 'ordinal'],
   );
-  const changes: ChangeRow[] = await knex
-    .from(ranked.as('ranked'))
-    .where('age', '<=', MAX_CHANGES)
-    .orderBy('age', 'desc');
-  const rafts: RaftRow[] = await from('raft_records');
-  return sets.map(set => {
-    const isOwn = (row: SetKey) =>
-      row.set_uid === set.set_uid && row.cluster === set.cluster;
-    return {
-      identities: identities.filter(isOwn),
-      changes: changes.filter(isOwn),
-      raft: rafts.find(isOwn),
-    };
-  });
+  const ranked = batch.from('identity_changes').select('*', age).as('ranked');
+  return batch.split<ChangeRow>(
+    await knex.from(ranked).where('age', '<=', MAX_CHANGES).orderBy('age'),
+  );
 }
 
 function changeOf(row: ChangeRow): IdentityChange {

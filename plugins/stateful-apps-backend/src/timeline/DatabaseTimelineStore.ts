@@ -4,7 +4,13 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns, CommitGroup, inParts, readTogether } from '../database';
+import {
+  appColumns,
+  CommitGroup,
+  inParts,
+  KeyBatch,
+  readTogether,
+} from '../database';
 import {
   KnownTimeline,
   MAX_ENTRIES,
@@ -126,22 +132,19 @@ export class DatabaseTimelineStore implements TimelineStore {
 
 /** Of each app its marks, not parsed yet, and the number of its last entry. */
 async function readKnown(knex: Knex, refs: readonly AppRef[]) {
-  const from = (table: string) =>
-    APP_KEY.reduce(
-      (query, column) =>
-        query.whereIn(column, [...new Set(refs.map(ref => ref[column]))]),
-      knex(table),
-    );
-  const marks: MarksRow[] = await from(MARKS);
-  const lasts = await from(ENTRIES)
-    .groupBy(...APP_KEY)
-    .max({ last: 'id' })
-    .select<(AppRef & { last: number })[]>(...APP_KEY);
-  return refs.map(ref => {
-    const isOwn = (row: AppRef) =>
-      APP_KEY.every(column => row[column] === ref[column]);
-    return { marks: marks.find(isOwn)?.marks, last: lasts.find(isOwn)?.last };
-  });
+  const batch = new KeyBatch(knex, APP_KEY, refs);
+  const marks = batch.split<MarksRow>(await batch.from(MARKS));
+  const lasts = batch.split<AppRef & { last: number }>(
+    await batch
+      .from(ENTRIES)
+      .groupBy(...APP_KEY)
+      .max({ last: 'id' })
+      .select(...APP_KEY),
+  );
+  return refs.map((_ref, at) => ({
+    marks: marks[at].at(0)?.marks,
+    last: lasts[at].at(0)?.last,
+  }));
 }
 
 async function lastOf(knex: Knex, ref: AppRef): Promise<number> {

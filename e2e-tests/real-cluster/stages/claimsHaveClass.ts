@@ -1,0 +1,16 @@
+import { Run } from '../Run';
+
+/** Throws while a claim of the namespace has no storage class. */
+export async function claimsHaveClass(
+  run: Run,
+  namespace: string,
+): Promise<void> {
+  const claims = await run.kubectl.get([
+    '--namespace',
+    namespace,
+    'persistentvolumeclaims',
+  ]);
+  if (claims.some(({ spec }) => !spec.storageClassName)) {
+    throw new Error('The claims get no storage class.');
+  }
+}
