@@ -106,6 +106,20 @@ describe('nextRaftRecord', () => {
     expect(recorded(servers(812), servers(900, 'new-'))?.lost).toBeUndefined();
   });
 
+  it.each([23, 900])(
+    'does not take the word of an empty server that got %d entries from the leader of another cluster',
+    lastLogIndex => {
+      const record = recorded(servers(812));
+      const strayed = withoutLeader(servers(lastLogIndex, 'foreign-'));
+      const probes = strayed.probes as Map<string, ConsulProbe>;
+      const [[uid, probe]] = probes;
+      strayed.probes = new Map([[uid, { ...probe, nodeId: 'empty' }]]);
+      const meanwhile = nextRaftRecord(record, strayed);
+      expect(nextRaftRecord(meanwhile, servers(815))?.lost).toBeUndefined();
+      expect(meanwhile).toBe(record);
+    },
+  );
+
   it('notices that others have begun from nothing', () => {
     const record = recorded(servers(812), servers(23, 'new-'));
     expect(record).toMatchObject({

@@ -17,7 +17,8 @@ function tellersAmong(answers: readonly RaftAnswer[]): Teller[] {
     const active = answers
       .filter(other => other.leader === leader && ids.has(other.mark.nodeId))
       .map(({ mark: { nodeId }, leads }) => ({ nodeId, leads }));
-    return [{ mark, servers, active }];
+    // An empty server at a reused address gets the log of the cluster that had a voter there.
+    return active.length > 0 ? [{ mark, servers, active }] : [];
   });
 }
 
