@@ -45,6 +45,17 @@ describe('to release a pod', () => {
     }
   });
 
+  it('does not wait either for a pod whose node is not ready, or deleted', () => {
+    const { nodeName } = said.pods.find(({ ordinal }) => ordinal === 1)!;
+    const node = said.nodes.find(({ name }) => name === nodeName)!;
+    const rest = said.nodes.filter(other => other !== node);
+    const notReady = { ...node, ready: 'False' as const };
+    for (const nodes of [[...rest, notReady], rest]) {
+      const { steps } = plan({ ...said, nodes });
+      expect(steps.map(({ action }) => action?.type)).toEqual(['delete-pods']);
+    }
+  });
+
   it.each<[string, Partial<AppInputs>]>([
     [
       'on an earlier outage',

@@ -54,7 +54,7 @@ function isAnotherHeld({ context }: SmallCase, { uid }: PodFacts): boolean {
     ({ pod }) =>
       pod?.nodeName &&
       pod.uid !== uid &&
-      context.nodes.get(pod.nodeName)?.ready === 'Unknown',
+      context.nodes.get(pod.nodeName)?.ready !== 'True',
   );
 }
 
