@@ -34,14 +34,25 @@ describe('a pod whose volume the scheduler fails to bind', () => {
   it('is not said to lack a node', () => {
     const inputs = loadFixture('pending-no-node-fits');
     inputs.pods[0].conditions[0].message = BINDING_FAILED;
-    const { reason, next } = assessApp(inputs, 1).verdict;
-    expect(reason).toBe('VolumeUnavailable');
-    expect(next?.sentence).toContain('tries again by itself');
+    const { verdict } = assessApp(inputs, 1);
+    expect(verdict.reason).toBe('VolumeUnavailable');
+    expect(JSON.stringify(verdict)).not.toMatch(/no node takes/i);
+  });
+
+  it('waits for the scheduler at first, and not for a node', () => {
+    const inputs = loadFixture('pending-no-node-fits');
+    Object.assign(inputs.pods[0].conditions[0], {
+      message: BINDING_FAILED,
+      lastTransitionTime: inputs.now,
+    });
+    const { state, next } = assessApp(inputs, 1).verdict;
+    expect(state).toBe('healing');
+    expect(next?.sentence).toBe('The scheduler tries again.');
   });
 
   it('keeps its claim, also where a repair has left out the server before', () => {
-    expect(adviceAfter(['last'], BINDING_FAILED)).toContain(
-      'tries again by itself',
+    expect(adviceAfter(['last'], BINDING_FAILED)).toBe(
+      'Look at what provides the volumes.',
     );
   });
 });

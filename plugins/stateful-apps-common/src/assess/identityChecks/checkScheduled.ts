@@ -8,6 +8,9 @@ import { returnMode } from './returnMode';
 const BRING_BACK =
   'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';
 
+/** These steps of the scheduler come after it has found a node. */
+const BINDING_FAILED = /running (Reserve|PreBind) plugin "VolumeBinding"/;
+
 /** The scheduler's words for what keeps a pod from every node, the one that a person does most about first. */
 const CAUSES: Array<[RegExp, FailureMode, string]> = [
   [
@@ -15,11 +18,7 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
     'VolumeUnavailable',
     BRING_BACK,
   ],
-  [
-    /running (Reserve|PreBind) plugin "VolumeBinding"/,
-    'VolumeUnavailable',
-    'The scheduler tries again by itself. If it goes on failing, look at what provides the volumes.',
-  ],
+  [BINDING_FAILED, 'VolumeUnavailable', 'Look at what provides the volumes.'],
   [
     /pod anti-affinity/i,
     'PendingByAntiAffinity',
@@ -60,20 +59,19 @@ export const checkScheduled: IdentityCheck = item => {
   const cause = CAUSES.find(([words]) => words.test(message));
   const [mode, remedy] = cause ? [cause[1], cause[2]] : OTHER;
   const isStuck = since > THRESHOLDS.unschedulable;
+  const [trouble, hope] = BINDING_FAILED.test(message)
+    ? ['Its volume could not be bound', 'The scheduler tries again.']
+    : ['No node takes its pod', 'A node may become free, or be added.'];
   return {
     state: isStuck ? 'needs-person' : 'healing',
     mode: isStuck ? mode : returnMode(item),
     reason: condition.reason ?? 'Unschedulable',
-    sentence: `No node takes its pod: ${firstSentence(message)}`,
+    sentence: `${trouble}: ${firstSentence(message)}`,
     next: isStuck
       ? personStep(
           remedy === BRING_BACK && isLeftOut(context, slot) ? LEFT_OUT : remedy,
         )
-      : nextStep(
-          'A node may become free, or be added.',
-          condition.lastTransitionTime,
-          THRESHOLDS.unschedulable,
-        ),
+      : nextStep(hope, condition.lastTransitionTime, THRESHOLDS.unschedulable),
     evidence: [
       evidence(
         `Pod/${slot.name}`,
