@@ -81,6 +81,13 @@ describe('nextHistory', () => {
     }
   });
 
+  it('adds to what is stored of a pod that it has claims', () => {
+    const inputs = { ...loadFixture('consul-persistent-healthy'), claims: [] };
+    const { incarnations } = nextHistory({}, inputs);
+    const stored = { 1: { ...incarnations[1], hasClaims: undefined } };
+    expect(nextHistory(stored, inputs).incarnations[1].hasClaims).toBe(true);
+  });
+
   it('tells that a pod gave way to another, and completes it when the node id is known', () => {
     const history = recorder();
     const first = loadFixture('consul-persistent-healthy');

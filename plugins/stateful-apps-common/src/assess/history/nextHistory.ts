@@ -58,6 +58,7 @@ function isSame(
     a.nodeId === b.nodeId &&
     a.data?.claimUid === b.data?.claimUid &&
     a.data?.path === b.data?.path &&
+    a.hasClaims === b.hasClaims &&
     a.hasVoted === b.hasVoted &&
     !a.wasTerminating === !b.wasTerminating &&
     a.goneAt === b.goneAt &&

@@ -49,6 +49,7 @@ describe('a server that leaves as its process is ended', () => {
     const onClaim = { claimUids: { data: 'kept' } };
     expect(modeAfter(before, 'alive')).toBe('LeaveCutShort');
     expect(modeAfter(before, 'alive', onClaim)).toBe('Healing');
+    expect(modeAfter(before, 'alive', { hasClaims: true })).toBe('Healing');
     expect(modeAfter(before, 'failed', onClaim)).toBe('LeaveCutShort');
   });
 
