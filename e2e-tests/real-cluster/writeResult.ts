@@ -47,6 +47,7 @@ ${report.repairs.map(timesRow).join('\n')}
 ## How soon a failure has its name
 
 Seconds from its cause until the API was seen to say so; it was asked every second or two. In brackets: for how many of them no server had known a leader.
+Where nodes are stopped, the cluster gives a node up after 20 s and its pods 20 s later; with Kubernetes' defaults that takes about six minutes.
 
 | what happens | what is said |
 | --- | --- |
