@@ -7,7 +7,8 @@ export interface PlannedStage {
   name: string;
   /**
    * `first`: while nothing else happens. `together`: beside others that leave
-   * nodes, storage and the API server alone. `alone`: these are everybody's.
+   * nodes, storage and the API server alone. `alone`: it takes these, which are
+   * everybody's, or needs the processors to itself.
    */
   when: 'first' | 'together' | 'alone';
   /** Apps that have to be there; no two stages that run together have the same. */

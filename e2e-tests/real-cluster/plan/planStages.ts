@@ -112,19 +112,14 @@ const SMOKE: readonly PlannedStage[] = [
 /** How often each quorum is lost and repaired: by turns with its leader and without, and each of these more than once. */
 const REPAIRS = 4;
 
-/**
- * Among those that run together, repairs are timed first, beside what mostly
- * waits: where others take all processors, it is the machine that is measured.
- */
+const AGAINST_EXPERT = [consul, consulPersistent];
+
+/** Among those that run together, repairs come first, beside what mostly waits: they have a time limit. */
 const FULL: readonly PlannedStage[] = [
-  lossesOf(consul, [
-    ...everyLoss(consul, 0),
-    run => quorumRepairs(run, consul, REPAIRS, ['expert', 'plugin']),
-  ]),
+  lossesOf(consul, everyLoss(consul, 0)),
   lossesOf(consulPersistent, [
     ...everyLoss(consulPersistent, 0),
     run => approvalsRefused(run, consulPersistent),
-    run => quorumRepairs(run, consulPersistent, REPAIRS, ['expert', 'plugin']),
   ]),
   lossesOf(consulEmptyDir, [
     ...everyLoss(consulEmptyDir, 1),
@@ -151,6 +146,13 @@ const FULL: readonly PlannedStage[] = [
   together('repair-refused', [quorumRepairRefused]),
   together('repair-in-browser', [repairedInBrowser]),
   together('create', [run => createApps(run, 'full'), removeCreated]),
+  // Where others take all processors, it is the machine that is measured.
+  {
+    name: 'against-expert',
+    when: 'alone',
+    apps: AGAINST_EXPERT,
+    steps: [allAgainstExpert],
+  },
   alone('storage', [storageOff]),
   alone('node-stopped', [
     run => probedAgain(run, CONSUL_BY_ROLES),
@@ -206,6 +208,14 @@ async function allSteady(run: Run): Promise<void> {
 
 async function allDiskUse(run: Run): Promise<void> {
   await Promise.all(EVERY_APP.map(app => diskUse(run, app)));
+}
+
+async function allAgainstExpert(run: Run): Promise<void> {
+  await Promise.all(
+    AGAINST_EXPERT.map(app =>
+      quorumRepairs(run, app, REPAIRS, ['expert', 'plugin']),
+    ),
+  );
 }
 
 /** One pod after the other goes, by turns with grace and by force. */

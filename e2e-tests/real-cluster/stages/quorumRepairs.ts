@@ -5,7 +5,7 @@ import { Loss, quorumRepaired, Repairer } from './quorumRepaired';
 
 /** For the p95, which of so few repairs is the slowest. */
 const LONGEST_SECONDS = 60;
-/** For the median, as other tests share the machine and delay now one, now the other. */
+/** For the median, as raft's random wait before an election delays now one, now the other. */
 const TIMES_THE_EXPERT = 1.5;
 
 /**
