@@ -25,6 +25,7 @@ describe('apps and their entities', () => {
 
   beforeAll(async () => {
     gateway.put('statefulsets', rawStatefulSet('claimed'));
+    gateway.put('statefulsets', rawStatefulSet('other'));
     const missing = { 'stateful-apps.io/entity': 'component.default.missing' };
     gateway.put('statefulsets', rawStatefulSet('lost', { labels: missing }));
     const pod = rawPod('bare', 0);
@@ -36,6 +37,9 @@ describe('apps and their entities', () => {
         entity('claiming', {
           'stateful-apps.io/statefulset': 'course/claimed',
         }),
+        entity('misspelt', {
+          'stateful-apps.io/statefulset': 'course/other,noe/course/other',
+        }),
         entity('pods', {
           'backstage.io/kubernetes-label-selector': 'app=bare',
         }),
@@ -43,6 +47,7 @@ describe('apps and their entities', () => {
     });
     await plugin.ready('/apps/one/course/claimed');
     await plugin.ready('/apps/one/course/lost');
+    await plugin.ready('/apps/one/course/other');
   });
 
   afterAll(() => plugin.stop());
@@ -72,6 +77,16 @@ describe('apps and their entities', () => {
       shown: undefined,
       pointedAt: ['component:default/missing'],
     });
+  });
+
+  it('says of a cluster that there is none, beside the app that it found', async () => {
+    const { body } = await request(plugin.url).get(
+      '/apps?entityRef=component:default/misspelt',
+    );
+    expect(body.items).toMatchObject([{ id: 'one/course/other' }]);
+    expect(body.problems).toEqual([
+      expect.stringContaining('There is no cluster "noe"'),
+    ]);
   });
 
   it('says of Pods without a controller that they are no app', async () => {

@@ -118,8 +118,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const clusters = visibleClusters(this.#clusters, mayKnow);
     // Pods are no apps; who may see only some apps is not told of them.
     const pods = mayKnow?.() ?? true ? barePods(this.#fleet) : [];
+    const isWhole = !moment.loading && clusters.problems.length === 0;
+    const among = {
+      all,
+      pods,
+      ...(isWhole && { clusters: clusters.statuses }),
+    };
     const { records, problems } = entityRef
-      ? await selectForEntity(this.#catalog, credentials, entityRef, all, pods)
+      ? await selectForEntity(this.#catalog, credentials, entityRef, among)
       : { records: all, problems: [] };
     const matching = records.filter(record => matchesQuery(record, request));
     const rows = states?.length

@@ -4,6 +4,8 @@ import { InputError, NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppRef,
+  ClusterStatusView,
+  explainMissingApps,
   selectAppsForEntity,
   StatefulSetCandidate,
   stringifyAppRef,
@@ -16,17 +18,22 @@ const MAX_NAMES = 5;
 /**
  * The apps that an entity's annotations name, the entity read as the caller may
  * read it. What is wrong with the annotations is said beside them, and also
- * where they select nothing but Pods without a controller.
+ * what they name in vain, or that they select nothing but Pods without a controller.
  *
+ * @param among - `clusters` is left out while more apps may become known.
  * @throws InputError, NotFoundError
  */
 export async function selectForEntity(
   catalog: CatalogService,
   credentials: BackstageCredentials,
   entityRef: string,
-  all: AppRecord[],
-  pods: Iterable<StatefulSetCandidate>,
+  among: {
+    all: AppRecord[];
+    pods: Iterable<StatefulSetCandidate>;
+    clusters?: ClusterStatusView[];
+  },
 ): Promise<{ records: AppRecord[]; problems: string[] }> {
+  const { all, pods, clusters } = among;
   const ref = normalize(entityRef);
   const entity = await catalog.getEntityByRef(ref, { credentials });
   if (!entity) {
@@ -37,6 +44,7 @@ export async function selectForEntity(
   const { refs, errors } = selectAppsForEntity(entity, all.map(candidateOf));
   const bare = refs.length ? [] : selectAppsForEntity(entity, pods).refs;
   if (bare.length > 0) errors.push(describePods(bare));
+  else if (clusters) errors.push(...explainMissingApps(entity, refs, clusters));
   const selected = new Set(refs.map(stringifyAppRef));
   return {
     records: all.filter(({ view }) => selected.has(stringifyAppRef(view.ref))),

@@ -4,6 +4,7 @@ import { useEntityApps } from '../hooks/useEntityApps';
 import { isStatefulAppsAvailable } from '../isStatefulAppsAvailable';
 import { EntityApps } from './EntityApps';
 import { KubernetesTabLink } from './KubernetesTabLink';
+import { ListProblems } from './ListProblems';
 import { BoardSkeleton } from './states/BoardSkeleton';
 import { Failed } from './states/Failed';
 import { NotAnnotated } from './states/NotAnnotated';
@@ -35,6 +36,9 @@ function AnnotatedEntity(props: { entity: Entity }) {
     );
   }
   return (
-    <EntityApps list={state.data} entityRef={stringifyEntityRef(entity)} />
+    <>
+      <ListProblems problems={state.data.problems} />
+      <EntityApps list={state.data} entityRef={stringifyEntityRef(entity)} />
+    </>
   );
 }

@@ -71,6 +71,14 @@ describe('StatefulCard', () => {
     await expectNoViolations(container);
   });
 
+  it('says what is wrong with an annotation, though another one finds an app', async () => {
+    const views = [consulView(3)];
+    const { list } = new FakeBackend(views, { problems: ['It is malformed.'] });
+    show(views, { list });
+    await screen.findByText('Can lose 1 more server.');
+    expect(screen.getByRole('alert')).toHaveTextContent('It is malformed.');
+  });
+
   it('keeps what it knows under a lost connection, and says how old it is', async () => {
     const { backend } = show([consulView(3)]);
     await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));

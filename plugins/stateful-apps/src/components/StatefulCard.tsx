@@ -9,6 +9,7 @@ import { ENTITY_TAB_PATH } from '../routes';
 import { failureModel } from '../viewModel/failureModel';
 import { AppLine } from './AppLine';
 import { ClusterProblems } from './fleet/ClusterProblems';
+import { ListProblems } from './ListProblems';
 import { LiveAppLine } from './LiveAppLine';
 import { useEntityLink } from './useEntityLink';
 
@@ -64,6 +65,7 @@ function CardBody(props: { entity: Entity }) {
   }
   return (
     <>
+      <ListProblems problems={problems} />
       {items.map((summary, index) => {
         const Line = index < MOST_LIVE_LINES ? LiveAppLine : AppLine;
         return <Line key={summary.id} summary={summary} />;

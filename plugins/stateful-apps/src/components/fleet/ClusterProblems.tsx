@@ -4,6 +4,7 @@ import { ClusterStatusView } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
 import { noticesModel } from '../../viewModel/noticesModel';
 import { visibleText } from '../../viewModel/visibleText';
+import { ListProblems } from '../ListProblems';
 
 const useStyles = makeStyles(
   theme => ({
@@ -23,16 +24,7 @@ export function ClusterProblems(props: {
   const troubled = props.clusters.filter(({ state }) => state !== 'live');
   return (
     <>
-      {props.problems?.map(problem => (
-        <Alert
-          key={problem}
-          severity="warning"
-          variant="outlined"
-          className={classes.root}
-        >
-          {visibleText(problem)}
-        </Alert>
-      ))}
+      <ListProblems problems={props.problems} />
       {troubled.map(cluster => {
         const { name, title, state, message, notLive } = cluster;
         const notices = noticesModel({ notLive }, t);

@@ -1,0 +1,55 @@
+import { ClusterStatusView } from '../model';
+import { explainMissingApps } from './explainMissingApps';
+
+const OURS = 'stateful-apps.io/statefulset';
+const FOUND = [{ cluster: 'prod', namespace: 'course', name: 'consul' }];
+const CLUSTERS: ClusterStatusView[] = [
+  { name: 'prod', state: 'live', notLive: [] },
+  { name: 'test', state: 'failed', notLive: [] },
+];
+
+function explain(annotations: Record<string, string>): string[] {
+  const entity = { kind: 'Component', metadata: { name: 'a', annotations } };
+  return explainMissingApps(entity, FOUND, CLUSTERS);
+}
+
+describe('explainMissingApps', () => {
+  it('has nothing to say of a cluster in which nothing is looked for', () => {
+    expect(
+      explain({
+        [OURS]: 'prod/course/consul',
+        'backstage.io/kubernetes-id': 'consul',
+        'backstage.io/kubernetes-cluster': 'prod',
+      }),
+    ).toEqual([]);
+  });
+
+  it.each([
+    ['prod/corse/consul', 'StatefulSet prod/corse/consul was not found'],
+    ['test/course/consul', 'Cluster "test" cannot be read'],
+    ['course/consul', 'Cluster "test" cannot be read'],
+    ['pord/course/consul,pord/course/web', 'There is no cluster "pord"'],
+  ])(
+    'tells once what %s lacks beside an app that was found',
+    (named, words) => {
+      expect(explain({ [OURS]: `prod/course/consul,${named}` })).toEqual([
+        expect.stringContaining(words),
+      ]);
+    },
+  );
+
+  it('tells of a cluster that cannot be read, where labels may select apps', () => {
+    expect(explain({ 'backstage.io/kubernetes-id': 'consul' })).toEqual([
+      expect.stringContaining('Cluster "test" cannot be read'),
+    ]);
+  });
+
+  it('tells of the cluster in the annotation of plugin-kubernetes, in few words', () => {
+    const [sentence] = explain({
+      'backstage.io/kubernetes-id': 'consul',
+      'backstage.io/kubernetes-cluster': 'x'.repeat(10_000),
+    });
+    expect(sentence).toMatch(/^There is no cluster "xxx/);
+    expect(sentence.length).toBeLessThan(500);
+  });
+});

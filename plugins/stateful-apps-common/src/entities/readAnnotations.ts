@@ -1,0 +1,59 @@
+import {
+  ANNOTATION_STATEFULSET,
+  KUBERNETES_CLUSTER_ANNOTATION,
+  KUBERNETES_ID_ANNOTATION,
+  KUBERNETES_LABEL_SELECTOR_ANNOTATION,
+  KUBERNETES_NAMESPACE_ANNOTATION,
+} from '../annotations';
+import { parseLabelSelector } from '../labels';
+import { LabelRequirement } from '../model';
+import { EntityLike } from './EntityLike';
+import {
+  StatefulSetReference,
+  parseStatefulSetAnnotation,
+} from './parseStatefulSetAnnotation';
+
+/** What the annotations of an entity ask for. @internal */
+export interface Wanted {
+  annotated: boolean;
+  references?: StatefulSetReference[];
+  requirements?: LabelRequirement[];
+  namespace?: string;
+  cluster?: string;
+  errors: string[];
+}
+
+/** @internal */
+export function readAnnotations(entity: EntityLike): Wanted {
+  const annotations = entity.metadata.annotations ?? {};
+  const errors: string[] = [];
+  const own = annotations[ANNOTATION_STATEFULSET];
+  const selector = annotations[KUBERNETES_LABEL_SELECTOR_ANNOTATION];
+  const id = annotations[KUBERNETES_ID_ANNOTATION];
+  const wanted: Wanted = {
+    annotated: [own, selector, id].some(value => value !== undefined),
+    namespace: annotations[KUBERNETES_NAMESPACE_ANNOTATION] || undefined,
+    cluster: annotations[KUBERNETES_CLUSTER_ANNOTATION] || undefined,
+    errors,
+  };
+  if (own !== undefined) {
+    const parsed = parseStatefulSetAnnotation(own);
+    if (parsed.error !== undefined) errors.push(parsed.error);
+    else wanted.references = parsed.refs;
+  }
+  if (selector) {
+    const parsed = parseLabelSelector(selector);
+    if (parsed.error !== undefined) {
+      errors.push(
+        `Annotation ${KUBERNETES_LABEL_SELECTOR_ANNOTATION}: ${parsed.error}`,
+      );
+    } else {
+      wanted.requirements = parsed.requirements;
+    }
+  } else if (id) {
+    wanted.requirements = [
+      { key: KUBERNETES_ID_ANNOTATION, operator: 'In', values: [id] },
+    ];
+  }
+  return wanted;
+}

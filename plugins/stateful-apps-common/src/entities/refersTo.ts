@@ -1,0 +1,14 @@
+import { AppRef } from '../model';
+import { StatefulSetReference } from './parseStatefulSetAnnotation';
+
+/** @internal */
+export function refersTo(
+  reference: StatefulSetReference,
+  app: AppRef,
+): boolean {
+  return (
+    reference.name === app.name &&
+    reference.namespace === app.namespace &&
+    (reference.cluster === undefined || reference.cluster === app.cluster)
+  );
+}

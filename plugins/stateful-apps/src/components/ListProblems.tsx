@@ -1,0 +1,29 @@
+import Alert from '@material-ui/lab/Alert';
+import { makeStyles } from '@material-ui/core/styles';
+import { visibleText } from '../viewModel/visibleText';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: { marginBottom: theme.spacing(1), overflowWrap: 'anywhere' },
+  }),
+  { name: 'StatefulAppsListProblems' },
+);
+
+/** Why a list of apps may lack some, in the backend's words. */
+export function ListProblems(props: { problems: string[] | undefined }) {
+  const classes = useStyles();
+  return (
+    <>
+      {props.problems?.map(problem => (
+        <Alert
+          key={problem}
+          severity="warning"
+          variant="outlined"
+          className={classes.root}
+        >
+          {visibleText(problem)}
+        </Alert>
+      ))}
+    </>
+  );
+}
