@@ -332,6 +332,20 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
+  it('8: reads an object of 10 MB, listed or watched, and keeps little of it', async () => {
+    const huge = (ordinal: number) => {
+      const raw = pod('web', ordinal);
+      const annotations = { note: 'x'.repeat(10 * 1024 * 1024) };
+      return { ...raw, metadata: { ...raw.metadata, annotations } };
+    };
+    rig.api.put('pods', huge(0));
+    await rig.watchLive();
+    rig.api.put('pods', huge(1));
+    await rig.hasPods('web-0-uid', 'web-1-uid');
+    const kept = JSON.stringify([...rig.watcher.store.all('pods')]);
+    expect(kept.length).toBeLessThan(10_000);
+  });
+
   it('8: passes over an object of 13 MB', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
