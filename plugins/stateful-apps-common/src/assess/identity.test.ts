@@ -34,6 +34,25 @@ describe('an identity', () => {
     expect(verdict.state).toBe('healing');
   });
 
+  it.each([
+    ['an init container while it holds the pod back', 'False', undefined, 7],
+    ['an init container that has done its work', 'True', undefined, 0],
+    ['a sidecar', 'True', true, 7],
+  ] as const)(
+    'counts as kubectl does the restarts of %s',
+    (_, status, sidecar, restarts) => {
+      const { identities } = web((_inputs, [pod]) => {
+        pod.conditions.find(it => it.type === 'Initialized')!.status = status;
+        const [main] = pod.containers.filter(it => !it.init);
+        pod.containers = [
+          { ...main, name: 'fill', init: true, sidecar, restartCount: 7 },
+          main,
+        ];
+      });
+      expect(identities[0].pod?.restarts).toBe(restarts);
+    },
+  );
+
   it('starts at .spec.ordinals.start', () => {
     const { identities } = web(inputs => {
       inputs.statefulSet.startOrdinal = 1;

@@ -186,6 +186,16 @@ describe('a claim that is not bound', () => {
       'It names no storage class, and the cluster has no default one.',
     ],
     [
+      'it asks for a volume without a class, and none is free',
+      inputs => {
+        addEvent(inputs, 'FailedBinding', 'no persistent volumes available');
+        inputs.claims[0].storageClassName = '';
+        inputs.storageClasses = [];
+      },
+      'needs-person',
+      'no persistent volumes available',
+    ],
+    [
       'provisioning failed',
       inputs => addEvent(inputs, 'ProvisioningFailed', 'disk quota exceeded'),
       'needs-person',
@@ -323,16 +333,26 @@ describe('use of a volume', () => {
 });
 
 describe('leftover claims', () => {
-  it('are those of ordinals that are gone, and of earlier templates by their labels', () => {
+  it('are those of ordinals that are gone, and no others with their labels', () => {
     const inputs = loadFixture('condemned-and-leftover');
     const [claim] = inputs.claims;
-    inputs.claims.push(
-      { ...claim, uid: 'u1', name: 'old-web-shrinking-0' },
-      { ...claim, uid: 'u2', name: 'stranger', labels: { app: 'other' } },
-    );
+    inputs.claims.push({ ...claim, uid: 'u1', name: 'www-web-shrinking-x-0' });
     expect(assessApp(inputs, 1).leftoverClaims.map(item => item.name)).toEqual([
-      'old-web-shrinking-0',
       'www-web-shrinking-3',
+    ]);
+  });
+
+  it('stand in the order of their ordinals', () => {
+    const inputs = loadFixture('condemned-and-leftover');
+    const [claim] = inputs.claims;
+    inputs.claims.unshift({
+      ...claim,
+      uid: 'u1',
+      name: 'www-web-shrinking-10',
+    });
+    expect(assessApp(inputs, 1).leftoverClaims.map(item => item.name)).toEqual([
+      'www-web-shrinking-3',
+      'www-web-shrinking-10',
     ]);
   });
 

@@ -120,6 +120,8 @@ export interface ContainerFacts {
   name: string;
   image: string;
   init: boolean;
+  /** An init container that runs on beside the others, by `restartPolicy: Always`. */
+  sidecar?: true;
   /** `containerStatuses[].containerID`; left out before the container exists. */
   containerId?: string;
   ready: boolean;
@@ -186,6 +188,7 @@ export interface ClaimFacts extends ObjectFacts {
   annotations?: Readonly<Record<string, string>>;
   owner?: OwnerFacts;
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown';
+  /** Left out: the default class is to be given. Empty: it asks for a volume without a class. */
   storageClassName?: string;
   volumeName?: string;
   accessModes: string[];

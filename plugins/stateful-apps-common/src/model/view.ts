@@ -22,6 +22,7 @@ export interface PodView {
   reason?: string;
   message?: string;
   ready: boolean;
+  /** As `kubectl get pods` counts them: those of init containers that end only until the pod is initialized. */
   restarts: number;
   createdAt?: string;
   /** Set when the pod is being deleted: the instant by which it must be gone. */

@@ -17,6 +17,15 @@ function revisionOf(
   return pod.revision === currentRevision ? 'current' : 'other';
 }
 
+function restartsOf(pod: PodFacts): number {
+  const isInitialized = pod.conditions.some(
+    ({ type, status }) => type === 'Initialized' && status === 'True',
+  );
+  return pod.containers
+    .filter(({ init, sidecar }) => !init || sidecar || !isInitialized)
+    .reduce((sum, { restartCount }) => sum + restartCount, 0);
+}
+
 /** @internal */
 export function podView(context: AssessContext, pod: PodFacts): PodView {
   const { reason, message } = podReason(pod);
@@ -24,15 +33,10 @@ export function podView(context: AssessContext, pod: PodFacts): PodView {
     uid: pod.uid,
     phase: pod.phase,
     ready: isReady(pod),
-    restarts: 0,
+    restarts: restartsOf(pod),
     revision: revisionOf(context, pod),
-    containers: [],
+    containers: pod.containers.filter(it => !it.init).map(it => it.name),
   };
-  for (const container of pod.containers) {
-    if (container.init) continue;
-    view.restarts += container.restartCount;
-    view.containers.push(container.name);
-  }
   if (reason) view.reason = reason;
   if (message) {
     view.message =

@@ -39,6 +39,8 @@ function explainByClass(
   claim: ClaimFacts,
 ): ClaimExplanation | undefined {
   if (!isLive(context, 'storageclasses')) return undefined;
+  // It waits for a volume that somebody makes by hand: no class would help.
+  if (claim.storageClassName === '') return undefined;
   const { storageClasses } = context.inputs;
   const evidence = [statusEvidence(claim)];
   if (claim.storageClassName === undefined) {

@@ -1,7 +1,8 @@
 import { ClaimView } from '../../model';
-import { matchesLabels } from '../../labels';
 import { AssessContext } from '../context';
 import { claimView } from './claimView';
+
+const BY_ORDINAL = new Intl.Collator('en', { numeric: true });
 
 function usedClaims(context: AssessContext): Set<string> {
   const used = new Set<string>();
@@ -18,9 +19,7 @@ function usedClaims(context: AssessContext): Set<string> {
 }
 
 /**
- * Claims that no pod uses and no replica will: of ordinals that are gone, or,
- * by the labels that the StatefulSet controller gives them, of an earlier set
- * of the same name.
+ * Claims that no pod uses and no replica will: those of ordinals that are gone.
  *
  * @internal
  */
@@ -34,14 +33,8 @@ export function leftoverClaims(context: AssessContext): ClaimView[] {
         name.startsWith(prefix) && /^\d{1,10}$/.test(name.slice(prefix.length))
       );
     });
-  const hasSelector = Object.keys(set.matchLabels).length > 0;
   return inputs.claims
-    .filter(
-      claim =>
-        !used.has(claim.name) &&
-        (isOfSet(claim.name) ||
-          (hasSelector && matchesLabels(set, claim.labels))),
-    )
+    .filter(claim => !used.has(claim.name) && isOfSet(claim.name))
     .map(claim => claimView(context, claim))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
 }

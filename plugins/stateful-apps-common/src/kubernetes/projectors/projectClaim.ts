@@ -30,6 +30,7 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (owner) facts.owner = owner;
   const storageClassName = asName(spec?.storageClassName, 253);
   if (storageClassName) facts.storageClassName = storageClassName;
+  else if (spec?.storageClassName === '') facts.storageClassName = '';
   const volumeName = asName(spec?.volumeName, 253);
   if (volumeName) facts.volumeName = volumeName;
   const requested = projectBytes(asRecord(spec?.resources)?.requests);

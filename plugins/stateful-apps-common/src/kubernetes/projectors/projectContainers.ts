@@ -77,6 +77,7 @@ function projectContainer(
     restartCount: 0,
     state: 'unknown',
   };
+  if (init && container.restartPolicy === 'Always') facts.sidecar = true;
   const status = statuses.get(name);
   if (!status) return facts;
   const containerId = asName(status.containerID, 256);
