@@ -9,6 +9,9 @@ import { documentVisibility, Visibility } from './Visibility';
 /** How long the connection outlives its last reader, so that going from the card to the tab does not open it anew. */
 const LINGER_MS = 5_000;
 
+/** What a page has for itself between two states, however fast they come. */
+const PAUSE_MS = 50;
+
 export interface LiveStoreOptions<
   TData,
   TMessage extends { revision: number },
@@ -33,6 +36,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
   #connection?: AbortController;
   #follower?: LiveFollower<TData, TMessage>;
   #linger?: AbortController;
+  #isTelling = false;
 
   constructor(options: LiveStoreOptions<TData, TMessage>) {
     this.#options = options;
@@ -94,6 +98,26 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
     const next = liveReducer(this.#state, event);
     if (next === this.#state) return;
     this.#state = next;
-    for (const listener of this.#listeners) listener();
+    if (!this.#isTelling) this.#tell();
+  }
+
+  /**
+   * React draws each state that it is told of at once and to its end. Told of
+   * all that come faster than it draws, the page would fall ever further behind
+   * and answer to nothing; so of those it gets the last.
+   */
+  async #tell(): Promise<void> {
+    const { clock = systemClock } = this.#options;
+    const { signal } = new AbortController();
+    this.#isTelling = true;
+    let told;
+    while (told !== this.#state) {
+      told = this.#state;
+      for (const listener of this.#listeners) listener();
+      // The pause begins once React has drawn, which it does in a microtask.
+      await Promise.resolve();
+      await clock.sleep(PAUSE_MS, signal);
+    }
+    this.#isTelling = false;
   }
 }
