@@ -1,28 +1,45 @@
-import { Events } from '@backstage/plugin-kubernetes-react';
+import { Progress } from '@backstage/core-components';
+import {
+  EventsContent,
+  EventsContentProps,
+} from '@backstage/plugin-kubernetes-react';
 import Typography from '@material-ui/core/Typography';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { useKubernetesRead } from '../../hooks/useKubernetesRead';
 import { useText } from '../../hooks/useText';
 import { IdentityModel } from '../../viewModel/boardModel';
+import { eventsModel } from '../../viewModel/eventsModel';
+import { InspectFailed } from './InspectFailed';
 
 /** The events of an identity's pod, also of one that is gone. */
 export function IdentityEvents(props: {
   app: AppRef;
-  identity: IdentityModel;
+  identity: Pick<IdentityModel, 'name' | 'hasPod'>;
 }) {
   const { app, identity } = props;
+  const { name, hasPod } = identity;
   const t = useText();
+  const { value, error } = useKubernetesRead<{
+    items: EventsContentProps['events'];
+  }>(
+    app.cluster,
+    `/api/v1/namespaces/${app.namespace}/events?fieldSelector=involvedObject.name=${name}`,
+  );
+
+  if (error) {
+    return (
+      <InspectFailed app={app} what="events" podName={name} error={error} />
+    );
+  }
+  if (!value) return <Progress />;
   return (
     <>
-      {!identity.hasPod && (
+      {!hasPod && (
         <Typography variant="body2" paragraph>
-          {t('board.inspect.noPod', { pod: identity.name })}
+          {t('board.inspect.noPod', { pod: name })}
         </Typography>
       )}
-      <Events
-        involvedObjectName={identity.name}
-        namespace={app.namespace}
-        clusterName={app.cluster}
-      />
+      <EventsContent events={eventsModel(value.items)} />
     </>
   );
 }

@@ -1,0 +1,20 @@
+import { EventsContentProps } from '@backstage/plugin-kubernetes-react';
+import { visibleText } from './visibleText';
+
+type Events = EventsContentProps['events'];
+
+function madeAt({ metadata }: Events[number]): number {
+  return Date.parse(metadata.creationTimestamp ?? '') || 0;
+}
+
+/** Events as they may be shown, the newest first. The API server lists them by name. */
+export function eventsModel(events: Events): Events {
+  // Their type is a class, of which only the fields are read.
+  const shown = events.map(event => ({
+    ...event,
+    reason: visibleText(event.reason ?? ''),
+    message: visibleText(event.message ?? ''),
+  })) as Events;
+  // Instants are whole seconds; within one, Kubernetes' names of events tell the order.
+  return shown.reverse().sort((a, b) => madeAt(b) - madeAt(a));
+}
