@@ -16,6 +16,7 @@ export const boardMessages = {
   identity: 'Identity',
   state: 'State',
   inside: 'Look inside',
+  rows: '{{total}} identities. Scroll the table to see them all, or sort it by state to have the worst first.',
   sortBy: 'Sort by {{column}}',
   missing: 'missing',
   condemned: 'to be removed',
@@ -76,6 +77,7 @@ export const boardMessages = {
     resizing: 'asks for {{requested}}, has {{actual}}',
     pinned: 'only on {{places}}',
     used: '{{used}} of {{capacity}} used',
+    usedOfDisk: '{{used}} used, on a disk of {{capacity}}',
     inodes: '{{percent}} % of its inodes used',
     inodesUsed: '{{used}} of {{whole}} inodes used',
     usageUnknown: 'disk use unknown',
@@ -129,7 +131,7 @@ export const boardMessages = {
     close: 'Close',
     loading: 'Loading',
     failed:
-      'The {{kind}} {{name}} could not be read from {{cluster}}: {{message}}. It is read through the Kubernetes plugin and needs its permissions kubernetes.clusters.read and kubernetes.proxy.',
+      '{{what}} of {{name}} could not be read from {{cluster}}: {{message}}. Reading goes through the Kubernetes plugin and needs its permissions kubernetes.clusters.read and kubernetes.proxy.',
     notInstalled:
       'The Kubernetes plugin is not part of this app’s frontend. Add @backstage/plugin-kubernetes to see it.',
     noPod: '{{pod}} has no pod now. Its events are kept for about an hour.',
@@ -137,7 +139,7 @@ export const boardMessages = {
   others: {
     title: 'Other members',
     description:
-      'Members without an identity in this set, as consul members lists them. Voters among them count.',
+      'Members without an identity in this set, as consul members lists them. One with the name of an identity is what is left of its former pod. Voters among them count.',
     node: 'Node',
     address: 'Address',
     status: 'Status',

@@ -53,7 +53,7 @@ describe('assessApp', () => {
     [
       'web-same-page',
       'needs-person',
-      'web-same-0: It serves the same page as web-same-1, though each has a volume of its own. The same state: web-same-1.',
+      'web-same-0: It serves the same page as web-same-1, though each has a volume of its own. Also affected: web-same-1.',
     ],
     ['twenty-identities', 'healthy', 'Healthy. 20 of 20 identities are ready.'],
     [
@@ -367,7 +367,7 @@ describe('assessApp', () => {
       });
     });
     expect(set.apart?.sentence).toMatch(
-      /: \S+-0, \S+-3, \S+-6 and 4 more on node-0; .* and 4 more on node-1; and likewise on 1 more\.$/,
+      /: \S+-0, \S+-3, \S+-6 and 4 more on node-0; .* and 4 more on node-1; and likewise on one more node\.$/,
     );
   });
 

@@ -238,6 +238,7 @@ describe('EntityStateful', () => {
         .map(({ textContent }) => /store-\d+/.exec(textContent ?? '')?.[0]);
     expect(names().slice(0, 2)).toEqual(['store-0', 'store-1']);
     expect(names().length).toBeLessThan(20);
+    expect(screen.getByText(/^50 identities\. Scroll/)).toBeInTheDocument();
 
     await userEvent.click(screen.getByRole('button', { name: 'State' }));
     expect(names().slice(0, 2)).toEqual(['store-12', 'store-0']);
@@ -314,6 +315,15 @@ describe('EntityStateful', () => {
     expect(
       await screen.findByText(/stateful-apps\.io\/statefulset/),
     ).toBeInTheDocument();
+    await expectNoViolations(container);
+  });
+
+  it('says what is wrong with an annotation, though another one finds an app', async () => {
+    const views = [consulView(3)];
+    const { list } = new FakeBackend(views, { problems: ['It is malformed.'] });
+    const { container } = show(views, { list });
+    await board();
+    expect(screen.getByText('It is malformed.')).toBeInTheDocument();
     await expectNoViolations(container);
   });
 

@@ -50,6 +50,13 @@ const useStyles = makeStyles(
         backgroundColor: theme.palette.background.paper,
       },
     },
+    count: {
+      margin: 0,
+      padding: theme.spacing(1, 1.25),
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+      borderTop: `1px solid ${theme.palette.divider}`,
+    },
     spacer: { '& td': { padding: '0 !important', border: 0 } },
   }),
   { name: 'StatefulAppsTurnedBoard' },
@@ -99,68 +106,74 @@ export function TurnedBoard(props: {
     setSort({ order: id, descending: id === order && !descending });
 
   return (
-    <div className={classes.scroll} ref={scrollRef}>
-      <table
-        {...navigation}
-        className={classes.table}
-        aria-label={caption}
-        aria-rowcount={identities.length + 1}
-      >
-        <thead>
-          <tr aria-rowindex={1}>
-            {columns.map(({ id, label, width }) => (
-              <th
-                key={id}
-                scope="col"
-                style={{ width: `${width}%` }}
-                aria-sort={sortState(id === order, descending)}
-              >
-                <TableSortLabel
-                  active={id === order}
-                  direction={id === order && descending ? 'desc' : 'asc'}
-                  onClick={() => sortBy(id)}
+    <>
+      <div className={classes.scroll} ref={scrollRef}>
+        <table
+          {...navigation}
+          className={classes.table}
+          aria-label={caption}
+          aria-rowcount={identities.length + 1}
+        >
+          <thead>
+            <tr aria-rowindex={1}>
+              {columns.map(({ id, label, width }) => (
+                <th
+                  key={id}
+                  scope="col"
+                  style={{ width: `${width}%` }}
+                  aria-sort={sortState(id === order, descending)}
                 >
-                  {label}
-                </TableSortLabel>
-                {id === 'identity' && (
-                  <>
-                    {' · '}
-                    <TableSortLabel
-                      active={order === 'state'}
-                      direction={
-                        order === 'state' && descending ? 'desc' : 'asc'
-                      }
-                      onClick={() => sortBy('state')}
-                    >
-                      {t('board.state')}
-                    </TableSortLabel>
-                  </>
-                )}
-              </th>
+                  <TableSortLabel
+                    active={id === order}
+                    direction={id === order && descending ? 'desc' : 'asc'}
+                    onClick={() => sortBy(id)}
+                  >
+                    {label}
+                  </TableSortLabel>
+                  {id === 'identity' && (
+                    <>
+                      {' · '}
+                      <TableSortLabel
+                        active={order === 'state'}
+                        direction={
+                          order === 'state' && descending ? 'desc' : 'asc'
+                        }
+                        onClick={() => sortBy('state')}
+                      >
+                        {t('board.state')}
+                      </TableSortLabel>
+                    </>
+                  )}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            <tr className={classes.spacer} aria-hidden>
+              <td colSpan={columns.length} style={{ height: before }} />
+            </tr>
+            {items.map(item => (
+              <TurnedRow
+                key={item.key}
+                ref={virtualizer.measureElement}
+                index={item.index}
+                identity={identities[item.index]}
+                aspects={board.aspects}
+                asOf={asOf}
+                onInspect={onInspect}
+              />
             ))}
-          </tr>
-        </thead>
-        <tbody>
-          <tr className={classes.spacer} aria-hidden>
-            <td colSpan={columns.length} style={{ height: before }} />
-          </tr>
-          {items.map(item => (
-            <TurnedRow
-              key={item.key}
-              ref={virtualizer.measureElement}
-              index={item.index}
-              identity={identities[item.index]}
-              aspects={board.aspects}
-              asOf={asOf}
-              onInspect={onInspect}
-            />
-          ))}
-          <tr className={classes.spacer} aria-hidden>
-            <td colSpan={columns.length} style={{ height: after }} />
-          </tr>
-        </tbody>
-      </table>
-    </div>
+            <tr className={classes.spacer} aria-hidden>
+              <td colSpan={columns.length} style={{ height: after }} />
+            </tr>
+          </tbody>
+        </table>
+      </div>
+      {/* Many browsers show no scroll bar, and the box may end just below a row. */}
+      <p className={classes.count}>
+        {t('board.rows', { total: String(identities.length) })}
+      </p>
+    </>
   );
 }
 

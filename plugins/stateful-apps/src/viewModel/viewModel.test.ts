@@ -198,6 +198,27 @@ describe('boardModel', () => {
     expect(used?.detail).toBe('120 of 65536 inodes used');
   });
 
+  it('does not call the disk under a claim its size', () => {
+    const view = appView(1);
+    view.identities[0].volumes[0].capacityBytes = 40 * 1024 ** 3;
+    const { cells } = boardModel(view, t).identities[0];
+    expect(cells.volumes!.find(({ gauge }) => gauge)?.text).toBe(
+      '310 MiB used, on a disk of 40 GiB',
+    );
+  });
+
+  it('calls a claim that is missing a fault only where a pod lacks it', () => {
+    const view = appView(2);
+    for (const { volumes } of view.identities)
+      volumes[0].claim!.phase = 'Missing';
+    delete view.identities[1].pod;
+    const tones = boardModel(view, t).identities.map(
+      ({ cells }) =>
+        cells.volumes!.find(({ key }) => key.endsWith('/claim'))?.tone,
+    );
+    expect(tones).toEqual(['bad', 'busy']);
+  });
+
   it('says why it is not known how full a claim is', () => {
     const view = appView(1, { usageUnknown: 'The kubelet is not asked.' });
     const [identity] = view.identities;

@@ -38,12 +38,17 @@ export function volumeFacts(
     ];
   }
   return identity.volumes.flatMap(volume => [
-    ...ofVolume(volume, object, t),
+    ...ofVolume(volume, identity, t),
     ...(identity.pod ? ofUnknownUsage(volume, object, usageUnknown, t) : []),
   ]);
 }
 
-function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
+function ofVolume(
+  volume: VolumeView,
+  identity: IdentityView,
+  t: Translate,
+): Fact[] {
+  const object = `Pod/${identity.name}`;
   const { name } = volume;
   const facts = [
     createFact(
@@ -65,11 +70,16 @@ function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
       { tone: SURVIVAL_TONES[volume.survival], detail: volume.sentence },
     ),
   ];
-  if (volume.claim) facts.push(...ofClaim(name, volume.claim, t));
+  if (volume.claim) facts.push(...ofClaim(name, volume.claim, identity, t));
   return [...facts, ...ofUsage(volume, object, t)];
 }
 
-function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
+function ofClaim(
+  volume: string,
+  claim: ClaimView,
+  identity: IdentityView,
+  t: Translate,
+): Fact[] {
   const object = `PersistentVolumeClaim/${claim.name}`;
   const missing = claim.phase === 'Missing';
   const facts = [
@@ -79,7 +89,7 @@ function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
         ? t('board.volumes.claimMissing', { name: claim.name })
         : t('board.volumes.claim', { name: claim.name, phase: claim.phase }),
       { object, field: missing ? 'metadata.name' : 'status.phase' },
-      { tone: claimTone(claim), detail: claim.why },
+      { tone: claimTone(claim, identity), detail: claim.why },
     ),
   ];
   if (claim.why) {
@@ -136,12 +146,15 @@ function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
   return facts;
 }
 
-function claimTone(claim: ClaimView): Tone {
+function claimTone(claim: ClaimView, { pod }: IdentityView): Tone {
   switch (claim.phase) {
     case 'Bound':
       return 'quiet';
     case 'Pending':
       return 'busy';
+    case 'Missing':
+      // It is made with the pod.
+      return pod ? 'bad' : 'busy';
     case 'Unknown':
       return 'unknown';
     default:
@@ -176,6 +189,11 @@ function ofUnknownUsage(
   ];
 }
 
+/** Of a claim that is a folder on a node, the kubelet tells the size of the node's disk. */
+function isOnLargerDisk({ claim, capacityBytes = 0 }: VolumeView): boolean {
+  return capacityBytes > (claim?.actualBytes ?? Infinity);
+}
+
 function ofUsage(volume: VolumeView, object: string, t: Translate): Fact[] {
   const { name, usedBytes, capacityBytes, inodesUsed, inodes } = volume;
   const facts: Fact[] = [];
@@ -184,10 +202,15 @@ function ofUsage(volume: VolumeView, object: string, t: Translate): Fact[] {
     facts.push(
       createFact(
         `${name}/used`,
-        t('board.volumes.used', {
-          used: formatBytes(usedBytes),
-          capacity: formatBytes(capacityBytes),
-        }),
+        t(
+          isOnLargerDisk(volume)
+            ? 'board.volumes.usedOfDisk'
+            : 'board.volumes.used',
+          {
+            used: formatBytes(usedBytes),
+            capacity: formatBytes(capacityBytes),
+          },
+        ),
         { object, field: `kubelet stats, volume ${name}` },
         {
           tone: usedBytes / capacityBytes >= NEARLY_FULL ? 'warn' : 'quiet',

@@ -10,8 +10,8 @@ const NAMES = 3;
 
 function othersSentence(names: readonly string[], total: number): string {
   return names.length > NAMES
-    ? `The same state: ${names.length} more of ${total}.`
-    : `The same state: ${names.join(', ')}.`;
+    ? `Also affected: ${names.length} more of ${total}.`
+    : `Also affected: ${names.join(', ')}.`;
 }
 
 function verdictOf(

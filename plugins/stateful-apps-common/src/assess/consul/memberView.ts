@@ -71,6 +71,14 @@ function addNumbers(
   if (lastContactMs !== undefined) member.lastContactMs = lastContactMs;
 }
 
+/** Beside what a server has told, that it was not reached would read as a contradiction. */
+function whatIsUnanswered({ probe }: ServerView): string | undefined {
+  const [error] = probe.errors;
+  return error?.kind === 'timeout'
+    ? `It answered, but not in time to ${error.endpoint}.`
+    : error?.message;
+}
+
 /** One Consul node as people see it. @internal */
 export function memberView(
   entry: RosterEntry,
@@ -96,7 +104,7 @@ export function memberView(
   }
   if (entry.build) member.build = entry.build;
   member.seenAliveBy = knownAt ? [] : seenAliveBy;
-  let error = disagreement ?? view?.probe.errors[0]?.message;
+  let error = disagreement ?? (view && whatIsUnanswered(view));
   if (gone) {
     error = 'Its pod is gone; the servers have not noticed yet.';
   }

@@ -20,11 +20,13 @@ export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
   if (slot.role !== 'condemned') return undefined;
   const { replicas } = context.set;
   const waits = view.waitsFor ? `; waits for ${view.waitsFor}` : '';
+  const wanted =
+    replicas === 1 ? 'the one replica' : `among the ${replicas} replicas`;
   return {
     state: 'healing',
     mode: 'Scaling',
     reason: 'Condemned',
-    sentence: `Not among the ${replicas} replicas; is being removed${waits}.`,
+    sentence: `Not ${wanted}; is being removed${waits}.`,
     next: endOf(slot.pod),
     evidence: [
       evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', replicas),

@@ -31,7 +31,8 @@ export function apartView(context: AssessContext): ApartView | undefined {
       .slice(0, NODES)
       .map(([node, pods]) => `${listFirst(pods)} on ${node}`);
     const others = shared.length - NODES;
-    if (others > 0) nodes.push(`and likewise on ${others} more`);
+    const more = others === 1 ? 'one more node' : `${others} more nodes`;
+    if (others > 0) nodes.push(`and likewise on ${more}`);
     return {
       verdict: 'shared',
       sentence: `Lost together with one node: ${nodes.join('; ')}.`,

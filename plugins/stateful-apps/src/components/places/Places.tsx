@@ -19,7 +19,8 @@ const useStyles = makeStyles(
     },
     icon: { fontSize: '1.25rem', flex: 'none' },
     word: { fontWeight: 700 },
-    table: { maxWidth: 860 },
+    // Else a long row of identities would break the names beside it.
+    table: { maxWidth: 860, '& td:not(:last-child)': { width: '20%' } },
   }),
   { name: 'StatefulAppsPlaces' },
 );
