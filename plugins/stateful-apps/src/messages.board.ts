@@ -16,7 +16,8 @@ export const boardMessages = {
   identity: 'Identity',
   state: 'State',
   inside: 'Look inside',
-  rows: '{{total}} identities. Scroll the table to see them all, or sort it by state to have the worst first.',
+  scrollHint:
+    '{{total}} identities. Scroll the table to see them all, or sort it by state to have the worst first.',
   sortBy: 'Sort by {{column}}',
   missing: 'missing',
   condemned: 'to be removed',

@@ -171,7 +171,7 @@ export function TurnedBoard(props: {
       </div>
       {/* Many browsers show no scroll bar, and the box may end just below a row. */}
       <p className={classes.count}>
-        {t('board.rows', { total: String(identities.length) })}
+        {t('board.scrollHint', { total: String(identities.length) })}
       </p>
     </>
   );

@@ -7,6 +7,10 @@ function madeAt({ metadata }: Events[number]): number {
   return Date.parse(metadata.creationTimestamp ?? '') || 0;
 }
 
+function versionOf({ metadata }: Events[number]): number {
+  return Number(metadata.resourceVersion) || 0;
+}
+
 /** Events as they may be shown, the newest first. The API server lists them by name. */
 export function eventsModel(events: Events): Events {
   // Their type is a class, of which only the fields are read.
@@ -15,6 +19,8 @@ export function eventsModel(events: Events): Events {
     reason: visibleText(event.reason ?? ''),
     message: visibleText(event.message ?? ''),
   })) as Events;
-  // Instants are whole seconds; within one, Kubernetes' names of events tell the order.
-  return shown.reverse().sort((a, b) => madeAt(b) - madeAt(a));
+  // Instants are whole seconds, and a pod starts within one or two.
+  return shown.sort(
+    (a, b) => madeAt(b) - madeAt(a) || versionOf(b) - versionOf(a),
+  );
 }

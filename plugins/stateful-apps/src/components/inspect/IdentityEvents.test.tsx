@@ -24,7 +24,10 @@ describe('IdentityEvents', () => {
 
   it('has the newest first', async () => {
     const items = ['10:05', '09:00', '10:07', '10:07'].map((time, index) => ({
-      metadata: { creationTimestamp: `2026-11-22T${time}:00Z` },
+      metadata: {
+        creationTimestamp: `2026-11-22T${time}:00Z`,
+        resourceVersion: String(7 + index),
+      },
       reason: 'Seen',
       message: String(index),
     }));
