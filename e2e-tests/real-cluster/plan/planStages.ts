@@ -32,6 +32,7 @@ import {
 import { removeApps } from '../stages/removeApps';
 import { rolloutHeld } from '../stages/rolloutHeld';
 import { scaledDown } from '../stages/scaledDown';
+import { shownAtOnce } from '../stages/shownAtOnce';
 import { SMALL_REPAIRS, smallRepairs } from '../stages/smallRepairs';
 import { startedWithKubeconfig } from '../stages/startedWithKubeconfig';
 import { steady } from '../stages/steady';
@@ -76,8 +77,14 @@ const FIRST: readonly PlannedStage[] = [
     apps: [consul],
     steps: [run => logsRead(run, consul)],
   },
-  // Last of these, as it takes a minute until the use of a new volume is known.
+  // Late, as it takes a minute until the use of a new volume is known.
   { name: 'disk-use', when: 'first', apps: EVERY_APP, steps: [allDiskUse] },
+  {
+    name: 'at-once',
+    when: 'first',
+    apps: [web],
+    steps: [run => shownAtOnce(run, web)],
+  },
 ];
 
 const SERVER_CAME_BACK: PlannedStage = {

@@ -4,7 +4,7 @@ import { agree, eventually } from '../settle';
 import { readKubernetes } from '../truth/KubernetesTruth';
 import { compareLeaving, compareObjects } from './compareApp';
 import { makeWhole } from './consulWhole';
-import { shownWithin } from './shownWithin';
+import { deletePod } from './deletePod';
 import { steady } from './steady';
 
 const SECOND = 1000;
@@ -28,28 +28,10 @@ export async function podDeleted(
   if (!lost) throw new Error(`There is no pod ${name}.`);
   const lostUid = lost.metadata.uid;
 
-  await run.report.check(`${situation}: shown at once`, () =>
-    shownWithin(run, app, 2 * SECOND, {
-      change: () =>
-        run.kubectl.run([
-          '--namespace',
-          namespace,
-          'delete',
-          'pod',
-          name,
-          '--wait=false',
-          ...(how === 'by force' ? ['--force', '--grace-period=0'] : []),
-        ]),
-      shows: view => {
-        const { pod, replaced } =
-          view.identities.find(each => each.name === name) ?? {};
-        return (
-          pod === undefined ||
-          pod.deletionAt !== undefined ||
-          replaced?.fromUid === lostUid
-        );
-      },
-    }),
+  await run.report.check(
+    `${situation}: shown by the event stream`,
+    async () =>
+      `${await deletePod(run, app, lost, how)} ms after kubectl ended`,
   );
   // A web server ends before anybody can look twice; Consul takes its leave first.
   if (how === 'gracefully' && app.kind === 'consul') {

@@ -2,11 +2,12 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { AppUnderTest } from '../AppUnderTest';
 import { refOf, Run } from '../Run';
 
-/** Changes something and takes the time until the event stream of the app shows it. */
-export async function shownWithin(
+const LONGEST_MS = 30_000;
+
+/** Changes something; answers the milliseconds until the event stream of the app shows it. */
+export async function timeUntilShown(
   run: Run,
   app: AppUnderTest,
-  limitMs: number,
   {
     change,
     shows,
@@ -14,9 +15,9 @@ export async function shownWithin(
     change: () => Promise<unknown>;
     shows: (view: AppView) => boolean;
   },
-): Promise<string> {
+): Promise<number> {
   const stop = new AbortController();
-  const timeout = setTimeout(() => stop.abort(), 30_000 + limitMs);
+  const timeout = setTimeout(() => stop.abort(), LONGEST_MS);
   try {
     let changed: number | undefined;
     let seen: number | undefined;
@@ -36,15 +37,7 @@ export async function shownWithin(
       throw new Error('The event stream ended before it showed the change.');
     }
     // The stream may be ahead of the program that made the change.
-    const elapsed = Math.max(0, seen - changed);
-    if (elapsed > limitMs) {
-      throw new Error(
-        `shown ${Math.round(
-          elapsed,
-        )} ms after kubectl ended, not within ${limitMs} ms`,
-      );
-    }
-    return `${Math.round(elapsed)} ms after kubectl ended`;
+    return Math.max(0, Math.round(seen - changed));
   } catch (error) {
     if (stop.signal.aborted) {
       throw new Error('The event stream did not show the change in time.');
