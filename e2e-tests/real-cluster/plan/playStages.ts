@@ -1,8 +1,17 @@
+import { availableParallelism, loadavg } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Run } from '../Run';
 import { PlannedStage } from './PlannedStage';
 
 /** Servers of so many apps do not take the machine's breath away. */
 const AT_ONCE = 5;
+
+/**
+ * On a slow machine they do. On two cores scenarios went their usual way at a
+ * load of 35; from 50 on, servers fell silent and lost their votes by themselves.
+ */
+const MOST_LOAD_PER_CORE = 15;
+const LOAD_EVERY_MS = 10_000;
 
 /**
  * Plays stages, those together that can be, and never stops at one that fails.
@@ -16,14 +25,31 @@ export async function playStages(
   const those = (when: PlannedStage['when']) =>
     stages.filter(stage => stage.when === when);
   for (const stage of those('first')) await play(run, stage, signal);
-  const waiting = those('together');
-  const work = async () => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      await play(run, next, signal);
-    }
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  await playTogether(run, those('together'), signal);
   for (const stage of those('alone')) await play(run, stage, signal);
+}
+
+async function playTogether(
+  run: Run,
+  stages: readonly PlannedStage[],
+  signal: AbortSignal,
+): Promise<void> {
+  const playing = new Set<Promise<unknown>>();
+  for (const stage of stages) {
+    if (playing.size >= AT_ONCE) await Promise.race(playing);
+    while (playing.size > 0 && isOverloaded() && !signal.aborted) {
+      await sleep(LOAD_EVERY_MS);
+    }
+    const played: Promise<unknown> = play(run, stage, signal).then(() =>
+      playing.delete(played),
+    );
+    playing.add(played);
+  }
+  await Promise.all(playing);
+}
+
+function isOverloaded(): boolean {
+  return loadavg()[0] > MOST_LOAD_PER_CORE * availableParallelism();
 }
 
 async function play(
