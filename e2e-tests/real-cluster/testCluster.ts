@@ -19,6 +19,7 @@ import { REPAIRED } from './repair/repairedApps';
 import { RETURNING } from './repair/serverCameBack';
 import { Report } from './Report';
 import { namespaceOf, Run } from './Run';
+import { compareAllWithPractice } from './scenarios/compareAllWithPractice';
 import { keepRecordings } from './scenarios/keepRecordings';
 import { planScenarios } from './scenarios/planScenarios';
 import { applyApp, rolledOut } from './stages/applyApps';
@@ -118,6 +119,8 @@ export async function testCluster(
     if (settings.record) await keepRecordings(checkout, recordings);
     await backend.stop();
   }
+  signal.throwIfAborted();
+  await compareAllWithPractice(report, recordings);
 }
 
 function chooseStages(

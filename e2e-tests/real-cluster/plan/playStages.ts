@@ -6,10 +6,7 @@ import { PlannedStage } from './PlannedStage';
 /** Servers of so many apps do not take the machine's breath away. */
 const AT_ONCE = 5;
 
-/**
- * On a slow machine they do. On two cores scenarios went their usual way at a
- * load of 35; from 50 on, servers fell silent and lost their votes by themselves.
- */
+/** On a slow machine they do: five drove the load of two cores above 60. At 35 all went its usual way. */
 const MOST_LOAD_PER_CORE = 15;
 const LOAD_EVERY_MS = 10_000;
 

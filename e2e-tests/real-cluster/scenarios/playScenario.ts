@@ -1,8 +1,6 @@
 import {
   BUSY_SECONDS,
-  compareWithPractice,
   DataPlace,
-  followsPlan,
   HealthWatch,
   judgeForecast,
   judgeVerdicts,
@@ -45,8 +43,8 @@ const LEADERLESS_LIMIT_SECONDS = LEADERLESS_SECONDS + LOOKS_MS / 1_000;
 const KNOWN_MS = 180_000;
 
 /**
- * Plays a scenario on an app of its own. It must show what the practice cluster
- * shows. What was seen is added to `recordings`.
+ * Plays a scenario on an app of its own. Our API must tell it rightly. What was
+ * seen is added to `recordings`.
  *
  * @param node - to be lost, where the scenario loses one.
  */
@@ -80,10 +78,6 @@ export async function playScenario(
         : []),
       ...judgeVerdicts(scenario, recording, BUSY_SECONDS),
       ...(forecast ? judgeForecast(forecast, recording) : []),
-      // Without our API beside it the practice cluster has no plan to follow.
-      ...(followsPlan(scenario)
-        ? []
-        : await compareWithPractice(scenario, recording)),
     ];
     if (problems.length) throw new Error(problems.join('\n'));
     return `healthy no longer than ${Math.round(
