@@ -119,8 +119,7 @@ export async function testCluster(
     if (settings.record) await keepRecordings(checkout, recordings);
     await backend.stop();
   }
-  signal.throwIfAborted();
-  await compareAllWithPractice(report, recordings);
+  await compareAllWithPractice(report, recordings, signal);
 }
 
 function chooseStages(

@@ -1,6 +1,7 @@
 import { KubernetesObject } from '../cluster/Kubectl';
 
 interface Status {
+  name: string;
   restartCount: number;
   state?: {
     waiting?: { reason?: string };
@@ -25,12 +26,20 @@ export function condition(
   return conditionOf(object, type)?.status;
 }
 
-/** Restarts of the containers that run on, as `kubectl get pods` counts them once the pod is initialised. */
+/** Restarts as `kubectl get pods` counts them: of init containers that end only until the pod is initialised. */
 export function restartsOf(pod: KubernetesObject): number {
-  return statuses(pod, 'containerStatuses').reduce(
-    (sum, status) => sum + status.restartCount,
-    0,
-  );
+  const isSidecar = ({ name }: Status) =>
+    pod.spec.initContainers.some(
+      (each: { name: string; restartPolicy?: string }) =>
+        each.name === name && each.restartPolicy === 'Always',
+    );
+  const isInitialized = condition(pod, 'Initialized') === 'True';
+  return [
+    ...statuses(pod, 'initContainerStatuses').filter(
+      status => !isInitialized || isSidecar(status),
+    ),
+    ...statuses(pod, 'containerStatuses'),
+  ].reduce((sum, status) => sum + status.restartCount, 0);
 }
 
 /** The reason that matters most: trouble of a container, then of the pod, then of its scheduling, then what it still waits for. */

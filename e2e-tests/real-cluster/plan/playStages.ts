@@ -8,7 +8,7 @@ const AT_ONCE = 5;
 
 /** On a slow machine they do: five drove the load of two cores above 60. At 35 all went its usual way. */
 const MOST_LOAD_PER_CORE = 15;
-const LOAD_EVERY_MS = 10_000;
+const LOAD_EVERY_MS = 5_000;
 
 /**
  * Plays stages, those together that can be, and never stops at one that fails.
@@ -34,8 +34,10 @@ async function playTogether(
   const playing = new Set<Promise<unknown>>();
   for (const stage of stages) {
     if (playing.size >= AT_ONCE) await Promise.race(playing);
-    while (playing.size > 0 && isOverloaded() && !signal.aborted) {
+    // The load is an average: it takes a while to tell of the last one that began.
+    while (playing.size > 0 && !signal.aborted) {
       await sleep(LOAD_EVERY_MS);
+      if (!isOverloaded()) break;
     }
     const played: Promise<unknown> = play(run, stage, signal).then(() =>
       playing.delete(played),

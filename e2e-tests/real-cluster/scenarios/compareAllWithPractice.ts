@@ -14,11 +14,13 @@ import { Report } from '../Report';
 export async function compareAllWithPractice(
   report: Report,
   recordings: readonly Recording[],
+  signal: AbortSignal,
 ): Promise<void> {
   // Without our API beside it the practice cluster has no plan to follow.
   for (const scenario of SCENARIOS.filter(each => !followsPlan(each))) {
     const real = recordings.find(each => each.scenario === scenario.name);
     if (!real) continue;
+    signal.throwIfAborted();
     await report.check(
       `as on the practice cluster: ${scenario.title}`,
       async () => {
