@@ -200,6 +200,20 @@ describe('permissions', () => {
     const names = async () =>
       (await listing()).clusters.map((it: any) => it.name);
     expect(await names()).toEqual(['one', 'secret']);
+    const ofEntity = async () =>
+      (
+        await request(plugin.url).get(
+          '/apps?entityRef=component:default/claiming',
+        )
+      ).body;
+    expect((await ofEntity()).problems).toEqual([
+      expect.stringContaining('Cluster "secret" cannot be read'),
+    ]);
+
+    decision = only(inNamespace({ namespaces: ['course'] }));
+    const restricted = await ofEntity();
+    expect(restricted.items).toHaveLength(1);
+    expect(JSON.stringify(restricted)).not.toMatch(/secret|vault/);
 
     decision = only(inNamespace({ namespaces: ['b'] }));
     expect(await names()).toEqual(['one']);
@@ -221,6 +235,8 @@ describe('permissions', () => {
     await clock.advance(61_000);
     const { problems } = await listing();
     expect(problems).toEqual([expect.stringMatching(/cannot be listed/)]);
+    // Where clusters cannot be listed, nobody knows what an entity lacks.
+    expect((await ofEntity()).problems).toEqual(problems);
     decision = ALLOW;
     expect((await listing()).problems).toEqual([
       expect.stringMatching('vault.internal'),

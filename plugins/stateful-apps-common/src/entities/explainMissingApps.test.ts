@@ -8,9 +8,9 @@ const CLUSTERS: ClusterStatusView[] = [
   { name: 'test', state: 'failed', notLive: [] },
 ];
 
-function explain(annotations: Record<string, string>): string[] {
+function explain(annotations: Record<string, string>, found = FOUND): string[] {
   const entity = { kind: 'Component', metadata: { name: 'a', annotations } };
-  return explainMissingApps(entity, FOUND, CLUSTERS);
+  return explainMissingApps(entity, found, CLUSTERS);
 }
 
 describe('explainMissingApps', () => {
@@ -42,6 +42,17 @@ describe('explainMissingApps', () => {
     expect(explain({ 'backstage.io/kubernetes-id': 'consul' })).toEqual([
       expect.stringContaining('Cluster "test" cannot be read'),
     ]);
+  });
+
+  it('names what is missing in a cluster that has failed after it gave an app', () => {
+    const found = [{ cluster: 'test', namespace: 'course', name: 'a' }];
+    expect(explain({ [OURS]: 'test/course/a,test/course/b' }, found)).toEqual([
+      expect.stringContaining('test/course/b was not found'),
+    ]);
+  });
+
+  it('leaves a cluster that has failed to tell for itself where nothing was found', () => {
+    expect(explain({ [OURS]: 'test/course/a' }, [])).toEqual([]);
   });
 
   it('tells of the cluster in the annotation of plugin-kubernetes, in few words', () => {

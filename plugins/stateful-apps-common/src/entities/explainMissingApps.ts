@@ -1,23 +1,28 @@
 import { AppRef, ClusterStatusView } from '../model';
 import { asText } from '../raw';
 import { EntityLike } from './EntityLike';
+import { StatefulSetReference } from './parseStatefulSetAnnotation';
 import { readAnnotations, Wanted } from './readAnnotations';
 import { refersTo } from './refersTo';
 
 const CLUSTER_LENGTH = 253;
 
-function explainCluster(
-  name: string,
-  clusters: readonly ClusterStatusView[],
-): string | undefined {
-  const cluster = clusters.find(each => each.name === name);
-  if (!cluster) {
-    const shown = asText(name, CLUSTER_LENGTH) ?? '';
-    return `There is no cluster "${shown}", or you may not see it. The fleet page names those that you may see.`;
-  }
-  return cluster.state === 'failed'
-    ? `Cluster "${name}" cannot be read, so apps in it may be missing here. The fleet page tells why.`
-    : undefined;
+function describeUnknown(cluster: string): string {
+  const shown = asText(cluster, CLUSTER_LENGTH) ?? '';
+  return `There is no cluster "${shown}", or you may not see it. The fleet page names those that you may see.`;
+}
+
+function describeFailed(cluster: string): string {
+  return `Cluster "${cluster}" cannot be read, so apps in it may be missing here. The fleet page tells why.`;
+}
+
+function describeNotFound({
+  cluster,
+  namespace,
+  name,
+}: StatefulSetReference): string {
+  const named = [cluster, namespace, name].filter(Boolean).join('/');
+  return `StatefulSet ${named} was not found, or you may not see it. Check the name with kubectl get statefulsets -n ${namespace}.`;
 }
 
 function searchedClusters(
@@ -46,16 +51,23 @@ export function explainMissingApps(
   clusters: readonly ClusterStatusView[],
 ): string[] {
   const wanted = readAnnotations(entity);
-  const { references = [] } = wanted;
-  const notFound = references
-    .filter(reference => !found.some(app => refersTo(reference, app)))
-    .filter(({ cluster }) => !cluster || !explainCluster(cluster, clusters))
-    .map(({ cluster, namespace, name }) => {
-      const named = [cluster, namespace, name].filter(Boolean).join('/');
-      return `StatefulSet ${named} was not found, or you may not see it. Check the name with kubectl get statefulsets -n ${namespace}.`;
-    });
-  const unread = searchedClusters(wanted, clusters)
-    .filter(name => !found.some(app => app.cluster === name))
-    .flatMap(name => explainCluster(name, clusters) ?? []);
-  return [...new Set([...unread, ...notFound])];
+  const states = new Map(clusters.map(({ name, state }) => [name, state]));
+  const empty = searchedClusters(wanted, clusters).filter(
+    name => !found.some(app => app.cluster === name),
+  );
+  const unknown = empty.filter(name => !states.has(name));
+  const failed = empty.filter(name => states.get(name) === 'failed');
+  const unread = new Set<string | undefined>([...unknown, ...failed]);
+  const notFound = (wanted.references ?? []).filter(
+    reference =>
+      !unread.has(reference.cluster) &&
+      !found.some(app => refersTo(reference, app)),
+  );
+  const sentences = [
+    ...unknown.map(describeUnknown),
+    // In place of no app at all the clusters themselves are shown, with their reasons.
+    ...(found.length > 0 ? failed.map(describeFailed) : []),
+    ...notFound.map(describeNotFound),
+  ];
+  return [...new Set(sentences)];
 }

@@ -324,7 +324,7 @@ export interface AppListView {
   sentAt?: string;
   /** There while clusters are still read for the first time: apps may be missing. */
   loading?: boolean;
-  /** What keeps the list from being whole, one sentence each with the next step: clusters that cannot be listed at all and, with `entityRef=`, annotations of the entity that cannot be read. Left out when nothing does. */
+  /** What keeps the list from being whole, one sentence each with the next step: clusters that cannot be listed at all and, with `entityRef=`, annotations of the entity that cannot be read, or that name a StatefulSet or a cluster that is not found or cannot be read. Left out when nothing does. */
   problems?: string[];
 }
 

@@ -9,8 +9,9 @@ export function useKubernetesRead<T extends object>(
   path: string,
 ): { value?: T; error?: Error } {
   const kubernetesApi = useApi(kubernetesApiRef);
-  return useAsync(async () => {
+  const state = useAsync(async () => {
     const response = await readThroughKubernetes(kubernetesApi, cluster, path);
     return (await response.json()) as T;
   }, [kubernetesApi, cluster, path]);
+  return state.loading ? {} : state;
 }

@@ -24,7 +24,10 @@ export function podFacts(
       createFact(
         'restarts',
         t('board.pod.restarts', { count: pod.restarts }),
-        { object, field: 'status.containerStatuses[*].restartCount' },
+        ['containerStatuses', 'initContainerStatuses'].map(list => ({
+          object,
+          field: `status.${list}[*].restartCount`,
+        })),
         { tone: pod.restarts > 0 ? 'plain' : 'quiet' },
       ),
     );

@@ -207,16 +207,22 @@ describe('boardModel', () => {
     );
   });
 
-  it('calls a claim that is missing a fault only where a pod lacks it', () => {
-    const view = appView(2);
-    for (const { volumes } of view.identities)
-      volumes[0].claim!.phase = 'Missing';
+  it('calls a claim that is missing a fault, unless it is made with the next pod', () => {
+    const view = appView(3);
+    for (const { name, volumes } of view.identities) {
+      volumes[0].claim = {
+        name: `${volumes[0].name}-${name}`,
+        phase: 'Missing',
+      };
+    }
     delete view.identities[1].pod;
+    delete view.identities[2].pod;
+    view.identities[2].volumes[0].claim!.name = 'shared';
     const tones = boardModel(view, t).identities.map(
       ({ cells }) =>
         cells.volumes!.find(({ key }) => key.endsWith('/claim'))?.tone,
     );
-    expect(tones).toEqual(['bad', 'busy']);
+    expect(tones).toEqual(['bad', 'busy', 'bad']);
   });
 
   it('says why it is not known how full a claim is', () => {

@@ -89,7 +89,7 @@ function ofClaim(
         ? t('board.volumes.claimMissing', { name: claim.name })
         : t('board.volumes.claim', { name: claim.name, phase: claim.phase }),
       { object, field: missing ? 'metadata.name' : 'status.phase' },
-      { tone: claimTone(claim, identity), detail: claim.why },
+      { tone: claimTone(volume, claim, identity), detail: claim.why },
     ),
   ];
   if (claim.why) {
@@ -146,15 +146,19 @@ function ofClaim(
   return facts;
 }
 
-function claimTone(claim: ClaimView, { pod }: IdentityView): Tone {
+function claimTone(
+  volume: string,
+  claim: ClaimView,
+  { name, pod }: IdentityView,
+): Tone {
   switch (claim.phase) {
     case 'Bound':
       return 'quiet';
     case 'Pending':
       return 'busy';
     case 'Missing':
-      // It is made with the pod.
-      return pod ? 'bad' : 'busy';
+      // That of a claim template, which has this name, is made with the pod.
+      return !pod && claim.name === `${volume}-${name}` ? 'busy' : 'bad';
     case 'Unknown':
       return 'unknown';
     default:
