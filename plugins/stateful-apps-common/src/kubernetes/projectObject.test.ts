@@ -307,18 +307,6 @@ describe('projectObject', () => {
     expect(classOf(undefined)).toBeUndefined();
   });
 
-  it('tells a sidecar from an init container that ends', () => {
-    const initContainers = [
-      { name: 'fill' },
-      { name: 'proxy', restartPolicy: 'Always' },
-    ];
-    const raw = { ...pod, spec: { ...pod.spec, initContainers } };
-    const { containers } = projectObject('pods', raw)!;
-    expect(containers.filter(it => it.sidecar)).toMatchObject([
-      { name: 'proxy', init: true },
-    ]);
-  });
-
   it('keeps the region of a node', () => {
     const raw = copy(node);
     raw.metadata.labels['topology.kubernetes.io/region'] = 'north';

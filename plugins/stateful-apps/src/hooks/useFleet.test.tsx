@@ -51,6 +51,8 @@ describe('useFleet', () => {
       return data?.items.map(({ id }) => parseAppId(id).name);
     };
     expect(await namesAfter(0)).toHaveLength(50);
+    // The change, which comes right behind the list, is told after a pause.
+    expect(await namesAfter(100)).toHaveLength(50);
     expect(await namesAfter(1_500)).not.toContain('app-200');
     expect(await namesAfter(5_000)).not.toContain('app-200');
     apps = apps.map(app => (app === apps[200] ? lost : app));
