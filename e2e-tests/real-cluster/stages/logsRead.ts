@@ -9,6 +9,7 @@ import { CLUSTER, namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { makeWhole } from './consulWhole';
 import { leaveNothingOpen } from './leaveNothingOpen';
+import { restartContainer } from './restartContainer';
 
 const SECOND = 1000;
 const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
@@ -36,12 +37,11 @@ export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
     whileReplaced(run, namespace, `${path}/events`, 'consul-1'),
   );
 
-  await makeWhole(run, app);
   await run.report.check('logs: those before the last restart', async () => {
-    await run.kubectl.exec(namespace, 'consul-2', ['kill', '1']);
-    return eventually(60 * SECOND, async () => {
+    const pod = await restartWithPreviousLog(run, app);
+    return eventually(20 * SECOND, async () => {
       const { entries } = await read('?previous=true');
-      await compare(run, namespace, 'consul-2', entries, ['--previous']);
+      await compare(run, namespace, pod, entries, ['--previous']);
       return `${entries.length} lines`;
     });
   });
@@ -52,6 +52,24 @@ export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
     'followers of a log',
     `/api/kubernetes/stateful-apps-gateway/v1/clusters/${CLUSTER}/namespaces/${namespace}/pods/consul-0/containers/consul/log?follow=true&previous=false&tailLines=1`,
   );
+}
+
+/**
+ * Restarts a server, and names one whose earlier container Kubernetes still has.
+ * A kubelet collects garbage once a minute and keeps one container that does not
+ * run: where the next one is just being started, that is the one it keeps.
+ */
+async function restartWithPreviousLog(
+  run: Run,
+  app: AppUnderTest,
+): Promise<string> {
+  for (const name of ['consul-2', 'consul-0']) {
+    await makeWhole(run, app);
+    const { status } = await restartContainer(run, app, name);
+    if (status.containerStatuses[0].lastState.terminated) return name;
+    run.report.say(`the kubelet has not kept the earlier container of ${name}`);
+  }
+  throw new Error('No kubelet keeps a container that has ended.');
 }
 
 /** Follows the logs while a pod gives way to another, whose lines must all come, each once. */
