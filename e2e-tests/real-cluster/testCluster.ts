@@ -128,7 +128,7 @@ function chooseStages(
 ): PlannedStage[] {
   const names =
     extent === 'full' ? SCENARIOS.map(({ name }) => name) : SMOKE_SCENARIOS;
-  const all = [...planStages(extent), ...planScenarios(names, recordings)];
+  const all = planStages(extent, planScenarios(names, recordings));
   const unknown = stages?.find(name => all.every(stage => stage.name !== name));
   if (unknown !== undefined) {
     const known = new Set(all.map(({ name }) => name));

@@ -6,11 +6,11 @@ export interface PlannedStage {
   /** As `--stages` names it; several may have one name. */
   name: string;
   /**
-   * `first`: while nothing else happens. `together`: beside others that leave
-   * nodes, storage and the API server alone. `alone`: it takes these, which are
-   * everybody's, or needs the processors to itself.
+   * `together`: beside its neighbours in the plan that leave nodes, storage and
+   * the API server alone, too. `alone`: it takes these, which are everybody's, or
+   * needs the processors to itself.
    */
-  when: 'first' | 'together' | 'alone';
+  when: 'together' | 'alone';
   /** Apps that have to be there; no two stages that run together have the same. */
   apps: readonly AppUnderTest[];
   /** One after the other; where one fails, the next ones are tried all the same. */

@@ -60,28 +60,28 @@ const EVERY_CONSUL = [
 const ONE_OF_EACH = ['AccessPrevented', 'MissingIndex'];
 
 const FIRST: readonly PlannedStage[] = [
-  { name: 'steady', when: 'first', apps: EVERY_APP, steps: [allSteady] },
+  { name: 'steady', when: 'alone', apps: EVERY_APP, steps: [allSteady] },
   {
     name: 'read-only',
-    when: 'first',
+    when: 'alone',
     apps: READ_ONLY_APPS,
     steps: [readOnly],
   },
-  { name: 'fleet', when: 'first', apps: [], steps: [fleetListed] },
-  { name: 'start', when: 'first', apps: [web], steps: [startedWithKubeconfig] },
-  { name: 'rights', when: 'first', apps: [web], steps: [forbiddenKinds] },
-  { name: 'streams', when: 'first', apps: [web], steps: [abortedStreams] },
+  { name: 'fleet', when: 'alone', apps: [], steps: [fleetListed] },
+  { name: 'start', when: 'alone', apps: [web], steps: [startedWithKubeconfig] },
+  { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
+  { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
   {
     name: 'logs',
-    when: 'first',
+    when: 'alone',
     apps: [consul],
     steps: [run => logsRead(run, consul)],
   },
   // Late, as it takes a minute until the use of a new volume is known.
-  { name: 'disk-use', when: 'first', apps: EVERY_APP, steps: [allDiskUse] },
+  { name: 'disk-use', when: 'alone', apps: EVERY_APP, steps: [allDiskUse] },
   {
     name: 'at-once',
-    when: 'first',
+    when: 'alone',
     apps: [web],
     steps: [run => shownAtOnce(run, web)],
   },
@@ -94,7 +94,7 @@ const SERVER_CAME_BACK: PlannedStage = {
   steps: [serverCameBack],
 };
 
-const SMOKE: readonly PlannedStage[] = [
+const SMOKE_TOGETHER: readonly PlannedStage[] = [
   together('create', [run => createApps(run, 'smoke'), removeCreated]),
   lossesOf(web, [run => podDeleted(run, web, 1, 'gracefully'), rolloutHeld]),
   lossesOf(consul, [
@@ -109,6 +109,9 @@ const SMOKE: readonly PlannedStage[] = [
   ]),
   together('conditions', [run => conditionsTold(run, ONE_OF_EACH)]),
   together('repair-refused', [quorumRepairRefused]),
+];
+
+const SMOKE_ALONE: readonly PlannedStage[] = [
   alone('storage', [storageOff]),
   alone('node-stopped', [
     run => nodeStopped(run, [web, consul, consulPersistent], 'stop'),
@@ -147,12 +150,12 @@ const FULL: readonly PlannedStage[] = [
     rolloutHeld,
     scaledDown,
   ]),
+  together('create', [run => createApps(run, 'full'), removeCreated]),
   together('repair-in-place', [repairedInPlace]),
   together('conditions', [conditionsTold]),
   together('foreign-manifests', [foreignManifests]),
   together('repair-refused', [quorumRepairRefused]),
   together('repair-in-browser', [repairedInBrowser]),
-  together('create', [run => createApps(run, 'full'), removeCreated]),
   // Where others take all processors, it is the machine that is measured.
   {
     name: 'against-expert',
@@ -192,9 +195,18 @@ const FULL: readonly PlannedStage[] = [
   },
 ];
 
-/** All stages of a run but the scenarios of failures. */
-export function planStages(extent: 'smoke' | 'full'): PlannedStage[] {
-  return [...FIRST, ...(extent === 'full' ? FULL : SMOKE)];
+/**
+ * All stages of a run, in their order. In a full run the scenarios come when the
+ * other apps are gone: some are races between a leave and its grace period, or
+ * an election and a pod's start, which a loaded machine decides in ways of its own.
+ */
+export function planStages(
+  extent: 'smoke' | 'full',
+  scenarios: readonly PlannedStage[],
+): PlannedStage[] {
+  return extent === 'full'
+    ? [...FIRST, ...FULL, ...scenarios]
+    : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE];
 }
 
 function together(name: string, steps: Step[]): PlannedStage {

@@ -11,7 +11,7 @@ const MOST_LOAD_PER_CORE = 15;
 const LOAD_EVERY_MS = 5_000;
 
 /**
- * Plays stages, those together that can be, and never stops at one that fails.
+ * Plays stages in their order, and never stops at one that fails.
  * Once `signal` is aborted no step begins: what it made would stay.
  */
 export async function playStages(
@@ -19,20 +19,13 @@ export async function playStages(
   stages: readonly PlannedStage[],
   signal: AbortSignal,
 ): Promise<void> {
-  const those = (when: PlannedStage['when']) =>
-    stages.filter(stage => stage.when === when);
-  for (const stage of those('first')) await play(run, stage, signal);
-  await playTogether(run, those('together'), signal);
-  for (const stage of those('alone')) await play(run, stage, signal);
-}
-
-async function playTogether(
-  run: Run,
-  stages: readonly PlannedStage[],
-  signal: AbortSignal,
-): Promise<void> {
   const playing = new Set<Promise<unknown>>();
   for (const stage of stages) {
+    if (stage.when === 'alone') {
+      await Promise.all(playing);
+      await play(run, stage, signal);
+      continue;
+    }
     if (playing.size >= AT_ONCE) await Promise.race(playing);
     // The load is an average: it takes a while to tell of the last one that began.
     while (playing.size > 0 && !signal.aborted) {
