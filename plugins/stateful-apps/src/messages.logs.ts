@@ -23,7 +23,8 @@ export const logsMessages = {
   following: 'New lines appear at the end.',
   paused: 'Paused: the lines stay as they are.',
   empty: 'No container of this app has written anything yet.',
-  noneBefore: 'No container of this app has been restarted.',
+  noneBefore:
+    'There is no earlier log: no container has been restarted, or its node has cleared the old one away.',
   noMatch: 'No line matches.',
   unreadable: '{{names}} cannot be read: {{message}}',
   started: 'container {{container}} started',

@@ -1016,6 +1016,9 @@ components:
         uid: { type: string }
         phase: { enum: [Pending, Bound, Lost, Unknown, Missing] }
         why: { type: string }
+        comesWithPod:
+          description: It is missing, and that is no fault, as Kubernetes makes it with the next pod.
+          type: boolean
         requestedBytes:
           description: Left out where it is what the claim has.
           allOf: [{ $ref: '#/components/schemas/Count' }]

@@ -63,6 +63,8 @@ export interface ClaimView {
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown' | 'Missing';
   /** Why it is not bound. */
   why?: string;
+  /** It is missing, and that is no fault: Kubernetes makes it with the next pod. */
+  comesWithPod?: boolean;
   /** Left out where it is what the claim has. */
   requestedBytes?: number;
   actualBytes?: number;

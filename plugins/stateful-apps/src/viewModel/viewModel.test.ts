@@ -215,9 +215,7 @@ describe('boardModel', () => {
         phase: 'Missing',
       };
     }
-    delete view.identities[1].pod;
-    delete view.identities[2].pod;
-    view.identities[2].volumes[0].claim!.name = 'shared';
+    view.identities[1].volumes[0].claim!.comesWithPod = true;
     const tones = boardModel(view, t).identities.map(
       ({ cells }) =>
         cells.volumes!.find(({ key }) => key.endsWith('/claim'))?.tone,

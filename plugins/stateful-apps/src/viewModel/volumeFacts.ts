@@ -38,17 +38,12 @@ export function volumeFacts(
     ];
   }
   return identity.volumes.flatMap(volume => [
-    ...ofVolume(volume, identity, t),
+    ...ofVolume(volume, object, t),
     ...(identity.pod ? ofUnknownUsage(volume, object, usageUnknown, t) : []),
   ]);
 }
 
-function ofVolume(
-  volume: VolumeView,
-  identity: IdentityView,
-  t: Translate,
-): Fact[] {
-  const object = `Pod/${identity.name}`;
+function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
   const { name } = volume;
   const facts = [
     createFact(
@@ -70,16 +65,11 @@ function ofVolume(
       { tone: SURVIVAL_TONES[volume.survival], detail: volume.sentence },
     ),
   ];
-  if (volume.claim) facts.push(...ofClaim(name, volume.claim, identity, t));
+  if (volume.claim) facts.push(...ofClaim(name, volume.claim, t));
   return [...facts, ...ofUsage(volume, object, t)];
 }
 
-function ofClaim(
-  volume: string,
-  claim: ClaimView,
-  identity: IdentityView,
-  t: Translate,
-): Fact[] {
+function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
   const object = `PersistentVolumeClaim/${claim.name}`;
   const missing = claim.phase === 'Missing';
   const facts = [
@@ -89,7 +79,7 @@ function ofClaim(
         ? t('board.volumes.claimMissing', { name: claim.name })
         : t('board.volumes.claim', { name: claim.name, phase: claim.phase }),
       { object, field: missing ? 'metadata.name' : 'status.phase' },
-      { tone: claimTone(volume, claim, identity), detail: claim.why },
+      { tone: claimTone(claim), detail: claim.why },
     ),
   ];
   if (claim.why) {
@@ -146,19 +136,14 @@ function ofClaim(
   return facts;
 }
 
-function claimTone(
-  volume: string,
-  claim: ClaimView,
-  { name, pod }: IdentityView,
-): Tone {
+function claimTone(claim: ClaimView): Tone {
   switch (claim.phase) {
     case 'Bound':
       return 'quiet';
     case 'Pending':
       return 'busy';
     case 'Missing':
-      // That of a claim template, which has this name, is made with the pod.
-      return !pod && claim.name === `${volume}-${name}` ? 'busy' : 'bad';
+      return claim.comesWithPod ? 'busy' : 'bad';
     case 'Unknown':
       return 'unknown';
     default:

@@ -1,8 +1,34 @@
-import { PodVolumeFacts, VolumeMountFacts, VolumeView } from '../../model';
+import {
+  ClaimView,
+  PodVolumeFacts,
+  VolumeMountFacts,
+  VolumeView,
+} from '../../model';
 import { AssessContext, IdentitySlot, hasData, whyUnknown } from '../context';
 import { claimSurvival } from './claimSurvival';
 import { claimView } from './claimView';
 import { sourceSurvival } from './sourceSurvival';
+
+function absentClaim(
+  context: AssessContext,
+  slot: IdentitySlot,
+  volume: string,
+): Pick<ClaimView, 'phase' | 'comesWithPod'> & { why: string } {
+  if (!hasData(context, 'persistentvolumeclaims')) {
+    const why = `Not known: ${whyUnknown(context, 'persistentvolumeclaims')}.`;
+    return { phase: 'Unknown', why };
+  }
+  const hasTemplate = context.set.claimTemplates.some(
+    ({ name }) => name === volume,
+  );
+  return hasTemplate && !slot.pod
+    ? {
+        phase: 'Missing',
+        why: 'The claim is made with the next pod.',
+        comesWithPod: true,
+      }
+    : { phase: 'Missing', why: 'The claim does not exist.' };
+}
 
 function addClaim(
   context: AssessContext,
@@ -17,17 +43,11 @@ function addClaim(
     Object.assign(view, claimSurvival(context, claim));
     return;
   }
-  const known = hasData(context, 'persistentvolumeclaims');
-  const missing = slot.pod
-    ? 'The claim does not exist.'
-    : 'The claim is made with the next pod.';
-  const why = known
-    ? missing
-    : `Not known: ${whyUnknown(context, 'persistentvolumeclaims')}.`;
-  view.claim = { name: claimName, phase: known ? 'Missing' : 'Unknown', why };
+  const absent = absentClaim(context, slot, view.name);
+  view.claim = { name: claimName, ...absent };
   if (view.source === 'ephemeral') return;
   view.survival = 'unknown';
-  view.sentence = why;
+  view.sentence = absent.why;
 }
 
 function addUsage(
