@@ -7,6 +7,7 @@ import {
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { StatefulAppsClient, statefulAppsApiRef } from '../api';
+import { LeanStyles } from './LeanStyles';
 
 /** Renders an element with the real API client, below an entity if one is given. */
 export function renderWithBackend(
@@ -19,11 +20,13 @@ export function renderWithBackend(
     fetchApi: { fetch: (input, init) => fetch(input, init) },
   });
   return renderInTestApp(
-    entity ? (
-      <EntityProvider entity={entity}>{element}</EntityProvider>
-    ) : (
-      element
-    ),
+    <LeanStyles>
+      {entity ? (
+        <EntityProvider entity={entity}>{element}</EntityProvider>
+      ) : (
+        element
+      )}
+    </LeanStyles>,
     {
       apis: [
         [statefulAppsApiRef, client],
