@@ -8,8 +8,10 @@ const IMAGES = join(__dirname, '..', '..', '..', 'docs', 'images');
 /** What the standard asks of a page; of its content axe's advice is asked, too. */
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
-/** Backstage's log has lines of 20 px, and WCAG 2.2 wants targets of 24: they are held to axe's default rules alone. */
-const LINE_NUMBERS = 'a[href^="#line-"]';
+/** Backstage's log has lines of 20 px, and WCAG 2.2 wants targets of 24. */
+const LINE_NUMBER = /^<a [^>]*href="#line-/;
+
+const CONTENT = 'main, [role=main]';
 
 interface Fixtures {
   /** Opens a path of the app as the guest. */
@@ -26,6 +28,25 @@ async function signIn(page: Page) {
   // A pointer would stay where it was, over whatever the next page has there.
   await enter.press('Enter');
   await expect(enter).toHaveCount(0);
+}
+
+/** What axe's rules with these tags find in a part of the page, or in all of it. */
+async function violations(page: Page, tags: string[], part?: string) {
+  const axe = new AxeBuilder({ page })
+    // To describe all that is right takes longer than to check it.
+    .options({ resultTypes: ['violations'] })
+    .withTags(tags)
+    // Without a second page for each check, which only frames of other origins need.
+    .setLegacyMode();
+  const results = await (part ? axe.include(part) : axe).analyze();
+  return results.violations.flatMap(({ id, help, nodes }) =>
+    nodes
+      .filter(({ html }) => !(id === 'target-size' && LINE_NUMBER.test(html)))
+      .map(
+        ({ html, failureSummary }) =>
+          `${id}: ${help}\n  ${html}\n  ${failureSummary}`,
+      ),
+  );
 }
 
 /** A test with a guest in the browser. It fails when the browser's console shows an error. */
@@ -56,18 +77,10 @@ export const test = base.extend<Fixtures>({
 
   expectAccessible: async ({ page }, use) => {
     await use(async part => {
-      const axe = () => new AxeBuilder({ page });
-      const wcag = axe().withTags(WCAG).exclude(LINE_NUMBERS);
-      const whole = await (part ? wcag.include(part) : wcag).analyze();
-      const content = await axe()
-        .include(part ?? 'main, [role=main]')
-        .analyze();
-      const found = [...whole.violations, ...content.violations].map(
-        ({ id, help, nodes }) =>
-          `${id}: ${help}\n${nodes
-            .map(({ html, failureSummary }) => `  ${html}\n  ${failureSummary}`)
-            .join('\n')}`,
-      );
+      const found = [
+        ...(await violations(page, WCAG, part)),
+        ...(await violations(page, ['best-practice'], part ?? CONTENT)),
+      ];
       expect(found, 'what axe finds').toEqual([]);
     });
   },
