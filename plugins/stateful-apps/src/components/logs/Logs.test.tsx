@@ -86,6 +86,13 @@ describe('Logs', () => {
         .replace(`${PREFIX}`, '…'),
     );
   }
+  /** What the stream brings is drawn after a pause. */
+  const linesOnceThereAre = (count: number) =>
+    waitFor(async () => {
+      const all = await lines();
+      expect(all).toHaveLength(count);
+      return all;
+    });
   const followed = (backend: FakeBackend) =>
     waitFor(() =>
       expect(backend.streamsAsked).toContain(
@@ -115,7 +122,7 @@ describe('Logs', () => {
       // It took longer on its way.
       entry('consul-0', 4, 'late'),
     );
-    expect((await lines()).slice(3)).toEqual([
+    expect((await linesOnceThereAre(6)).slice(3)).toEqual([
       'consul-0 late',
       'consul-1 container consul ended: OOMKilled',
       'consul-1 container consul started',
@@ -172,10 +179,11 @@ describe('Logs', () => {
     await user.click(within(section).getByRole('button', { name: 'Pause' }));
     expect(within(section).getByRole('status')).toHaveTextContent(/^Paused/);
     await write(entry('consul-0', 7, 'one'), entry('consul-1', 8, 'two'));
+    const resume = await within(section).findByRole('button', {
+      name: 'Resume, 2 new lines',
+    });
     expect(await lines()).toHaveLength(3);
-    await user.click(
-      within(section).getByRole('button', { name: 'Resume, 2 new lines' }),
-    );
+    await user.click(resume);
     expect((await lines()).slice(3)).toEqual(['consul-0 one', 'consul-1 two']);
   });
 
@@ -194,10 +202,8 @@ describe('Logs', () => {
     scrollTo(800);
     scrollTo(300);
     await write(entry('consul-0', 7, 'one'));
+    await within(section).findByRole('button', { name: 'Resume, 1 new line' });
     expect(await lines()).toHaveLength(3);
-    expect(
-      within(section).getByRole('button', { name: 'Resume, 1 new line' }),
-    ).toBeInTheDocument();
     scrollTo(800);
     expect(await lines()).toHaveLength(4);
     // The end stays in sight.
@@ -219,7 +225,7 @@ describe('Logs', () => {
         'logs',
       ),
     );
-    const [gap, after] = (await lines()).slice(3);
+    const [gap, after] = (await linesOnceThereAre(5)).slice(3);
     expect(gap).toMatch(/1234 lines left out/);
     expect(after).toBe('consul-0 after it');
   });
