@@ -56,4 +56,18 @@ describe('gatherInputs', () => {
     expect(inputs.persistentVolumes).toHaveLength(4);
     expect(inputs.persistentVolumes).toContain(kept);
   });
+
+  it('knows a claim that all pods share while there is no pod', () => {
+    const shared = { ...claims[0], uid: 'shared', name: 'shared' };
+    const templateVolumes = [
+      { name: 'pages', source: 'persistentVolumeClaim', claimName: 'shared' },
+    ];
+    const inputs = gatheredOf({
+      ...recorded,
+      statefulSet: { ...recorded.statefulSet, templateVolumes },
+      pods: [],
+      claims: [shared],
+    });
+    expect(inputs.claims).toEqual([shared]);
+  });
 });

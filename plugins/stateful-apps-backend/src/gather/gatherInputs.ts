@@ -99,13 +99,12 @@ function claimsOf(
 ): ClaimFacts[] {
   const claims = new Map<string, ClaimFacts>();
   for (const claim of store.claimsNamedAfter(set)) claims.set(claim.uid, claim);
-  for (const pod of pods) {
-    for (const { claimName } of pod.volumes) {
-      const claim =
-        claimName &&
-        store.find('persistentvolumeclaims', claimName, set.namespace);
-      if (claim) claims.set(claim.uid, claim);
-    }
+  const mounted = [...pods.flatMap(pod => pod.volumes), ...set.templateVolumes];
+  for (const { claimName } of mounted) {
+    const claim =
+      claimName &&
+      store.find('persistentvolumeclaims', claimName, set.namespace);
+    if (claim) claims.set(claim.uid, claim);
   }
   return [...claims.values()];
 }

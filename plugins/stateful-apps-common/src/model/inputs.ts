@@ -121,7 +121,7 @@ export interface AppInputs {
   pods: PodFacts[];
   /** Pods of others that stand under the names of identities which have none. */
   namesakes?: readonly PodFacts[];
-  /** Claims in the set's namespace that its pods use or that carry the names its claim templates give. */
+  /** Claims in the set's namespace that its pods or its pod template name, or that carry the names its claim templates give. */
   claims: ClaimFacts[];
   /** Persistent volumes that those claims are bound to, and those left by claims that are gone. */
   persistentVolumes: PersistentVolumeFacts[];

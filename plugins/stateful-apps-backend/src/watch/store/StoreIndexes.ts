@@ -6,6 +6,7 @@ import {
   FactsByResource,
   PersistentVolumeFacts,
   PodFacts,
+  PodVolumeFacts,
   ResourceName,
   StatefulSetFacts,
   StorageClassFacts,
@@ -38,13 +39,13 @@ export class StoreIndexes {
   readonly podsByNode = new Index<PodFacts>(pod =>
     pod.nodeName ? [pod.nodeName] : [],
   );
-  readonly podsByClaim = new Index<PodFacts>(pod => {
-    const names = new Set<string>();
-    for (const { claimName } of pod.volumes) {
-      if (claimName) names.add(objectKey(pod.namespace, claimName));
-    }
-    return [...names];
-  });
+  readonly podsByClaim = new Index<PodFacts>(pod =>
+    claimKeys(pod.namespace, pod.volumes),
+  );
+  /** By the claims that their pod templates name, which all their pods share. */
+  readonly setsByClaim = new Index<StatefulSetFacts>(set =>
+    claimKeys(set.namespace, set.templateVolumes),
+  );
   readonly setsByNamespace = new Index<StatefulSetFacts>(set => [
     set.namespace ?? '',
   ]);
@@ -94,6 +95,7 @@ export class StoreIndexes {
         return [
           this.setsByNamespace,
           this.setsByService,
+          this.setsByClaim,
           this.setsByClaimStem,
           this.setsByClass,
         ];
@@ -132,6 +134,14 @@ export class StoreIndexes {
       ? [...named, ...this.setsByClass.get(DEFAULT_CLASS)]
       : named;
   }
+}
+
+function claimKeys(
+  namespace: string | undefined,
+  volumes: readonly PodVolumeFacts[],
+): string[] {
+  const names = new Set(volumes.flatMap(({ claimName }) => claimName ?? []));
+  return [...names].map(name => objectKey(namespace, name));
 }
 
 /** `data-consul` of `data-consul-0`; undefined where the name does not end in an ordinal. */

@@ -116,6 +116,19 @@ describe('applyEvent', () => {
     ]);
   });
 
+  it('tells a set without pods of a claim that its pod template names', () => {
+    const db = statefulSet('db');
+    const volumes = [
+      { name: 'pages', persistentVolumeClaim: { claimName: 'shared' } },
+    ];
+    const template = { spec: { containers: [], volumes } };
+    put('statefulsets', { ...db, spec: { ...db.spec, template } });
+    expect(put('persistentvolumeclaims', { metadata: meta('shared') })).toEqual(
+      ['db-uid'],
+    );
+    expect(remove('persistentvolumeclaims', 'shared-uid')).toEqual(['db-uid']);
+  });
+
   it('finds the claims of a set by the names its templates give, of any ordinal', () => {
     const claim = (name: string) => ({
       metadata: meta(name),

@@ -119,10 +119,12 @@ function byClaim(
   namespace: string | undefined,
   name: string,
 ): string[] {
-  const { podsByClaim, setsByClaimStem } = store.indexes;
+  const { podsByClaim, setsByClaim, setsByClaimStem } = store.indexes;
+  const key = objectKey(namespace, name);
   const stem = objectKey(namespace, name.replace(/-\d+$/, ''));
   return [
-    ...ownersOf(podsByClaim.get(objectKey(namespace, name))),
+    ...ownersOf(podsByClaim.get(key)),
+    ...uidsOf(setsByClaim.get(key)),
     ...uidsOf(setsByClaimStem.get(stem)),
   ];
 }
