@@ -69,6 +69,11 @@ export const LOSSES: readonly Scenario[] = [
     data: 'container',
     steps: [lose('follower-1'), watch(14), lose('leader'), watch(90)],
     tells: [tell('Healing', 5), tell('QuorumLost', 10, 14)],
+    // Autopilot looks every 10 s, and may not have removed the first one yet.
+    otherwise: {
+      steps: [lose('follower-1'), watch(4), lose('leader'), watch(90)],
+      tells: [tell('Healing', 5), tell('QuorumLost', 10, 4)],
+    },
   },
   {
     name: 'all-lost',
