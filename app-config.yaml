@@ -48,6 +48,8 @@ backend:
         level: warn
       - matchers: { message: '/^Created new signing key/' }
         level: warn
+      - matchers: { plugin: search }
+        level: warn
   database:
     client: better-sqlite3
     connection: ':memory:'
@@ -90,6 +92,15 @@ catalog:
         - allow: [Template]
     - type: file
       target: ../../catalog-info.yaml
+
+search:
+  collators:
+    catalog:
+      # The first index may be made before the catalog has anything, and search fails until the next one.
+      schedule:
+        frequency: { seconds: 30 }
+        timeout: { minutes: 1 }
+        initialDelay: { seconds: 10 }
 
 techdocs:
   builder: local

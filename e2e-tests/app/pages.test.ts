@@ -1,4 +1,5 @@
-import { Locator } from '@playwright/test';
+import { Locator, Page } from '@playwright/test';
+import { signIn } from '../real-cluster/backend/signIn';
 import { expect, test } from './support/test';
 
 interface Visit {
@@ -39,7 +40,27 @@ const COLOR_SCHEMES = ['light', 'dark'] as const;
 /** The search page also counts pages of the documentation, which this app does not index. */
 const NOT_INDEXED = '/api/search/query?term=&types%5B0%5D=techdocs';
 
+/** The app follows the system's theme without a reload; colours that fade belong to neither. */
+async function switchTo(page: Page, colorScheme: 'light' | 'dark') {
+  await page.emulateMedia({ colorScheme });
+  const body = page.locator('body');
+  await expect(body).toHaveAttribute('data-theme-mode', colorScheme);
+  await page.waitForFunction(() =>
+    document.getAnimations().every(each => !(each instanceof CSSTransition)),
+  );
+}
+
 test.describe('axe finds nothing', () => {
+  test.beforeAll('the catalog can be searched', async ({ baseURL }) => {
+    const headers = { authorization: `Bearer ${await signIn(baseURL!)}` };
+    const query = `${baseURL}/api/search/query?types[0]=software-catalog`;
+    await expect
+      .poll(async () => (await fetch(query, { headers })).status, {
+        timeout: 75_000,
+      })
+      .toBe(200);
+  });
+
   for (const { path, shows } of VISITS) {
     test(`on ${path}`, async ({
       open,
@@ -47,9 +68,9 @@ test.describe('axe finds nothing', () => {
       expectAccessible,
       browserErrors,
     }) => {
+      await open(path);
       for (const colorScheme of COLOR_SCHEMES) {
-        await page.emulateMedia({ colorScheme });
-        await open(path);
+        await switchTo(page, colorScheme);
         await expect(
           page.getByRole('main').getByText(shows).first(),
         ).toBeVisible();
@@ -74,9 +95,9 @@ test.describe('axe finds nothing', () => {
   });
 
   test('where somebody signs in', async ({ page, expectAccessible }) => {
+    await page.goto('/');
     for (const colorScheme of COLOR_SCHEMES) {
-      await page.emulateMedia({ colorScheme });
-      await page.goto('/');
+      await switchTo(page, colorScheme);
       await expect(page.getByRole('button', { name: 'Enter' })).toBeVisible();
       await expectAccessible();
     }
