@@ -7,6 +7,8 @@ import { run } from '../lib/run.mjs';
 import { say } from '../lib/say.mjs';
 
 const NAMES = [
+  // It is what Playwright downloads, too, and builds no window for each test.
+  'chromium-headless-shell',
   'chromium',
   'chromium-browser',
   'google-chrome',

@@ -65,6 +65,8 @@ async function unitTests() {
       'repo',
       'test',
       '--maxWorkers=2',
+      // A worker that is started anew reads and compiles every module again.
+      '--workerIdleMemoryLimit=2000M',
       '--json',
       `--outputFile=${file}`,
     ],

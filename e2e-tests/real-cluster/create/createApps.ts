@@ -29,10 +29,12 @@ export async function createApps(
   const told = await appCreated(run, smoke.consulSecured);
   await consulGuarded(run, smoke.consulSecured, told);
   await consulReadToken(run, smoke.consulSecured);
-  await consulRepairToken(run, smoke.consulSecured);
-  if (extent === 'full') await guardedRepaired(run, smoke.consulSecured);
-  for (const rendered of Object.values(creations.rendered)) {
-    await renderedSame(run, rendered);
+  if (extent === 'full') {
+    await consulRepairToken(run, smoke.consulSecured);
+    await guardedRepaired(run, smoke.consulSecured);
+    for (const rendered of Object.values(creations.rendered)) {
+      await renderedSame(run, rendered);
+    }
   }
   await appCreated(run, smoke.consulCourse);
   await healthTold(run, creations);
