@@ -1,4 +1,5 @@
 import { createBackend } from '@backstage/backend-defaults';
+import { catalogModuleStatefulAppsAnnotations } from '@stateful-apps/backstage-plugin-catalog-backend-module';
 import { permissionPolicy } from './permissionPolicy';
 
 const backend = createBackend();
@@ -32,6 +33,7 @@ backend.add(
   import('@stateful-apps/backstage-plugin-kubernetes-backend-module'),
 );
 backend.add(import('@stateful-apps/backstage-plugin-catalog-backend-module'));
+backend.add(catalogModuleStatefulAppsAnnotations);
 backend.add(import('@stateful-apps/backstage-plugin-backend'));
 backend.add(
   import('@stateful-apps/backstage-plugin-scaffolder-backend-module'),

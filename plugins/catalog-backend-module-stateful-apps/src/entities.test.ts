@@ -94,12 +94,14 @@ describe('components of StatefulSets in a catalog', () => {
 
   afterEach(() => backend.stop());
 
-  async function ownerOf(name: string): Promise<string | undefined> {
+  async function component(name: string): Promise<Partial<Entity>> {
     const { body } = await request(backend.server)
       .get(`/api/catalog/entities/by-name/component/default/${name}`)
       .set('Authorization', mockCredentials.service.header());
-    return (body as Entity).spec?.owner as string | undefined;
+    return body;
   }
+
+  const ownerOf = async (name: string) => (await component(name)).spec?.owner;
 
   /** Has the catalog read the sets again and again. */
   async function until(holds: () => Promise<boolean>): Promise<void> {
@@ -117,19 +119,7 @@ describe('components of StatefulSets in a catalog', () => {
     };
   }
 
-  it('come and go with their sets, and go only from a whole answer', async () => {
-    items = [described('pages'), described('sites')];
-    await until(async () => (await ownerOf('sites')) === MALLORY);
-    complete = false;
-    items = [described('news')];
-    await until(async () => (await ownerOf('news')) === MALLORY);
-    expect(await ownerOf('pages')).toBe(MALLORY);
-    complete = true;
-    await until(async () => (await ownerOf('pages')) === undefined);
-    expect(await ownerOf('news')).toBe(MALLORY);
-  });
-
-  it('never replace one that the catalog has from elsewhere', async () => {
+  async function addShop(spec: Entity['spec'] = {}): Promise<void> {
     await other.applyMutation({
       type: 'full',
       entities: [
@@ -148,14 +138,39 @@ describe('components of StatefulSets in a catalog', () => {
               type: 'service',
               lifecycle: 'production',
               owner: 'group:default/shop',
+              ...spec,
             },
           },
         },
       ],
     });
+  }
+
+  it('come and go with their sets, and go only from a whole answer', async () => {
+    items = [described('pages'), described('sites')];
+    await until(async () => (await ownerOf('sites')) === MALLORY);
+    complete = false;
+    items = [described('news')];
+    await until(async () => (await ownerOf('news')) === MALLORY);
+    expect(await ownerOf('pages')).toBe(MALLORY);
+    complete = true;
+    await until(async () => (await ownerOf('pages')) === undefined);
+    expect(await ownerOf('news')).toBe(MALLORY);
+  });
+
+  it('never replace one that the catalog has from elsewhere', async () => {
+    await addShop();
     await until(async () => (await ownerOf('shop')) !== undefined);
     items = [described('shop'), described('pages')];
     await until(async () => (await ownerOf('pages')) === MALLORY);
     expect(await ownerOf('shop')).toBe('group:default/shop');
+  });
+
+  it('leave the relations of other entities as they are', async () => {
+    await addShop({ owner: 'system:default/market' });
+    await until(async () => (await ownerOf('shop')) !== undefined);
+    expect((await component('shop')).relations).toMatchObject([
+      { type: 'ownedBy', targetRef: 'system:default/market' },
+    ]);
   });
 });

@@ -1,6 +1,7 @@
 /**
- * Declares the annotations of stateful apps to the catalog.
+ * Gives the catalog the components of stateful apps, and declares their annotations.
  *
  * @packageDocumentation
  */
+export { catalogModuleStatefulAppsAnnotations } from './catalogModuleStatefulAppsAnnotations';
 export { catalogModuleStatefulApps as default } from './module';

@@ -3,20 +3,16 @@ import {
   createBackendModule,
   readSchedulerServiceTaskScheduleDefinitionFromConfig,
 } from '@backstage/backend-plugin-api';
-import { CatalogModelSources } from '@backstage/catalog-model/alpha';
 import {
   catalogProcessingExtensionPoint,
   catalogServiceRef,
 } from '@backstage/plugin-catalog-node';
-import { catalogModelExtensionPoint } from '@backstage/plugin-catalog-node/alpha';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { StatefulAppsEntityProvider } from './StatefulAppsEntityProvider';
-import { statefulAppsModelLayer } from './statefulAppsModelLayer';
 
 /**
- * Declares the annotations of stateful apps to the catalog and, where
- * `catalog.providers.statefulApps` says so, gives it the components that
- * StatefulSets describe.
+ * Gives the catalog the components that StatefulSets describe, where
+ * `catalog.providers.statefulApps` says so.
  *
  * @public
  */
@@ -31,14 +27,10 @@ export const catalogModuleStatefulApps = createBackendModule({
         catalog: catalogServiceRef,
         config: coreServices.rootConfig,
         logger: coreServices.logger,
-        model: catalogModelExtensionPoint,
         processing: catalogProcessingExtensionPoint,
         scheduler: coreServices.scheduler,
       },
-      async init({ config, model, processing, scheduler, ...deps }) {
-        model.addModelSource(
-          CatalogModelSources.static([statefulAppsModelLayer]),
-        );
+      async init({ config, processing, scheduler, ...deps }) {
         const schedule = config.getOptionalConfig(
           'catalog.providers.statefulApps.schedule',
         );

@@ -4,15 +4,15 @@ import {
 } from '@backstage/backend-test-utils';
 import catalogPlugin from '@backstage/plugin-catalog-backend';
 import request from 'supertest';
-import catalogModuleStatefulApps from '.';
+import { catalogModuleStatefulAppsAnnotations } from '.';
 
 // A whole backend starts.
 jest.setTimeout(60_000);
 
-describe('catalogModuleStatefulApps', () => {
+describe('catalogModuleStatefulAppsAnnotations', () => {
   it('lets the catalog describe our annotation beside its own model', async () => {
     const { server } = await startTestBackend({
-      features: [catalogPlugin, catalogModuleStatefulApps],
+      features: [catalogPlugin, catalogModuleStatefulAppsAnnotations],
     });
     const { status, body } = await request(server)
       .post(
