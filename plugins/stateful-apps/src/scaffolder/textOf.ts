@@ -1,5 +1,6 @@
 import { ApiHolder } from '@backstage/core-plugin-api';
 import { translationApiRef } from '@backstage/core-plugin-api/alpha';
+import { asTranslate } from '../asTranslate';
 import { Translate } from '../Translate';
 import { statefulAppsTranslationRef } from '../translation';
 
@@ -15,5 +16,5 @@ export function textOf(apis: ApiHolder): Translate {
   if (!snapshot?.ready) {
     throw new Error('The texts of the plugin are not loaded. Try again.');
   }
-  return snapshot.t;
+  return asTranslate(snapshot.t);
 }

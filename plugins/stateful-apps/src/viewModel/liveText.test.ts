@@ -3,6 +3,7 @@ import { AppStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import { appView } from '../__testUtils__/appView';
 import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { StatefulAppsApi } from '../api';
+import { asTranslate } from '../asTranslate';
 import { statefulAppsTranslationRef } from '../translation';
 import { liveText } from './liveText';
 import { appSource } from '../hooks/appSource';
@@ -14,7 +15,7 @@ const snapshot = mockApis
   .translation()
   .getTranslation(statefulAppsTranslationRef);
 if (!snapshot.ready) throw new Error('The English text is there at once');
-const { t } = snapshot;
+const t = asTranslate(snapshot.t);
 
 describe('liveText', () => {
   // The browser's clock begins at 1970: what the backend's says must not matter.

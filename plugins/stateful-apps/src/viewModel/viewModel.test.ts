@@ -8,6 +8,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { appView, consulView } from '../__testUtils__/appView';
 import { identityView } from '../__testUtils__/identityView';
 import { consulQuorumLost } from '../__testUtils__/scenes';
+import { asTranslate } from '../asTranslate';
 import { statefulAppsTranslationRef } from '../translation';
 import { boardModel } from './boardModel';
 import { failureModel } from './failureModel';
@@ -24,7 +25,7 @@ const snapshot = mockApis
   .translation()
   .getTranslation(statefulAppsTranslationRef);
 if (!snapshot.ready) throw new Error('The English text is there at once');
-const { t } = snapshot;
+const t = asTranslate(snapshot.t);
 
 describe('visibleText', () => {
   it('spells out what deceives the eye, and leaves the rest', () => {
