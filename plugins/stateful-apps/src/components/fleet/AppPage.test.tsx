@@ -54,6 +54,7 @@ describe('AppPage', () => {
   it('follows the app that its address names', async () => {
     const { backend } = show('/east%2F1/course/orphan');
     await screen.findByRole('table', { name: 'Identities of orphan' });
+    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
     expect(backend.streamsAsked[0]).toMatch(
       /apps\/east%2F1\/course\/orphan\/events/,
     );

@@ -192,6 +192,7 @@ describe('the plan of a repair', () => {
     await user.click(within(dialog).getByRole('checkbox'));
     const another = planOf(onEmptyDir(quorumLostInputs()), { id: 'another' });
     backend.repairPlan = another;
+    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
     await act(async () =>
       backend.send({
         type: 'view',
@@ -214,7 +215,9 @@ describe('the plan of a repair', () => {
       await within(dialog).findByText(/The plan has expired/),
     ).toBeVisible();
     expect(approveButton(dialog)).toBeDisabled();
-    backend.repairPlan = planOf(quorumLostInputs());
+    // The same plan by its id, with words by which its arrival shows.
+    backend.repairPlan = planOf(onEmptyDir(quorumLostInputs()));
+    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
     await act(async () =>
       backend.send({
         type: 'view',
@@ -222,6 +225,10 @@ describe('the plan of a repair', () => {
         view: { ...view, revision: 2 },
       }),
     );
+    await waitFor(() =>
+      expect(dialog).toHaveTextContent('The data lie on volumes that outlive'),
+    );
+    expect(dialog).toHaveTextContent('The plan has expired');
     await user.click(
       within(dialog).getByRole('button', { name: 'Make it anew' }),
     );

@@ -33,7 +33,9 @@ describe('LiveStore', () => {
     told.length = 0;
     await clock.advance(1);
     expect(told).toEqual([2]);
-    await clock.advance(1_000);
+    await clock.advance(49);
+    expect(told).toEqual([2]);
+    await clock.advance(1);
     expect(told).toEqual([2, 5]);
   });
 });
