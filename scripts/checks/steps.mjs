@@ -64,9 +64,12 @@ async function unitTests() {
       'backstage-cli',
       'repo',
       'test',
-      '--maxWorkers=2',
+      // One more than the cores that it is made for: tests with servers wait much.
+      '--maxWorkers=3',
+      // Jest's five seconds are soon over for a worker that shares its core.
+      '--testTimeout=30000',
       // A worker that is started anew reads and compiles every module again.
-      '--workerIdleMemoryLimit=2000M',
+      '--workerIdleMemoryLimit=1500M',
       '--json',
       `--outputFile=${file}`,
     ],
@@ -120,20 +123,20 @@ const concurrentCheck = (name, script) => ({
 /**
  * What `npm test` does, in this order. A step that needs another one is left
  * out when that one failed. Those that are `concurrent` need nothing and have no
- * time limits, so that they lose nothing by sharing the machine.
+ * tight time limits, so that they lose nothing by sharing the machine.
  */
 export const steps = [
   concurrentCheck('types', 'tsc'),
+  { name: 'scripts', concurrent: true, execute: scriptTests },
   concurrentCheck('prettier', 'prettier:check'),
-  concurrentCheck('openapi', 'openapi:lint'),
-  concurrentCheck('knip', 'knip'),
   concurrentCheck('lint', 'lint'),
+  concurrentCheck('knip', 'knip'),
+  concurrentCheck('openapi', 'openapi:lint'),
   {
     name: 'api-reports',
     needs: 'types',
     execute: check('api-reports', '--ci'),
   },
-  { name: 'scripts', execute: scriptTests },
   { name: 'unit', execute: unitTests },
   { name: 'build', execute: check('build:all') },
   { name: 'browser', needs: 'build', execute: browserTests },

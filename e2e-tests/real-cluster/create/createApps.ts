@@ -28,8 +28,8 @@ export async function createApps(
   await pagesKept(run, smoke.nginxClaims);
   const told = await appCreated(run, smoke.consulSecured);
   await consulGuarded(run, smoke.consulSecured, told);
-  await consulReadToken(run, smoke.consulSecured);
   if (extent === 'full') {
+    await consulReadToken(run, smoke.consulSecured);
     await consulRepairToken(run, smoke.consulSecured);
     await guardedRepaired(run, smoke.consulSecured);
     for (const rendered of Object.values(creations.rendered)) {

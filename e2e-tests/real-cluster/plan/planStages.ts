@@ -68,7 +68,6 @@ const FIRST: readonly PlannedStage[] = [
     steps: [readOnly],
   },
   { name: 'fleet', when: 'alone', apps: [], steps: [fleetListed] },
-  { name: 'start', when: 'alone', apps: [web], steps: [startedWithKubeconfig] },
   { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
   { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
   {
@@ -103,7 +102,6 @@ const SMOKE_TOGETHER: readonly PlannedStage[] = [
   ]),
   lossesOf(consulEmptyDir, [run => quorumRepairs(run, consulEmptyDir, 1)]),
   lossesOf(consulPersistent, [
-    run => podDeleted(run, consulPersistent, 2, 'by force'),
     run => approvalsRefused(run, consulPersistent),
     run => quorumRepairs(run, consulPersistent, 1),
   ]),
@@ -124,8 +122,9 @@ const REPAIRS = 4;
 
 const AGAINST_EXPERT = [consul, consulPersistent];
 
-/** Among those that run together, repairs come first, beside what mostly waits: they have a time limit. */
+/** Among those that run together, the repairs that have a time limit come first, beside what mostly waits. */
 const FULL: readonly PlannedStage[] = [
+  { name: 'start', when: 'alone', apps: [web], steps: [startedWithKubeconfig] },
   lossesOf(consul, everyLoss(consul, 0)),
   lossesOf(consulPersistent, [
     ...everyLoss(consulPersistent, 0),
@@ -197,7 +196,7 @@ const FULL: readonly PlannedStage[] = [
 
 /**
  * All stages of a run, in their order. In a full run the scenarios come when the
- * other apps are gone: some are races between a leave and its grace period, or
+ * other Consuls are gone: some are races between a leave and its grace period, or
  * an election and a pod's start, which a loaded machine decides in ways of its own.
  */
 export function planStages(

@@ -38,7 +38,9 @@ const played = SCENARIOS.filter(
 
 describe.each(played)('$title', scenario => {
   it('is told as it is, and is never called healthy while a server has no leader', async () => {
-    const stage = await PracticeStage.start(1, scenario.data);
+    const stage = await PracticeStage.start(1, scenario.data, {
+      isAlone: true,
+    });
     const health = new HealthWatch(LOOKS_MS);
     try {
       const { recording, forecast } = await runScenario(scenario, stage, look =>
