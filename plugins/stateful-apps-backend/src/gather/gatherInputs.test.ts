@@ -61,12 +61,13 @@ describe('gatherInputs', () => {
     const shared = { ...claims[0], uid: 'shared', name: 'shared' };
     const templateVolumes = [
       { name: 'pages', source: 'persistentVolumeClaim', claimName: 'shared' },
+      { name: 'data', source: 'persistentVolumeClaim', claimName: 'unused' },
     ];
     const inputs = gatheredOf({
       ...recorded,
       statefulSet: { ...recorded.statefulSet, templateVolumes },
       pods: [],
-      claims: [shared],
+      claims: [shared, { ...shared, uid: 'unused', name: 'unused' }],
     });
     expect(inputs.claims).toEqual([shared]);
   });

@@ -99,7 +99,11 @@ function claimsOf(
 ): ClaimFacts[] {
   const claims = new Map<string, ClaimFacts>();
   for (const claim of store.claimsNamedAfter(set)) claims.set(claim.uid, claim);
-  const mounted = [...pods.flatMap(pod => pod.volumes), ...set.templateVolumes];
+  // A claim template takes the place of a volume of its name.
+  const shared = set.templateVolumes.filter(({ name }) =>
+    set.claimTemplates.every(template => template.name !== name),
+  );
+  const mounted = [...pods.flatMap(pod => pod.volumes), ...shared];
   for (const { claimName } of mounted) {
     const claim =
       claimName &&

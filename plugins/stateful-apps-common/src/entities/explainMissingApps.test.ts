@@ -8,9 +8,13 @@ const CLUSTERS: ClusterStatusView[] = [
   { name: 'test', state: 'failed', notLive: [] },
 ];
 
-function explain(annotations: Record<string, string>, found = FOUND): string[] {
+function explain(
+  annotations: Record<string, string>,
+  found = FOUND,
+  clusters = CLUSTERS,
+): string[] {
   const entity = { kind: 'Component', metadata: { name: 'a', annotations } };
-  return explainMissingApps(entity, found, CLUSTERS);
+  return explainMissingApps(entity, found, clusters);
 }
 
 describe('explainMissingApps', () => {
@@ -53,6 +57,14 @@ describe('explainMissingApps', () => {
 
   it('leaves a cluster that has failed to tell for itself where nothing was found', () => {
     expect(explain({ [OURS]: 'test/course/a' }, [])).toEqual([]);
+  });
+
+  it('blames no name that could be looked for nowhere', () => {
+    const named = { [OURS]: 'course/a' };
+    expect(explain(named, [], CLUSTERS.slice(1))).toEqual([]);
+    expect(explain(named, [])).toEqual([
+      expect.stringContaining('course/a was not found'),
+    ]);
   });
 
   it('tells of the cluster in the annotation of plugin-kubernetes, in few words', () => {

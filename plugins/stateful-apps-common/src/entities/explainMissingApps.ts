@@ -57,10 +57,12 @@ export function explainMissingApps(
   );
   const unknown = empty.filter(name => !states.has(name));
   const failed = empty.filter(name => states.get(name) === 'failed');
-  const unread = new Set<string | undefined>([...unknown, ...failed]);
+  const unread = new Set([...unknown, ...failed]);
+  const isNoneRead =
+    failed.length > 0 && clusters.every(({ name }) => unread.has(name));
   const notFound = (wanted.references ?? []).filter(
     reference =>
-      !unread.has(reference.cluster) &&
+      !(reference.cluster ? unread.has(reference.cluster) : isNoneRead) &&
       !found.some(app => refersTo(reference, app)),
   );
   const sentences = [

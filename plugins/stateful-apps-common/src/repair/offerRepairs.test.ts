@@ -29,6 +29,10 @@ describe('offerRepairs', () => {
     expect(offeredFor(name).join()).toContain(offered);
   });
 
+  it('does not offer to make a claim that comes with its pod', () => {
+    expect(offeredFor('pending-no-storage')).not.toContain('recreate-claim 1');
+  });
+
   it('does not offer to restart the last server that has the data', () => {
     expect(offeredFor('consul-quorum-lost-survivor-has-data')).toEqual([
       'scale',

@@ -7,7 +7,9 @@ function isLed({ kind, quorum }: AppView): boolean {
 
 function ofIdentity(view: AppView, identity: IdentityView): RepairRequest[] {
   const { ordinal, pod, place, volumes } = identity;
-  const claims = volumes.flatMap(({ claim }) => claim?.phase ?? []);
+  const claims = volumes.flatMap(({ claim }) =>
+    claim && !claim.comesWithPod ? claim.phase : [],
+  );
   const hasData = volumes.some(({ claim, holdsData }) => claim && holdsData);
   const isEnding = pod?.deletionAt !== undefined;
   const isHeld = isEnding && place && place.nodeReady !== 'True';

@@ -122,7 +122,7 @@ describe('applyEvent', () => {
       { name: 'pages', persistentVolumeClaim: { claimName: 'shared' } },
     ];
     const template = { spec: { containers: [], volumes } };
-    put('statefulsets', { ...db, spec: { ...db.spec, template } });
+    put('statefulsets', { ...db, spec: { ...(db.spec as object), template } });
     expect(put('persistentvolumeclaims', { metadata: meta('shared') })).toEqual(
       ['db-uid'],
     );

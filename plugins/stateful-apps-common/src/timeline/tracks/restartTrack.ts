@@ -3,6 +3,7 @@ import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
 import { Track } from './Track';
 
+/** Also of init containers that have ended, unlike kubectl's count: one that fell would be told as a restart. */
 function restartsOf(pod: PodFacts): number {
   return pod.containers.reduce((sum, it) => sum + it.restartCount, 0);
 }
@@ -57,7 +58,9 @@ export const restartTrack: Track = {
       evidence: [
         evidence(
           `Pod/${pod.name}`,
-          'status.containerStatuses.restartCount',
+          pod.containers.some(it => it.init && it.restartCount > 0)
+            ? 'status.{initContainerStatuses,containerStatuses}.restartCount'
+            : 'status.containerStatuses.restartCount',
           count,
           container?.lastTermination?.finishedAt,
         ),
