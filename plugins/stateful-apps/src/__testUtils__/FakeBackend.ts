@@ -17,6 +17,7 @@ import {
   ServerViewsView,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
+import { waitFor } from '@testing-library/react';
 import { delay, http, HttpResponse } from 'msw';
 import { appList } from './appList';
 import { NOW } from './now';
@@ -199,6 +200,14 @@ export class FakeBackend {
 
   #repair(id: unknown): RepairRun | undefined {
     return this.repairs.repairs.find(run => run.id === id);
+  }
+
+  /** Waits until the page has asked for its one stream: what is sent before that is lost. */
+  streamOpened(): Promise<void> {
+    return waitFor(() => {
+      const { length } = this.streamsAsked;
+      if (length !== 1) throw new Error(`${length} streams were asked for.`);
+    });
   }
 
   /** Sends a message to every open stream of logs, or of all else. */

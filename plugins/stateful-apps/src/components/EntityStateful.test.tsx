@@ -1,6 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { appView, consulView } from '../__testUtils__/appView';
@@ -150,7 +150,7 @@ describe('EntityStateful', () => {
 
     const command = 'kubectl get pods';
     const person = { ...healing, next: { sentence: 'Look.', command } };
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({
         type: 'view',
@@ -166,7 +166,7 @@ describe('EntityStateful', () => {
     const { backend } = show([consulView(3)]);
     await board();
     const header = screen.getByRole('columnheader', { name: /consul-1/ });
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     expect(backend.streamsAsked[0]).toMatch(/consul\/events\?after=1$/);
 
     const view = consulView(3, { revision: 2 });
@@ -188,7 +188,7 @@ describe('EntityStateful', () => {
   it('keeps the board under a lost connection, and says how old it is', async () => {
     const { backend } = show([consulView(3)]);
     await board();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     backend.failure = {
       status: 503,
       name: 'ServiceUnavailableError',
@@ -206,7 +206,7 @@ describe('EntityStateful', () => {
   it('keeps the last board of an app that is gone', async () => {
     const { backend, container } = show([consulView(3)]);
     await board();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({ type: 'gone', revision: 2, reason: 'It was deleted.' }),
     );

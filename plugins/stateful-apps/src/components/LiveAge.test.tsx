@@ -1,5 +1,5 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { act, screen, waitFor } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { consulView } from '../__testUtils__/appView';
@@ -21,7 +21,7 @@ describe('LiveAge', () => {
     const backend = new FakeBackend([consulView(3)]);
     server.use(...backend.handlers);
     await showBoard();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     expect(screen.getByText('· live')).toBeInTheDocument();
     const sentAt = new Date(Date.parse(NOW) + 90_000).toISOString();
     const heartbeat = { type: 'heartbeat' as const, revision: 1, asOf: NOW };

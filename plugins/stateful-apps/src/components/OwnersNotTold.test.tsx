@@ -39,7 +39,7 @@ describe('whom changes are told', () => {
     ).toBeInTheDocument();
     await expectNoViolations(container);
 
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const view = consulView(3, { revision: 2 });
     await act(async () => backend.send({ type: 'view', revision: 2, view }));
     await waitFor(() => expect(notice()).not.toBeInTheDocument());

@@ -81,7 +81,7 @@ describe('StatefulCard', () => {
 
   it('keeps what it knows under a lost connection, and says how old it is', async () => {
     const { backend } = show([consulView(3)]);
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     await act(async () => backend.hangUp());
     expect(

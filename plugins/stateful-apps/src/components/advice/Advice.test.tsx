@@ -1,7 +1,7 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { advise, AdviceView } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
@@ -176,7 +176,7 @@ describe('Advice', () => {
   it('asks again when the app changes, and keeps the last where that fails', async () => {
     const { backend, section, view } = await open({ advice: recorded() });
     await within(section).findByText(/lies on no volume/);
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     backend.adviceFailure = { status: 503, name: 'Error', message: 'down' };
     const changed = {
       ...view,

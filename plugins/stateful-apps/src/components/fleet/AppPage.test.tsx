@@ -1,5 +1,5 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { http, HttpResponse } from 'msw';
@@ -54,7 +54,7 @@ describe('AppPage', () => {
   it('follows the app that its address names', async () => {
     const { backend } = show('/east%2F1/course/orphan');
     await screen.findByRole('table', { name: 'Identities of orphan' });
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     expect(backend.streamsAsked[0]).toMatch(
       /apps\/east%2F1\/course\/orphan\/events/,
     );
@@ -63,7 +63,7 @@ describe('AppPage', () => {
   it('names the entity of an app that has one, also where its stream does not', async () => {
     const { backend } = show('/practice/course/consul');
     await screen.findByRole('table', { name: 'Identities of consul' });
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const view = consulView(3, { revision: 2, entityRefs: [] });
     view.identities[1].sentence = 'consul-1 is coming back.';
     view.identities[1].state = 'healing';

@@ -129,7 +129,7 @@ describe('Fleet', () => {
   it('changes rows in their places, and sorts again when asked', async () => {
     const { backend } = show();
     await table();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const before = names();
     const view = namedApp('single', {
       verdict: {
@@ -182,7 +182,7 @@ describe('Fleet', () => {
   it('lets go of a row that has left the state which is filtered by', async () => {
     const { backend } = show({}, '/stateful-apps?state=healthy');
     await table();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const verdict = {
       state: 'needs-person' as const,
       reason: 'AllLost' as const,
@@ -205,7 +205,7 @@ describe('Fleet', () => {
   it('brings in an app that is new, at the end', async () => {
     const { backend } = show();
     await table();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const view = namedApp('newcomer');
     backend.list = new FakeBackend([view, ...allScenes()]).list;
     await act(async () =>
@@ -225,7 +225,7 @@ describe('Fleet', () => {
   it('keeps what is told while the list is loaded, and loads it again for what is new', async () => {
     const { backend } = show();
     await table();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const tell = (revision: number, ...views: AppView[]) =>
       act(async () =>
         backend.send({
@@ -346,7 +346,7 @@ describe('Fleet', () => {
 
     backend.failure = undefined;
     await table();
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     await act(async () => backend.hangUp());
     expect(

@@ -192,7 +192,7 @@ describe('the plan of a repair', () => {
     await user.click(within(dialog).getByRole('checkbox'));
     const another = planOf(onEmptyDir(quorumLostInputs()), { id: 'another' });
     backend.repairPlan = another;
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({
         type: 'view',
@@ -217,7 +217,7 @@ describe('the plan of a repair', () => {
     expect(approveButton(dialog)).toBeDisabled();
     // The same plan by its id, with words by which its arrival shows.
     backend.repairPlan = planOf(onEmptyDir(quorumLostInputs()));
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({
         type: 'view',

@@ -8,7 +8,7 @@ import {
   FixtureName,
   loadFixture,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
@@ -154,7 +154,7 @@ describe('Views side by side', () => {
       await within(section).findByText(/^Only consul-headless-\d has answered/),
     ).toBeInTheDocument();
     backend.serverViews = recorded('probing-off');
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({
         type: 'view',

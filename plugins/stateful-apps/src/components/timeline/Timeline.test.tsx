@@ -102,7 +102,7 @@ describe('Timeline', () => {
   it('follows the app', async () => {
     const { backend, view } = await open({ timeline: [entry()] });
     expect(await rows()).toHaveLength(1);
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     const joined = entry({ lane: 'member', sentence: 'consul-1 has joined.' });
     backend.timeline = [joined, entry()];
     await act(async () =>
@@ -218,7 +218,7 @@ describe('Timeline', () => {
     expect(await rows()).toHaveLength(1);
     expect(within(section).queryByRole('alert')).not.toBeInTheDocument();
 
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     backend.timelineFailure = down;
     await act(async () =>
       backend.send({

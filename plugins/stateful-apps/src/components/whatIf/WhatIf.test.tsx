@@ -6,7 +6,7 @@ import {
   ForecastView,
 } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
@@ -151,7 +151,7 @@ describe('WhatIf', () => {
     const changed = structuredClone(view);
     changed.revision = 2;
     changed.set.replicas = 4;
-    await waitFor(() => expect(backend.streamsAsked).toHaveLength(1));
+    await backend.streamOpened();
     await act(async () =>
       backend.send({ type: 'view', revision: 2, view: changed }),
     );
