@@ -1,6 +1,9 @@
-import { APPS, AppUnderTest } from '../AppUnderTest';
+import { APPS, AppUnderTest, serversOf } from '../AppUnderTest';
 import { refOf, Run } from '../Run';
-import { keepWriting } from '../stages/keepWriting';
+import { calledHealthy } from '../stages/calledHealthy';
+import { consulWhole } from '../stages/consulWhole';
+import { repairByPlugin } from '../stages/repairByPlugin';
+import { writeKept } from '../stages/writeKept';
 import { RepairBench } from './RepairBench';
 import { RepairDesk } from './RepairDesk';
 
@@ -19,9 +22,10 @@ const TOO_MUCH_MIB = 40;
 /** Where the data of the last server cannot be saved, or Consul would not read peers.json, nothing is touched. */
 export async function quorumRepairRefused(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, REFUSED);
-  const desk = new RepairDesk(run, refOf(run, REFUSED));
+  const ref = refOf(run, REFUSED);
+  const desk = new RepairDesk(run, ref);
   try {
-    await bench.consul('consul-0', 'kv', 'put', 'kept', 'before the loss');
+    const isKept = await writeKept(run, bench.namespace, ['consul-0']);
     await bench.loseTwo();
     const { containerId } = await bench.target('consul-0');
     const shell = (script: string) =>
@@ -56,33 +60,17 @@ export async function quorumRepairRefused(run: Run): Promise<void> {
       /too much for Backstage's database/,
       `rm ${RAFT}/large`,
     );
-    await bench.check('repaired once all is right, while clients write', () =>
-      whileWriting(bench, async () => desk.done(await desk.begin(REQUEST))),
+    await bench.check(
+      'repaired once all is right, while clients write',
+      async () => {
+        const { seconds, said } = await repairByPlugin(run, ref);
+        await consulWhole(run, REFUSED);
+        await isKept(serversOf(REFUSED));
+        await calledHealthy(run.api, ref, 120_000);
+        return `clients write again after ${seconds.toFixed(1)} s; ${said}`;
+      },
     );
   } finally {
     await bench.close();
-  }
-}
-
-/** Writes through a new server as fast as Consul's own program does, from the moment that there is a leader. */
-async function whileWriting(
-  { run, namespace }: RepairBench,
-  work: () => Promise<string>,
-): Promise<string> {
-  const script =
-    'for n in 1 2 3 4 5 6 7 8 9; do consul kv put busy/$n "$(date)$$" || exit 1; done';
-  let writes = 0;
-  const writing = keepWriting(async () => {
-    const words = ['sh', '-c', script];
-    const { code } = await run.kubectl.exec(namespace, 'consul-1', words);
-    if (code !== 0) throw new Error('There is no leader.');
-    writes += 9;
-  });
-  try {
-    const done = await work();
-    if (writes === 0) throw new Error('Nothing was written meanwhile.');
-    return `${done}, ${writes} writes meanwhile`;
-  } finally {
-    await writing.stop();
   }
 }
