@@ -1,12 +1,10 @@
 import { Run } from '../Run';
-import { eventually } from '../settle';
 import { inNamespace, mustNotTell } from './created';
 import { Creation } from './creations';
-import { joinAsStranger } from './joinAsStranger';
 
 /**
- * TLS, encrypted gossip and ACLs hold on real Consul: they let in whom they
- * should, and nobody else.
+ * TLS and ACLs hold on real Consul: they let in the clients that they should,
+ * and nobody else.
  *
  * @param told - by the tasks that created it.
  */
@@ -68,71 +66,6 @@ export async function consulGuarded(
       return stderr.trim().split('\n').pop();
     },
   );
-  await run.report.check(
-    'guarded consul: a server without the gossip key is refused',
-    () =>
-      joinAsStranger(run, creation, ['-server'], async stranger => {
-        const complaint = await eventually(60_000, async () => {
-          const log = await stranger.log();
-          const line = log
-            .split('\n')
-            .find(each =>
-              /(failed|error).*join|join.*(failed|error)/i.test(each),
-            );
-          if (!line) throw new Error(`It says nothing of joining:\n${log}`);
-          return line;
-        });
-        const members = await must(server, ['consul', 'members']);
-        if (members.includes(stranger.name)) throw new Error(members);
-        return complaint.slice(0, 200);
-      }),
-  );
-  await run.report.check(
-    'guarded consul: an agent with the gossip key and no certificate is refused',
-    async () => {
-      const key = await gossipKey(run, creation);
-      return joinAsStranger(
-        run,
-        creation,
-        [`-encrypt=${key}`],
-        async stranger => {
-          await eventually(60_000, async () => {
-            const members = await must(server, ['consul', 'members']);
-            if (!members.includes(stranger.name)) throw new Error(members);
-          });
-          // Needs no token, so that nothing but TLS stands in its way.
-          const asked = await stranger.exec(['consul', 'catalog', 'services']);
-          await stranger.exec(['consul', 'leave']);
-          if (asked.code === 0) throw new Error(`It reads: ${asked.stdout}`);
-          if (/ACL|Permission denied/i.test(asked.stderr)) {
-            throw new Error(`TLS lets it in: ${asked.stderr}`);
-          }
-          return asked.stderr.trim().slice(0, 200);
-        },
-      );
-    },
-  );
-  await run.report.check('guarded consul: a server leaves first', async () => {
-    const [leaving, witness] = [`${ref.name}-2`, server];
-    const since = new Date().toISOString();
-    const where = inNamespace(creation);
-    await run.kubectl.run([...where, 'delete', 'pod', leaving]);
-    const log = await run.kubectl.run([
-      ...[...where, 'logs', witness, `--since-time=${since}`],
-    ]);
-    const left = log
-      .split('\n')
-      .find(line => line.includes(`EventMemberLeave: ${leaving}`));
-    if (!left) throw new Error(`${witness} saw no leave:\n${log}`);
-    await run.kubectl.run(
-      [
-        ...[...where, 'rollout', 'status', `statefulset/${ref.name}`],
-        '--timeout=120s',
-      ],
-      { timeoutMs: 130_000 },
-    );
-    return left.trim();
-  });
 }
 
 /** Longer than any word, and than the lines that frame a certificate. */
@@ -152,12 +85,4 @@ async function secretsOf(run: Run, creation: Creation): Promise<string[]> {
       return [stored, ...(text.match(KEY) ?? [])];
     }),
   );
-}
-
-async function gossipKey(run: Run, creation: Creation): Promise<string> {
-  const [{ data }] = await run.kubectl.get([
-    ...[...inNamespace(creation), `secret/${creation.ref.name}-gossip`],
-  ]);
-  const [text] = Object.values(data as Record<string, string>);
-  return JSON.parse(Buffer.from(text, 'base64').toString()).encrypt;
 }

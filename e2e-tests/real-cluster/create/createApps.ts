@@ -12,7 +12,9 @@ import { guardedRepaired } from './guardedRepaired';
 import { healthTold } from './healthTold';
 import { pagesKept } from './pagesKept';
 import { renderedSame } from './renderedSame';
+import { serverLeavesFirst } from './serverLeavesFirst';
 import { serversReplaced } from './serversReplaced';
+import { strangersRefused } from './strangersRefused';
 
 /** Creating, with real tasks of the scaffolder. */
 export async function createApps(
@@ -20,15 +22,19 @@ export async function createApps(
   extent: 'smoke' | 'full',
 ): Promise<void> {
   const { creations } = run;
-  await everyCombination(run, creations);
   await dryRunDone(run, creations);
-  await badInput(run, creations);
+  if (extent === 'full') {
+    await everyCombination(run, creations);
+    await badInput(run, creations);
+  }
   const { smoke, full } = creations;
   await appCreated(run, smoke.nginxClaims);
   await pagesKept(run, smoke.nginxClaims);
   const told = await appCreated(run, smoke.consulSecured);
   await consulGuarded(run, smoke.consulSecured, told);
   if (extent === 'full') {
+    await strangersRefused(run, smoke.consulSecured);
+    await serverLeavesFirst(run, smoke.consulSecured);
     await consulReadToken(run, smoke.consulSecured);
     await consulRepairToken(run, smoke.consulSecured);
     await guardedRepaired(run, smoke.consulSecured);

@@ -70,12 +70,6 @@ const FIRST: readonly PlannedStage[] = [
   { name: 'fleet', when: 'alone', apps: [], steps: [fleetListed] },
   { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
   { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
-  {
-    name: 'logs',
-    when: 'alone',
-    apps: [consul],
-    steps: [run => logsRead(run, consul)],
-  },
   // Late, as it takes a minute until the use of a new volume is known.
   { name: 'disk-use', when: 'alone', apps: EVERY_APP, steps: [allDiskUse] },
   {
@@ -93,20 +87,20 @@ const SERVER_CAME_BACK: PlannedStage = {
   steps: [serverCameBack],
 };
 
+/** The longest first. `repair-refused` ends in a repair, which is that of an emptyDir. */
 const SMOKE_TOGETHER: readonly PlannedStage[] = [
-  together('create', [run => createApps(run, 'smoke'), removeCreated]),
-  lossesOf(web, [run => podDeleted(run, web, 1, 'gracefully'), rolloutHeld]),
-  lossesOf(consul, [
-    run => podDeleted(run, consul, 1, 'gracefully'),
-    run => quorumRepairs(run, consul, 1),
-  ]),
-  lossesOf(consulEmptyDir, [run => quorumRepairs(run, consulEmptyDir, 1)]),
   lossesOf(consulPersistent, [
     run => approvalsRefused(run, consulPersistent),
     run => quorumRepairs(run, consulPersistent, 1),
   ]),
-  together('conditions', [run => conditionsTold(run, ONE_OF_EACH)]),
   together('repair-refused', [quorumRepairRefused]),
+  together('create', [run => createApps(run, 'smoke'), removeCreated]),
+  lossesOf(consul, [
+    run => podDeleted(run, consul, 1, 'gracefully'),
+    run => quorumRepairs(run, consul, 1),
+  ]),
+  lossesOf(web, [run => podDeleted(run, web, 1, 'gracefully'), rolloutHeld]),
+  together('conditions', [run => conditionsTold(run, ONE_OF_EACH)]),
 ];
 
 const SMOKE_ALONE: readonly PlannedStage[] = [
@@ -124,6 +118,12 @@ const AGAINST_EXPERT = [consul, consulPersistent];
 
 /** Among those that run together, the repairs that have a time limit come first, beside what mostly waits. */
 const FULL: readonly PlannedStage[] = [
+  {
+    name: 'logs',
+    when: 'alone',
+    apps: [consul],
+    steps: [run => logsRead(run, consul)],
+  },
   { name: 'start', when: 'alone', apps: [web], steps: [startedWithKubeconfig] },
   lossesOf(consul, everyLoss(consul, 0)),
   lossesOf(consulPersistent, [

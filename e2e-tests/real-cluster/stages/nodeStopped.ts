@@ -42,9 +42,11 @@ export async function nodeStopped(
         await readyIs('True');
       },
     );
-    for (const app of apps) {
-      await steady(run, app, `${app.title}, ${NODE} is back`, 120 * SECOND);
-    }
+    await Promise.all(
+      apps.map(app =>
+        steady(run, app, `${app.title}, ${NODE} is back`, 120 * SECOND),
+      ),
+    );
   });
 }
 
