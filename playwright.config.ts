@@ -5,9 +5,9 @@ const isRoot = process.getuid?.() === 0;
 
 /**
  * These wait for their cluster most of the time, which leaves room for the
- * others. With `boards` and `states` among them both projects end at about the same time.
+ * others. With `states` among them both projects end at about the same time.
  */
-const CHANGES = /(boards|repair|sizes|states|whenAllAreLost)\.test\.ts$/;
+const CHANGES = /(repair|sizes|states|whenAllAreLost)\.test\.ts$/;
 
 const projects = [
   { name: 'pages', testIgnore: CHANGES },
@@ -41,6 +41,8 @@ export default defineConfig({
       args: [
         '--disable-gpu',
         '--disable-quic',
+        // A page is gone before optimized code has paid for its compiler.
+        '--js-flags=--max-optimized-bytecode-size=0 --no-maglev --single-threaded-gc --min-semi-space-size=64 --max-semi-space-size=64',
         ...(isRoot ? ['--no-sandbox'] : []),
       ],
     },

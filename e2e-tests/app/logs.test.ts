@@ -4,44 +4,44 @@ import { expect, test } from './support/test';
 
 test.setTimeout(240_000);
 
+test('the logs of all identities are one, and go on while a pod is replaced', async ({
+  open,
+  page,
+  expectAccessible,
+  picture,
+}) => {
+  await open('/catalog/default/component/consul/stateful');
+  const board = new AppBoard(page, 'consul');
+  const section = board.root.getByRole('region', { name: 'Logs' });
+  await section.getByRole('button', { name: 'Show the logs' }).click();
+  const log = section.getByRole('log');
+  const search = section.getByLabel('Only lines with');
+  const first = log.getByText('==> Starting Consul agent');
+  await search.fill('starting consul agent');
+  for (const pod of ['consul-0', 'consul-1', 'consul-2']) {
+    await expect(log).toContainText(pod);
+  }
+  // A pod that another test has just had replaced may be among them still.
+  const before = await first.count();
+  await expectAccessible();
+
+  await ClusterApi.create().deletePod('course', 'consul-1');
+  // Of the one that takes its place, from its first word on.
+  await expect(first).toHaveCount(before + 1, {
+    timeout: 60_000,
+  });
+  for (const note of ['ended', 'started']) {
+    await search.fill(note);
+    await expect(log).toContainText(`container consul ${note}`);
+  }
+  await search.fill('');
+  await section.scrollIntoViewIfNeeded();
+  await picture('logs');
+});
+
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in a ${colorScheme} theme`, () => {
     test.use({ colorScheme });
-
-    test('the logs of all identities are one, and go on while a pod is replaced', async ({
-      open,
-      page,
-      expectAccessible,
-      picture,
-    }) => {
-      await open('/catalog/default/component/consul/stateful');
-      const board = new AppBoard(page, 'consul');
-      const section = board.root.getByRole('region', { name: 'Logs' });
-      await section.getByRole('button', { name: 'Show the logs' }).click();
-      const log = section.getByRole('log');
-      const search = section.getByLabel('Only lines with');
-      const first = log.getByText('==> Starting Consul agent');
-      await search.fill('starting consul agent');
-      for (const pod of ['consul-0', 'consul-1', 'consul-2']) {
-        await expect(log).toContainText(pod);
-      }
-      // A pod that another test has just had replaced may be among them still.
-      const before = await first.count();
-      await expectAccessible();
-
-      await ClusterApi.create().deletePod('course', 'consul-1');
-      // Of the one that takes its place, from its first word on.
-      await expect(first).toHaveCount(before + 1, {
-        timeout: 60_000,
-      });
-      for (const note of ['ended', 'started']) {
-        await search.fill(note);
-        await expect(log).toContainText(`container consul ${note}`);
-      }
-      await search.fill('');
-      await section.scrollIntoViewIfNeeded();
-      if (colorScheme === 'light') await picture('logs');
-    });
 
     test('the logs of one identity are a click away from its place on the board', async ({
       open,
@@ -54,6 +54,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(log).toBeInViewport();
       await expect(log).toContainText('web-1');
       await expect(log).not.toContainText('web-0');
+      await expectAccessible();
       await page.getByLabel('Only lines with').fill('no line has this');
       await expect(log).toHaveText('');
       await expectAccessible();

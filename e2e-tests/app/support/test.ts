@@ -32,7 +32,9 @@ async function signIn(page: Page) {
 
 /** What axe's rules with these tags find in a part of the page, or in all of it. */
 async function violations(page: Page, tags: string[], part?: string) {
-  const axe = new AxeBuilder({ page })
+  // To send and compile axe takes as long as a check; a page that has it gets nothing.
+  const hasAxe = await page.evaluate(() => 'axe' in window);
+  const axe = new AxeBuilder({ page, axeSource: hasAxe ? ';' : undefined })
     // To describe all that is right takes longer than to check it.
     .options({ resultTypes: ['violations'] })
     .withTags(tags)
