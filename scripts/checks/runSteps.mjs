@@ -1,12 +1,15 @@
-/** A check may take gigabytes of memory. */
-const AT_ONCE = 2;
-
-async function runStep(step, results, say) {
-  const needed = results.get(step.needs);
+async function runStep(step, needed, say) {
   if (needed && needed.state !== 'passed') {
-    return { state: 'skipped', reason: `${step.needs} did not pass` };
+    const reason = `${step.needs} did not pass`;
+    return { seconds: 0, state: 'skipped', reason };
   }
   say(`${step.name} ...`);
+  const started = Date.now();
+  const result = await execute(step);
+  return { seconds: Math.round((Date.now() - started) / 1000), ...result };
+}
+
+async function execute(step) {
   let outcome;
   try {
     outcome = await step.execute();
@@ -19,22 +22,21 @@ async function runStep(step, results, say) {
 }
 
 /**
- * Runs the steps that are `concurrent`, and then each of the others alone. None
- * that fails stops the rest. Answers `{ name, seconds, state, reason, reasons,
- * counts }` for each, in the order of `steps`.
+ * Runs the steps of each `lane` one after the other, and the lanes beside each
+ * other. A step waits for the one that it `needs`, which has to stand before it.
+ * None that fails stops the rest. Answers `{ name, seconds, state, reason,
+ * reasons, counts }` for each, in the order of `steps`.
  */
-export async function runSteps(steps, say) {
+export function runSteps(steps, say) {
   const results = new Map();
-  const workOff = async waiting => {
-    for (let step = waiting.shift(); step; step = waiting.shift()) {
-      const started = Date.now();
-      const result = await runStep(step, results, say);
-      const seconds = Math.round((Date.now() - started) / 1000);
-      results.set(step.name, { name: step.name, seconds, ...result });
-    }
-  };
-  const together = steps.filter(step => step.concurrent);
-  await Promise.all(Array.from({ length: AT_ONCE }, () => workOff(together)));
-  await workOff(steps.filter(step => !step.concurrent));
-  return steps.map(({ name }) => results.get(name));
+  const lanes = new Map();
+  for (const step of steps) {
+    const result = Promise.resolve(lanes.get(step.lane)).then(async () => ({
+      name: step.name,
+      ...(await runStep(step, await results.get(step.needs), say)),
+    }));
+    results.set(step.name, result);
+    lanes.set(step.lane, result);
+  }
+  return Promise.all(results.values());
 }

@@ -5,33 +5,34 @@ import { runSteps } from './runSteps.mjs';
 
 const say = () => {};
 
-test('checks run two at a time, and tests have the machine to themselves', async () => {
+test('lanes run beside each other, and a step waits for the one that it needs', async () => {
   const running = new Map();
-  const step = (name, concurrent) => ({
+  const step = (name, lane, needs) => ({
     name,
-    concurrent,
+    lane,
+    needs,
     execute: () => new Promise(resolve => running.set(name, resolve)),
   });
   const runningAfter = async name => {
-    running.get(name)({ ok: true });
+    running.get(name)?.({ ok: true });
     running.delete(name);
     await setImmediate();
-    return [...running.keys()];
+    return [...running.keys()].sort();
   };
   const steps = [
-    step('types', true),
-    step('prettier', true),
-    step('lint', true),
-    step('unit'),
-    step('browser'),
+    step('types', 'checks'),
+    step('build', 'checks'),
+    step('lint', 'checks'),
+    step('unit', 'tests'),
+    step('browser', 'tests', 'build'),
   ];
   const done = runSteps(steps, say);
-  assert.deepEqual([...running.keys()], ['types', 'prettier']);
-  assert.deepEqual(await runningAfter('prettier'), ['types', 'lint']);
-  assert.deepEqual(await runningAfter('lint'), ['types']);
-  assert.deepEqual(await runningAfter('types'), ['unit']);
-  assert.deepEqual(await runningAfter('unit'), ['browser']);
+  assert.deepEqual(await runningAfter(), ['types', 'unit']);
+  assert.deepEqual(await runningAfter('types'), ['build', 'unit']);
+  assert.deepEqual(await runningAfter('unit'), ['build']);
+  assert.deepEqual(await runningAfter('build'), ['browser', 'lint']);
   await runningAfter('browser');
+  await runningAfter('lint');
   assert.deepEqual(
     (await done).map(({ name }) => name),
     steps.map(({ name }) => name),
@@ -42,10 +43,9 @@ test('a step that fails holds back only those that need it', async () => {
   const passes = async () => ({ ok: true });
   const results = await runSteps(
     [
-      { name: 'types', concurrent: true, execute: async () => ({ ok: false }) },
+      { name: 'types', execute: async () => ({ ok: false }) },
       {
         name: 'lint',
-        concurrent: true,
         execute: () => Promise.reject(new Error('no yarn')),
       },
       { name: 'api-reports', needs: 'types', execute: passes },

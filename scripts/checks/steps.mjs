@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { cache, root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
 import { run } from '../lib/run.mjs';
+import { runWhenIdle } from '../lib/runWhenIdle.mjs';
 import {
   countJest,
   countPlaywright,
@@ -25,13 +26,14 @@ function freshReport(name) {
   return file;
 }
 
-async function yarn(args, { env, quiet } = {}) {
-  const { code, output } = await run('yarn', args, {
-    cwd: root,
-    env: { ...process.env, CI: 'true', ...env },
-    quiet,
-  });
-  return { ok: code === 0, output };
+const inRoot = env => ({
+  cwd: root,
+  env: { ...process.env, CI: 'true', ...env },
+});
+
+async function yarn(args, { env } = {}) {
+  const { code } = await run('yarn', args, inRoot(env));
+  return { ok: code === 0 };
 }
 
 async function scriptTests() {
@@ -61,13 +63,9 @@ async function unitTests() {
   const postgres = await startPostgres();
   const { ok } = await yarn(
     [
-      'backstage-cli',
-      'repo',
-      'test',
+      'test:unit',
       // One more than the cores that it is made for: tests with servers wait much.
       '--maxWorkers=3',
-      // Jest's five seconds are soon over for a worker that shares its core.
-      '--testTimeout=30000',
       // A worker that is started anew reads and compiles every module again.
       '--workerIdleMemoryLimit=1500M',
       '--json',
@@ -104,40 +102,40 @@ async function browserTests() {
   };
 }
 
-const check =
-  (...args) =>
-  () =>
-    yarn(args);
-
 /** What it prints is shown at its end, so that it is not taken for another's. */
-const concurrentCheck = (name, script) => ({
+const check = (runner, name, args, needs) => ({
   name,
-  concurrent: true,
+  lane: 'checks',
+  needs,
   async execute() {
-    const { ok, output } = await yarn([script], { quiet: true });
+    const { code, output } = await runner('yarn', args, {
+      ...inRoot(),
+      quiet: true,
+    });
     if (output) process.stdout.write(`${name}:\n${output}`);
-    return { ok };
+    return { ok: code === 0 };
   },
 });
 
 /**
- * What `npm test` does, in this order. A step that needs another one is left
- * out when that one failed. Those that are `concurrent` need nothing and have no
- * tight time limits, so that they lose nothing by sharing the machine.
+ * What `npm test` does. A step that needs another one is left out when that one
+ * failed. Tests have time limits, so that checks for which none of them waits get
+ * only what the tests leave of the machine.
  */
 export const steps = [
-  concurrentCheck('types', 'tsc'),
-  { name: 'scripts', concurrent: true, execute: scriptTests },
-  concurrentCheck('prettier', 'prettier:check'),
-  concurrentCheck('lint', 'lint'),
-  concurrentCheck('knip', 'knip'),
-  concurrentCheck('openapi', 'openapi:lint'),
+  check(run, 'types', ['tsc']),
+  check(runWhenIdle, 'api-reports', ['api-reports', '--ci'], 'types'),
+  check(runWhenIdle, 'lint', ['lint']),
+  check(runWhenIdle, 'prettier', ['prettier:check']),
+  check(runWhenIdle, 'knip', ['knip']),
+  check(runWhenIdle, 'openapi', ['openapi:lint']),
+  { name: 'scripts', lane: 'tests', execute: scriptTests },
+  { name: 'unit', lane: 'tests', execute: unitTests },
   {
-    name: 'api-reports',
+    name: 'build',
+    lane: 'tests',
     needs: 'types',
-    execute: check('api-reports', '--ci'),
+    execute: () => yarn(['build:all']),
   },
-  { name: 'unit', execute: unitTests },
-  { name: 'build', execute: check('build:all') },
-  { name: 'browser', needs: 'build', execute: browserTests },
+  { name: 'browser', lane: 'tests', needs: 'build', execute: browserTests },
 ];

@@ -16,7 +16,7 @@ const TESTS = [
 export default async function testContract(args) {
   const { code } = await run(
     'yarn',
-    ['backstage-cli', 'repo', 'test', '--maxWorkers=2', ...TESTS, ...args],
+    ['test:unit', '--maxWorkers=2', ...TESTS, ...args],
     { cwd: root, env: { ...process.env, CI: 'true' } },
   );
   return code;

@@ -122,7 +122,7 @@ export class DefaultObjectStore implements ObjectStore {
   ): KubeObject {
     const current = this.expectObject(resource, namespace, name);
     checkPreconditions(resource, current, expect, 'update');
-    const draft = structuredClone(current);
+    const draft = copyJson(current);
     change(draft);
     const next = copyJson(draft);
     next.apiVersion = current.apiVersion;
@@ -164,7 +164,7 @@ export class DefaultObjectStore implements ObjectStore {
       return options.dryRun ? current : this.take(resource, current);
     }
 
-    const next = structuredClone(current);
+    const next = copyJson(current);
     const { metadata } = next;
     if (plan.finalizers.length > 0) metadata.finalizers = plan.finalizers;
     // A second request may shorten the time that is left, never lengthen it.
@@ -199,7 +199,7 @@ export class DefaultObjectStore implements ObjectStore {
       this.take(resource, current);
       return;
     }
-    const next = structuredClone(current);
+    const next = copyJson(current);
     next.metadata.deletionTimestamp ??= formatTime(this.clock.now());
     next.metadata.deletionGracePeriodSeconds = 0;
     this.commit(resource, 'MODIFIED', next, current);
@@ -247,7 +247,7 @@ export class DefaultObjectStore implements ObjectStore {
     const { namespace, name } = last.metadata;
     this.namesOf(resource, namespace)?.delete(name);
     this.revision += 1;
-    const object = structuredClone(last);
+    const object = copyJson(last);
     object.metadata.resourceVersion = String(this.revision);
     deepFreeze(object);
     this.deliver({ type: 'DELETED', object, previous }, resource);
