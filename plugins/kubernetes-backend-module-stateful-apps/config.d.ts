@@ -48,6 +48,17 @@ export interface Config {
         /** File with that token. */
         repairTokenFile?: string;
 
+        /**
+         * ACL token that saves and restores snapshots. Requires `acl = "write"`.
+         * A rebuild, and a restore into a recreated cluster, require the
+         * servers' configured `acl.tokens.initial_management` token.
+         * @visibility secret
+         */
+        snapshotToken?: string;
+
+        /** File that contains `snapshotToken`. It is read on every use. */
+        snapshotTokenFile?: string;
+
         /** PEM of the authority that signs the servers' certificates; enough where they have no access control. Left out, those that Node.js trusts; `serverName` is required then. */
         ca?: string;
 

@@ -10,6 +10,8 @@ export interface ConsulAccess {
   token?: TextSetting;
   /** The token by which they are repaired; it is used for nothing else. */
   repairToken?: TextSetting;
+  /** The management token that saves and restores snapshots. */
+  snapshotToken?: TextSetting;
   /** Left out, the authorities that Node.js trusts; `serverName` is set then. */
   ca?: TextSetting;
   clientCertificate?: { cert: TextSetting; key: TextSetting };

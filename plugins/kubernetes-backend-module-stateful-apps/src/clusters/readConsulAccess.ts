@@ -28,7 +28,8 @@ function readOne(config: Config, path: string): ConsulAccess {
   const token = readTextSetting(config, 'token', at);
   const clientCertificate = readClientCertificate(config, at);
   const ca = readTextSetting(config, 'ca', at);
-  if (!token && !clientCertificate && !ca) {
+  const snapshotToken = readTextSetting(config, 'snapshotToken', at);
+  if (!token && !snapshotToken && !clientCertificate && !ca) {
     throw new Error(
       `${at} needs a token, a clientCertificate or a ca; without any of them its servers are asked anyway`,
     );
@@ -51,6 +52,7 @@ function readOne(config: Config, path: string): ConsulAccess {
     name,
     token,
     repairToken: readTextSetting(config, 'repairToken', at),
+    snapshotToken,
     clientCertificate,
     ca,
     serverName,
