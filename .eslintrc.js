@@ -143,9 +143,11 @@ module.exports = {
       env: { node: true },
     },
     {
-      // The compiler tells of these in TypeScript.
+      // This rule mistakes the parameters in TypeScript signatures for unused variables.
       files: ['e2e-tests/**/*.ts', 'bench/**/*.ts'],
-      rules: { 'no-unused-vars': 'off' },
+      rules: {
+        'no-unused-vars': ['error', { args: 'none', ignoreRestSiblings: true }],
+      },
     },
   ],
 };

@@ -25,6 +25,7 @@ module.exports = async () => {
   return {
     ...config,
     projects: config.projects.map(speedUp),
+    ...(process.env.TEST_TIER && { filter: testing('tierFilter') }),
     testSequencer: testing('PackageSequencer'),
     // Jest's five seconds are soon over for a worker that shares its core.
     testTimeout: 30_000,

@@ -22,6 +22,7 @@ const projects = [
 /**
  * Browser tests on the built app; each project has a backend and a practice
  * cluster of its own. Build the app before: `yarn build:all`.
+ * `npm test` runs the tests tagged `@main`, and `npm run test:slow` all others.
  */
 export default defineConfig({
   testDir: 'e2e-tests/app',

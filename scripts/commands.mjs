@@ -1,3 +1,8 @@
+async function loadTier(tier) {
+  const { default: test } = await import('./commands/test.mjs');
+  return { default: args => test(args, tier) };
+}
+
 /**
  * What `node scripts/run.js` can do. `load` brings a module whose default
  * export takes the arguments and answers the exit code.
@@ -27,8 +32,19 @@ export const commands = new Map([
   [
     'test',
     {
-      summary: 'all checks and tests',
+      summary: 'types, lint, unit and integration tests, main browser flows',
       load: () => import('./commands/test.mjs'),
+    },
+  ],
+  [
+    'test:quick',
+    { summary: 'the pure unit tests', load: () => loadTier('quick') },
+  ],
+  [
+    'test:slow',
+    {
+      summary: 'model checks, all scenarios and the remaining browser tests',
+      load: () => loadTier('slow'),
     },
   ],
   [

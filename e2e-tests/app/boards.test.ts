@@ -1,7 +1,7 @@
 import { AppBoard } from './support/AppBoard';
 import { expect, test } from './support/test';
 
-test('three Consul servers without volumes: pods, data that die with the container, one leader', async ({
+test('three Consul servers without volumes: pods, data that die with the container, one leader @main', async ({
   open,
   page,
   expectAccessible,
@@ -33,7 +33,7 @@ test('three Consul servers without volumes: pods, data that die with the contain
   await picture('tab');
 });
 
-test('three Consul servers with claims: each bound, of a size and a class, outliving the pod', async ({
+test('three Consul servers with claims: each bound, of a size and a class, outliving the pod @main', async ({
   open,
   page,
   expectAccessible,
@@ -53,7 +53,7 @@ test('three Consul servers with claims: each bound, of a size and a class, outli
   await expectAccessible();
 });
 
-test('two web servers: each serves a page of its own', async ({
+test('two web servers: each serves a page of its own @main', async ({
   open,
   page,
   expectAccessible,

@@ -1,6 +1,6 @@
 import { expect, test } from './support/test';
 
-test('a guest signs in and finds the apps in the catalog', async ({
+test('a guest signs in and finds the apps in the catalog @main', async ({
   open,
   page,
   expectAccessible,

@@ -80,7 +80,7 @@ test('nginx with two identities comes from a form, each with a page of its own',
   );
 });
 
-test('a Consul cluster comes from a form, with three servers alive', async ({
+test('a Consul cluster comes from a form, with three servers alive @main', async ({
   open,
   page,
   expectAccessible,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { measureBundle } from '../../bench/measures/bundle';
 import { judge } from '../../bench/results/Result';
 
-test('what we add to the first load of the built app is within its goal', () => {
+test('what we add to the first load of the built app is within its goal @main', () => {
   const [added] = measureBundle(join(__dirname, '..', '..'));
   // No script of ours would be a fault of the measure: the plugin itself is loaded first.
   expect(added.ours).toBeGreaterThan(1_000);

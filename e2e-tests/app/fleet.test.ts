@@ -3,7 +3,7 @@ import { expect, test } from './support/test';
 
 const apps = ['course/consul', 'course/consul-persistent', 'course/web'];
 
-test('the fleet lists every app with its state, and each leads to its board', async ({
+test('the fleet lists every app with its state, and each leads to its board @main', async ({
   open,
   page,
   expectAccessible,

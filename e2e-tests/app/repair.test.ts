@@ -16,7 +16,7 @@ const NOTICED = { timeout: 60_000 };
 const READY = { timeout: 300_000 };
 const REPAIRED = { timeout: 300_000 };
 
-test('a lost quorum is repaired from the tab, and the data are still there', async ({
+test('a lost quorum is repaired from the tab, and the data are still there @main', async ({
   open,
   page,
   expectAccessible,

@@ -1,9 +1,16 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+} from 'node:fs';
+import { join, relative } from 'node:path';
 import { cache, root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
 import { run } from '../lib/run.mjs';
 import { runWhenIdle } from '../lib/runWhenIdle.mjs';
+import { selectTests } from '../testing/tiers.js';
 import {
   countJest,
   countPlaywright,
@@ -36,8 +43,12 @@ async function yarn(args, { env } = {}) {
   return { ok: code === 0 };
 }
 
-async function scriptTests() {
-  const tap = freshReport('scripts.tap');
+async function scriptTests(tier) {
+  const tap = freshReport(`scripts-${tier}.tap`);
+  const folder = join(root, 'scripts');
+  const files = readdirSync(folder, { recursive: true })
+    .filter(name => name.endsWith('.test.mjs'))
+    .map(name => join(folder, name));
   const { code } = await run(
     process.execPath,
     [
@@ -46,7 +57,7 @@ async function scriptTests() {
       '--test-reporter-destination=stdout',
       '--test-reporter=tap',
       `--test-reporter-destination=${tap}`,
-      'scripts/**/*.test.mjs',
+      ...selectTests(tier, files).map(file => relative(root, file)),
     ],
     { cwd: root },
   );
@@ -58,36 +69,39 @@ async function scriptTests() {
   };
 }
 
-async function unitTests() {
-  const file = freshReport('jest.json');
-  const postgres = await startPostgres();
+async function unitTests(tier) {
+  const file = freshReport(`jest-${tier}.json`);
+  const isQuick = tier === 'quick';
+  const postgres = isQuick ? undefined : await startPostgres();
   const { ok } = await yarn(
     [
       'test:unit',
-      // One more than the cores that it is made for: tests with servers wait much.
-      '--maxWorkers=3',
+      // Sized for two cores. Tests with servers often wait, so they get a third worker.
+      `--maxWorkers=${isQuick ? 2 : 3}`,
       // A worker that is started anew reads and compiles every module again.
       '--workerIdleMemoryLimit=1500M',
       '--json',
       `--outputFile=${file}`,
     ],
-    { env: postgres?.env },
+    { env: { ...postgres?.env, TEST_TIER: tier } },
   );
   await postgres?.stop();
   if (!existsSync(file)) return { ok };
   return { ok, counts: countJest(file), reasons: skippedByJest(file) };
 }
 
-async function browserTests() {
-  const file = freshReport('playwright.json');
+async function browserTests(tier) {
+  const file = freshReport(`playwright-${tier}.json`);
+  const filter = tier === 'slow' ? '--grep-invert' : '--grep';
+  const command = ['playwright', 'test', filter, '@main'];
   const { executable, reason } = await findChromium();
   const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   if (!executable) {
-    await yarn(['playwright', 'test', '--list', '--reporter=json'], { env });
+    await yarn([...command, '--list', '--reporter=json'], { env });
     const skipped = listPlaywright(file).length;
     return { ok: true, skipped: reason, counts: { ...NONE, skipped } };
   }
-  const { ok } = await yarn(['playwright', 'test', '--reporter=list,json'], {
+  const { ok } = await yarn([...command, '--reporter=list,json'], {
     env: {
       ...env,
       PLAYWRIGHT_CHROMIUM: executable,
@@ -117,25 +131,36 @@ const check = (runner, name, args, needs) => ({
   },
 });
 
+const tests = (name, execute, needs) => ({
+  name,
+  lane: 'tests',
+  needs,
+  execute,
+});
+
 /**
- * What `npm test` does. A step that needs another one is left out when that one
- * failed. Tests have time limits, so that checks for which none of them waits get
- * only what the tests leave of the machine.
+ * The steps of each tier. A step is skipped if the step that it needs has failed.
+ * Tests have time limits, so checks that no test waits for run at the lowest priority.
  */
-export const steps = [
-  check(run, 'types', ['tsc']),
-  check(runWhenIdle, 'api-reports', ['api-reports', '--ci'], 'types'),
-  check(runWhenIdle, 'lint', ['lint']),
-  check(runWhenIdle, 'prettier', ['prettier:check']),
-  check(runWhenIdle, 'knip', ['knip']),
-  check(runWhenIdle, 'openapi', ['openapi:lint']),
-  { name: 'scripts', lane: 'tests', execute: scriptTests },
-  { name: 'unit', lane: 'tests', execute: unitTests },
-  {
-    name: 'build',
-    lane: 'tests',
-    needs: 'types',
-    execute: () => yarn(['build:all']),
-  },
-  { name: 'browser', lane: 'tests', needs: 'build', execute: browserTests },
-];
+export const steps = {
+  quick: [tests('unit', () => unitTests('quick'))],
+  standard: [
+    check(run, 'types', ['tsc']),
+    check(runWhenIdle, 'api-reports', ['api-reports', '--ci'], 'types'),
+    check(runWhenIdle, 'lint', ['lint']),
+    check(runWhenIdle, 'prettier', ['prettier:check']),
+    check(runWhenIdle, 'knip', ['knip']),
+    check(runWhenIdle, 'openapi', ['openapi:lint']),
+    tests('scripts', () => scriptTests('standard')),
+    tests('unit', () => unitTests('standard')),
+    tests('build', () => yarn(['build:all']), 'types'),
+    tests('browser', () => browserTests('standard'), 'build'),
+  ],
+  slow: [
+    tests('scripts', () => scriptTests('slow')),
+    tests('unit', () => unitTests('slow')),
+    // Browser tests run the backend from source, and the app builds without `types`.
+    tests('build', () => yarn(['workspace', 'app', 'build'])),
+    tests('browser', () => browserTests('slow'), 'build'),
+  ],
+};

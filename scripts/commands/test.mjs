@@ -5,18 +5,22 @@ import { Problem } from '../lib/Problem.mjs';
 import { readOptions } from '../lib/readOptions.mjs';
 import { say } from '../lib/say.mjs';
 
-function chooseSteps(only) {
-  if (only === undefined) return steps;
-  const names = only.split(',');
-  const unknown = names.find(name => !steps.some(step => step.name === name));
-  if (unknown !== undefined) {
+/** The steps that `--only` and `--skip` leave. Each takes names separated by commas. */
+export function chooseSteps(all, { only, skip }) {
+  const known = all.map(({ name }) => name);
+  const namesIn = list => {
+    const names = list.split(',').map(name => name.trim().toLowerCase());
+    const unknown = names.find(name => !known.includes(name));
+    if (unknown === undefined) return names;
     throw new Problem(
-      `There is no step "${unknown}"; there are ${steps
-        .map(({ name }) => name)
-        .join(', ')}.`,
+      `There is no step "${unknown}"; there are ${known.join(', ')}.`,
     );
-  }
-  return steps.filter(({ name }) => names.includes(name));
+  };
+  const wanted = only === undefined ? known : namesIn(only);
+  const skipped = skip === undefined ? [] : namesIn(skip);
+  return all.filter(
+    ({ name }) => wanted.includes(name) && !skipped.includes(name),
+  );
 }
 
 /** A failed step whose tests do not say so, as lint's, counts as one failed test. */
@@ -26,10 +30,13 @@ function countsOf({ state, counts = NONE }) {
     : counts;
 }
 
-/** All checks and tests; the last line says how many there were. */
-export default async function test(args) {
-  const { only } = readOptions(args, { only: { type: 'string' } });
-  const results = await runSteps(chooseSteps(only), say);
+/** Runs the checks and tests of one tier. The last line counts the tests. */
+export default async function test(args, tier = 'standard') {
+  const options = readOptions(args, {
+    only: { type: 'string' },
+    skip: { type: 'string' },
+  });
+  const results = await runSteps(chooseSteps(steps[tier], options), say);
   const lines = results.map(({ name, state, seconds, reason, counts }) => {
     const details = [counts && describeCounts(counts), reason];
     return [

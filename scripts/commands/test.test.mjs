@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { steps } from '../checks/steps.mjs';
+import { chooseSteps } from './test.mjs';
+
+const chosen = (tier, options) =>
+  chooseSteps(steps[tier], options).map(({ name }) => name);
+
+test('--only keeps the order of the steps, whatever the spaces and case', () => {
+  assert.deepEqual(chosen('standard', { only: 'unit, Lint' }), [
+    'lint',
+    'unit',
+  ]);
+});
+
+test('--skip leaves all other steps', () => {
+  assert.deepEqual(chosen('slow', { skip: 'build' }), [
+    'scripts',
+    'unit',
+    'browser',
+  ]);
+});
+
+test('a step that the tier lacks is refused with those that it has', () => {
+  assert.throws(
+    () => chosen('quick', { only: 'lint' }),
+    /no step "lint"; there are unit\./,
+  );
+});
