@@ -84,11 +84,20 @@ async function main(): Promise<void> {
     }
     recorded.answers[pod.metadata.name] = answers;
   }
-  await writeFile(
-    resolve(RECORDED_FILE),
-    `${JSON.stringify(recorded, undefined, 1)}\n`,
-  );
   await kubectl.run(['delete', 'namespace', NAMESPACE, '--wait=false']);
+  const file = resolve(RECORDED_FILE);
+  const kept = consulVersionOf(JSON.parse(await readFile(file, 'utf8')));
+  const found = consulVersionOf(recorded);
+  if (found !== kept) {
+    throw new Error(
+      `The cluster runs Consul ${found}. ${file} is of ${kept} and was not replaced.`,
+    );
+  }
+  await writeFile(file, `${JSON.stringify(recorded, undefined, 1)}\n`);
+}
+
+function consulVersionOf({ answers }: Recorded): string {
+  return JSON.parse(Object.values(answers)[0]['/v1/agent/self']).Config.Version;
 }
 
 main().catch(error => {

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, loadavg, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { readCommit } from '../../e2e-tests/real-cluster/readCommit';
@@ -7,13 +7,24 @@ import { toMarkdown } from './format';
 import { method } from './method';
 import { Result } from './Result';
 
-/** Writes the results for people to read; answers the file's path. */
+/** Figures from other commands, such as those of a real cluster, follow this line. */
+const END_OF_GENERATED =
+  '<!-- End of the generated part. `npm run bench -- --write` keeps everything below. -->';
+
+/** Rewrites the generated part of `docs/benchmarks.md`, and returns the file's path. */
 export async function write(
   checkout: string,
   results: Result[],
   options: Options,
 ): Promise<string> {
   const file = join(checkout, 'docs', 'benchmarks.md');
+  const before = await readFile(file, 'utf8');
+  const end = before.indexOf(END_OF_GENERATED);
+  if (end < 0) {
+    throw new Error(
+      `${file} was not written, because its other figures would be lost. Restore this line above them: ${END_OF_GENERATED}`,
+    );
+  }
   const text = `# Benchmarks
 
 ${await circumstances(checkout)}
@@ -24,7 +35,8 @@ ${toMarkdown(results)}
 ## How it is measured
 
 ${method(options)}
-`;
+
+${before.slice(end)}`;
   await writeFile(file, text);
   return file;
 }

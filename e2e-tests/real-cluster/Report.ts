@@ -36,6 +36,8 @@ export class Report {
   readonly results: CheckResult[] = [];
   readonly repairs: RepairTimes[] = [];
   readonly verdicts: VerdictTimes[] = [];
+  /** The versions that Consul servers have reported in this run. */
+  readonly consulVersions = new Set<string>();
 
   constructor(private readonly write: (line: string) => void) {}
 

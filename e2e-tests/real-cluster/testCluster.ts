@@ -22,10 +22,12 @@ import { namespaceOf, Run } from './Run';
 import { compareAllWithPractice } from './scenarios/compareAllWithPractice';
 import { keepRecordings } from './scenarios/keepRecordings';
 import { planScenarios } from './scenarios/planScenarios';
+import { eventually } from './settle';
 import { applyApp, rolledOut } from './stages/applyApps';
 import { FORBIDDEN } from './stages/forbiddenKinds';
 import { foreignConsul } from './stages/foreignManifests';
 import { READ_ONLY_APPS } from './stages/readOnly';
+import { readConsulVersion } from './truth/consulVersion';
 
 /** One of each kind: it heals, it needs a person, all is lost, it does not heal. */
 const SMOKE_SCENARIOS = ['one-lost', 'two-lost', 'all-lost', 'crash-loop'];
@@ -113,10 +115,19 @@ export async function testCluster(
     for (const app of apps) {
       report.say(`waiting for ${app.title}`);
       await rolledOut(kubectl, namespaceOf(run, app), app);
+      if (app.kind !== 'consul') continue;
+      // A pod without a readiness probe is ready before its server answers.
+      await eventually(60_000, () =>
+        readConsulVersion(run, namespaceOf(run, app), `${app.statefulSet}-0`),
+      );
     }
     await playStages(run, stages, signal);
   } finally {
-    if (settings.record) await keepRecordings(checkout, recordings);
+    if (settings.record) {
+      const versions = report.consulVersions;
+      const file = await keepRecordings(checkout, recordings, versions);
+      report.say(`recordings written: ${file}`);
+    }
     await backend.stop();
   }
   await compareAllWithPractice(report, recordings, signal);

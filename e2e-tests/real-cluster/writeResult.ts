@@ -30,7 +30,7 @@ export async function writeResult(
     file,
     `# Results on a real cluster
 
-${describeOrigin(origin)}
+${describeOrigin(origin, report)}
 Made by \`npm run test:cluster -- --full\`: what the API says is compared, field by field, with what \`kubectl\` and Consul's own command line say.
 What was played again since stands at the end, with its own commit.
 
@@ -76,7 +76,7 @@ export async function appendResult(
     `
 ## Played again
 
-${describeOrigin(origin)}
+${describeOrigin(origin, report)}
 
 **${report.summary}**
 
@@ -86,11 +86,13 @@ ${checksTable(report)}
   return FILE;
 }
 
-function describeOrigin({ started, commit }: Origin): string {
+function describeOrigin({ started, commit }: Origin, report: Report): string {
+  const consul =
+    [...report.consulVersions].join(' and ') || 'not asked for its version';
   const day = started.toISOString().slice(0, 10);
   const minutes = Math.round((Date.now() - started.getTime()) / 60_000);
   const machine = `${cpus().length} cores, ${type()} ${release()}`;
-  return `${day}, commit ${commit}, ${minutes} minutes, ${machine}.`;
+  return `${day}, commit ${commit}, Consul ${consul}, ${minutes} minutes, ${machine}.`;
 }
 
 function checksTable({ results }: Report): string {

@@ -3,6 +3,11 @@ import { documentedCommands } from '../documented';
 import { RepairDesk } from '../repair/RepairDesk';
 import { Run } from '../Run';
 import { eventually } from '../settle';
+import {
+  canTransferLeadership,
+  readConsulVersion,
+  requireTransferLeader,
+} from '../truth/consulVersion';
 import { Creation } from './creations';
 
 /** Consul with TLS and access control is repaired with a token that may, and with no other. */
@@ -15,6 +20,7 @@ export async function consulRepairToken(
   const check = (name: string, look: () => Promise<string>) =>
     run.report.check(`repair token: ${name}`, look);
   await run.allowRepairing(ref.namespace);
+  const version = await readConsulVersion(run, ref.namespace, `${ref.name}-0`);
   /** Approves that the leader's pod is replaced: it hands over first, for which Consul wants a token. */
   const restartLeader = () =>
     eventually(60_000, async () => {
@@ -25,13 +31,18 @@ export async function consulRepairToken(
       const request = { repair: 'restart-pod', ordinal } as const;
       const plan = await desk.planned(request);
       if (
+        canTransferLeadership(version) &&
         !plan.steps.some(({ action }) => action?.type === 'transfer-leader')
       ) {
         throw new Error(`${name} leads, and has not said so itself yet.`);
       }
       return desk.approveRead(request, plan);
     });
-  const denied = (words: RegExp) => desk.denied(restartLeader(), words);
+  const denied = (words: RegExp) => {
+    // Without the transfer, a restart needs no ACL token.
+    requireTransferLeader(version);
+    return desk.denied(restartLeader(), words);
+  };
 
   await check('refused without one', () =>
     denied(/409 .*repairToken.*Nothing was changed/),

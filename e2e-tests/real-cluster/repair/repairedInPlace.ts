@@ -1,6 +1,10 @@
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { consulWhole } from '../stages/consulWhole';
+import {
+  readConsulVersion,
+  requireTransferLeader,
+} from '../truth/consulVersion';
 import { REPAIRED } from './repairedApps';
 import { RepairBench } from './RepairBench';
 import { repairRefused } from './repairRefused';
@@ -29,6 +33,9 @@ export async function repairedInPlace(run: Run): Promise<void> {
       },
     );
     await bench.check('the leader hands over', async () => {
+      requireTransferLeader(
+        await readConsulVersion(run, bench.namespace, SERVERS[0]),
+      );
       const leader = await leaderOf(bench);
       const next = SERVERS.find(pod => pod !== leader)!;
       const from = await bench.target(leader);

@@ -20,6 +20,7 @@ import { CLUSTER, failuresOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { applyApp, rolledOut } from '../stages/applyApps';
 import { consulWhole } from '../stages/consulWhole';
+import { readConsulVersion } from '../truth/consulVersion';
 import { placeLeader } from './placeLeader';
 import { RealStage } from './RealStage';
 import { SharedNode } from './SharedNode';
@@ -142,6 +143,7 @@ async function prepare(
   await rolledOut(run.kubectl, namespace, app);
   await consulWhole(run, app);
   await enteredThemselves(run, namespace);
+  await readConsulVersion(run, namespace, 'consul-0');
   if (node) {
     const isLeaderLost = steps.some(
       step => 'of' in step && step.of === 'leader',

@@ -2,6 +2,7 @@ export * from './aliveAmong';
 export * from './askedView';
 export * from './assessConsul';
 export * from './buildRoster';
+export * from './canTransferLeadership';
 export * from './configurationFact';
 export * from './countQuorum';
 export * from './entriesBehind';
