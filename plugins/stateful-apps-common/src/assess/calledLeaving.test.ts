@@ -73,6 +73,19 @@ describe('a server that came back at once and is called leaving for good', () =>
       },
     );
 
+    it('suggests a restart of the leader before Consul 1.15', () => {
+      const { inputs, probes } = heldByLeader();
+      for (const probe of probes) {
+        probe.build = '1.14.11';
+        for (const member of probe.members!) member.build = '1.14.11';
+      }
+      const { next } = assessApp(inputs, 1).verdict;
+      expect(next?.sentence).toMatch(
+        /^Restart consul-persistent-0 .*1\.14\.11/,
+      );
+      expect(next?.command).toBeUndefined();
+    });
+
     it('is given a minute to be heard of', () => {
       const { inputs, startedAgo } = heldByLeader();
       startedAgo(50);

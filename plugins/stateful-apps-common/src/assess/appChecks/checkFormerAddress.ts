@@ -1,6 +1,13 @@
 import { execIn, quote } from '../../shell';
 import { personStep } from '../checks';
-import { gossipFacts, hostOf, RosterEntry, voterFacts } from '../consul';
+import {
+  canTransferLeadership,
+  gossipFacts,
+  hostOf,
+  RosterEntry,
+  voterFacts,
+  whyNoTransfer,
+} from '../consul';
 import { AssessContext, IdentitySlot, serverContainer } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';
@@ -43,20 +50,29 @@ export const checkFormerAddress: AppCheck = {
         held?.words.get(slot.ordinal)?.status === 'alive',
     );
     if (!held || !next) return undefined;
+    const version = consul.leader.entry?.build;
     return {
       state: 'needs-person',
       reason: 'MemberFailed',
       sentence: `${leader.name} leads and goes on to call ${held.name} leaving, though it is back and votes: raft keeps its former address. ${consul.quorum.sentence}`,
-      next: personStep(
-        `Have ${next.name} lead: it knows ${held.name} at its present address. Writes go on within a second.`,
-        execIn(
-          context.set,
-          leader.name,
-          `consul operator raft transfer-leader -id=${quote(
-            next.nodeId ?? '',
-          )}`,
-        ),
-      ),
+      next: canTransferLeadership(version)
+        ? personStep(
+            `Have ${next.name} lead: it knows ${held.name} at its present address. Writes go on within a second.`,
+            execIn(
+              context.set,
+              leader.name,
+              `consul operator raft transfer-leader -id=${quote(
+                next.nodeId ?? '',
+              )}`,
+            ),
+          )
+        : personStep(
+            `Restart ${
+              leader.name
+            } from its menu, so that another server becomes the leader. ${whyNoTransfer(
+              version,
+            )}`,
+          ),
       evidence: [
         ...gossipFacts(
           consul.views,

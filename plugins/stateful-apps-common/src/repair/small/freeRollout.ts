@@ -4,7 +4,7 @@ import { brokenPods } from './brokenPods';
 import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deletePods, handOver } from './steps';
+import { awaitWhole, deletePods, handOver, warnOfElection } from './steps';
 
 /**
  * A roll-out waits for a broken pod, also where the template was put right
@@ -39,7 +39,11 @@ export function freeRollout(subject: SmallCase): SmallAnswer {
       nobodyActs(subject, 'rollout'),
       forecastAllows(subject, { type: 'delete-pods', ordinals }),
     ],
-    why: `The template was changed since ${names} was made, and the StatefulSet waits for it before it goes on.`,
+    why: warnOfElection(
+      subject,
+      ordinals,
+      `The template was changed since ${names} was made, and the StatefulSet waits for it before it goes on.`,
+    ),
     untouched: ['the StatefulSet and its claims', 'all pods that are ready'],
     steps: () => [
       // One that is not ready may lead all the same.

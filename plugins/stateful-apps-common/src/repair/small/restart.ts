@@ -2,7 +2,13 @@ import { GuardResult, RepairStep } from '../../model';
 import { forecastAllows, hasLeader, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, changeSet, deletePods, handOver } from './steps';
+import {
+  awaitWhole,
+  changeSet,
+  deletePods,
+  handOver,
+  warnOfElection,
+} from './steps';
 
 /** Followers first, the highest ordinal first; the leader last, so that there is one change of leaders only. */
 function restartOrder({ context, servers }: SmallCase) {
@@ -31,7 +37,11 @@ function restartServers(subject: SmallCase): SmallAnswer {
     | undefined;
   return {
     guards: [nobodyActs(subject), hasLeader(subject), worst ?? results[0]],
-    why: 'Each server is replaced and votes again before the next one goes.',
+    why: warnOfElection(
+      subject,
+      order.map(({ ordinal }) => ordinal),
+      'Each server is replaced and votes again before the next one goes.',
+    ),
     untouched: ['the StatefulSet and its claims'],
     steps: () =>
       order.flatMap(({ ordinal, pod }, index): RepairStep[] => {

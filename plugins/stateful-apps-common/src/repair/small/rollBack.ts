@@ -4,7 +4,13 @@ import { brokenPods } from './brokenPods';
 import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, changeSet, deletePods, handOver } from './steps';
+import {
+  awaitWhole,
+  changeSet,
+  deletePods,
+  handOver,
+  warnOfElection,
+} from './steps';
 
 /** Only the pods that are replaced: all of them at once at worst, one after the other at best. */
 function allows(subject: SmallCase, ordinals: number[]): GuardResult {
@@ -38,7 +44,11 @@ export function rollBack(subject: SmallCase): SmallAnswer {
   );
   return {
     guards: [nobodyActs(subject, 'rollout'), allows(subject, leaving)],
-    why: `The pod template of revision ${before.revision} comes back.`,
+    why: warnOfElection(
+      subject,
+      leaving,
+      `The pod template of revision ${before.revision} comes back.`,
+    ),
     untouched: ['the claims', 'the pods that still have that revision'],
     steps: () => [
       ...handOver(subject, leaving),

@@ -1,7 +1,9 @@
 import { evidence } from '../../../assess/checks';
+import { canTransferLeadership, whyNoTransfer } from '../../../assess/consul';
 import { GuardResult } from '../../../model';
 import { execIn } from '../../../shell';
 import { SmallCase } from '../SmallCase';
+import { versionOf } from '../steps';
 import { askServers } from './askServers';
 import { refuse } from './refuse';
 
@@ -19,6 +21,16 @@ export function othersHaveData(
   const { servers, view, consul, context, identities } = subject;
   const leader = servers.find(({ isLeader }) => isLeader);
   if (leader?.ordinal === ordinal) {
+    const version = versionOf(subject, leader);
+    if (!canTransferLeadership(version)) {
+      return refuse(
+        'OthersHaveData',
+        `${leader.name} is the leader. ${whyNoTransfer(version)} Restart ${
+          leader.name
+        } first, so that another server becomes the leader.`,
+        { command: askServers(subject, 'consul operator raft list-peers') },
+      );
+    }
     return refuse(
       'OthersHaveData',
       `${leader.name} leads. Have another server lead first.`,

@@ -1,4 +1,8 @@
-import { TRAILING_LOGS } from '../../../assess/consul';
+import {
+  canTransferLeadership,
+  TRAILING_LOGS,
+  whyNoTransfer,
+} from '../../../assess/consul';
 import { RepairStep } from '../../../model';
 import { execIn, quote } from '../../../shell';
 import { Survivor } from '../../facts/Survivor';
@@ -25,23 +29,58 @@ function findSuccessor(
     .sort((a, b) => a.ordinal - b.ordinal)[0];
 }
 
+/** The version of Consul that a server reports for itself. @internal */
+export function versionOf(
+  { consul }: SmallCase,
+  { ordinal }: Survivor,
+): string | undefined {
+  return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
+    .build;
+}
+
+function leavingLeader({ servers }: SmallCase, leaving: readonly number[]) {
+  return servers.find(
+    ({ isLeader, ordinal }) => isLeader && leaving.includes(ordinal),
+  );
+}
+
+/**
+ * Adds a warning to a plan's `why` if the leader stops and its version of Consul
+ * cannot transfer leadership first.
+ *
+ * @internal
+ */
+export function warnOfElection(
+  subject: SmallCase,
+  leaving: readonly number[],
+  why: string,
+): string {
+  const leader = leavingLeader(subject, leaving);
+  if (!leader) return why;
+  const version = versionOf(subject, leader);
+  if (canTransferLeadership(version)) return why;
+  return `${why} ${whyNoTransfer(
+    version,
+  )} Writes may pause for an election when ${leader.name} stops.`;
+}
+
 /**
  * Has a leader hand over before its pod goes, so that nobody waits for an
  * election.
  *
  * @param leaving - ordinals of the pods that go.
- * @returns no steps where none of them leads, or nobody can take over.
+ * @returns no steps if none of them is the leader, no server can take over, or the
+ * leader's version lacks the command. The prechecks do not count on a transfer.
  * @internal
  */
 export function handOver(
   subject: SmallCase,
   leaving: readonly number[],
 ): RepairStep[] {
-  const { servers, context } = subject;
-  const leader = servers.find(
-    ({ isLeader, ordinal }) => isLeader && leaving.includes(ordinal),
-  );
-  const next = leader && findSuccessor(subject, leader, leaving);
+  const { context } = subject;
+  const leader = leavingLeader(subject, leaving);
+  if (!leader || !canTransferLeadership(versionOf(subject, leader))) return [];
+  const next = findSuccessor(subject, leader, leaving);
   if (!next) return [];
   const { name } = next;
   const { dataPath } = leader.pin;
