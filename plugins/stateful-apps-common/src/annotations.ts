@@ -28,6 +28,9 @@ export const ANNOTATION_SOURCE_PAUSED = 'stateful-apps.io/source-paused';
 /** On a StatefulSet, as an annotation: what takes snapshots of Consul, in a person's words, where no container of its pods does. @public */
 export const ANNOTATION_SNAPSHOTS = 'stateful-apps.io/snapshots';
 
+/** On a StatefulSet, as an annotation: when to back up Consul, as a cron expression, an interval such as `6h`, or `off`. Overrides `statefulApps.backups.schedule`. @public */
+export const ANNOTATION_BACKUP_SCHEDULE = 'stateful-apps.io/backup-schedule';
+
 /** On a StatefulSet, as an annotation: `intended` where its identities serve the same page on purpose. @public */
 export const ANNOTATION_SAME_PAGE = 'stateful-apps.io/same-page';
 

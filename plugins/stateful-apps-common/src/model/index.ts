@@ -1,4 +1,5 @@
 export * from './advice';
+export * from './backup';
 export * from './create';
 export * from './detected';
 export * from './dnsNameOf';

@@ -1,3 +1,4 @@
+import { BackupStatus } from './backup';
 import { AdviceCounts } from './advice';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
@@ -271,6 +272,8 @@ export interface AppView {
   timeline?: number;
   /** How much is advised; left out where it was not looked for. What it is has an answer of its own. */
   advice?: AdviceCounts;
+  /** Absent unless backups are enabled for the app. */
+  backup?: BackupStatus;
 }
 
 /**
@@ -297,6 +300,8 @@ export interface AppSummary {
   entityRefs?: string[];
   /** When the state last changed, in whole seconds; left out while it has not been seen to change. */
   changedAt?: string;
+  /** Absent unless backups are enabled for the app. */
+  backup?: BackupStatus;
 }
 
 /** What is known of one cluster. @public */
