@@ -46,4 +46,50 @@ describe('the id of a plan', () => {
     const open = { ...inputs.service!, name: 'consul-dns', headless: true };
     expect(idOf({}, { services: [open] })).not.toBe(idOf());
   });
+
+  const base = { ...planRepair(inputs), strategy: undefined };
+  const idWith = (action, loss?, sentence = 'Do it.') =>
+    planIdOf({
+      ...base,
+      loss,
+      steps: [{ sentence, expects: sentence, commands: ['true'], action }],
+    });
+
+  it('does not change when text is reworded', () => {
+    const loss = { atLeast: 0, replicas: ['consul-1'], hasOtherCopy: true };
+    for (const action of [{ type: 'verify' }, undefined]) {
+      expect(idWith(action, { ...loss, sentence: 'Gone.' }, 'One.')).toBe(
+        idWith(action, { ...loss, sentence: 'Deleted.' }, 'Two.'),
+      );
+    }
+  });
+
+  it('changes with the facts behind the loss of a maintenance operation', () => {
+    const loss = { atLeast: 0, replicas: ['consul-1'], hasOtherCopy: true };
+    const ids = [
+      undefined,
+      loss,
+      { ...loss, hasOtherCopy: false },
+      { ...loss, replicas: ['consul-1', 'consul-2'] },
+    ].map(it => idWith({ type: 'verify' }, it));
+    expect(new Set(ids).size).toBe(4);
+  });
+
+  it('covers every field of an action type that it does not know', () => {
+    const action = { type: 'new', keys: ['a', 'b'], restartedAt: '1' };
+    const ids = [
+      action,
+      { ...action, keys: ['b', 'a'] },
+      { ...action, restartedAt: '2' },
+      { ...action, nested: { sentence: 'x' } },
+    ].map(it => idWith(it));
+    expect(new Set(ids).size).toBe(4);
+  });
+
+  it('ignores the time at which a restart was planned', () => {
+    const restart = (restartedAt, from) =>
+      idWith({ type: 'change-set', change: { restartedAt, from } });
+    expect(restart('1', 'a')).toBe(restart('2', 'a'));
+    expect(restart('1', 'a')).not.toBe(restart('1', 'b'));
+  });
 });

@@ -1,24 +1,51 @@
-import { RepairPlan } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairAction,
+  RepairPlan,
+} from '@stateful-apps/backstage-plugin-common';
 import { createHash } from 'node:crypto';
 
-/** The same for two plans that do the same to the same objects, and have the same accepted as lost; also where two replicas made them. */
+/**
+ * Hashes what an approval covers: the actions, their targets and the accepted
+ * loss. The ID does not depend on wording, or on which backend replica planned.
+ */
 export function planIdOf(plan: RepairPlan): string {
   const { refusedBy, strategy, survivors, steps } = plan;
-  const actions = steps.map(({ action, sentence }) => action ?? sentence);
-  const restsOn = [refusedBy, strategy, survivors, acceptedOf(plan), actions];
-  const text = JSON.stringify(restsOn, withoutChance);
-  return createHash('sha256').update(text).digest('hex');
+  const actions = steps.map(({ action, commands }) =>
+    action ? normalize(action) : commands,
+  );
+  const approved = [
+    refusedBy,
+    strategy,
+    survivors,
+    acceptedLoss(plan),
+    actions,
+  ];
+  return createHash('sha256').update(JSON.stringify(approved)).digest('hex');
 }
 
-/** How far the lost servers were is a lower bound, and each replica has seen another one. */
-function acceptedOf({ strategy, loss }: RepairPlan): unknown {
-  return strategy ? [loss?.isSurvivorStale, loss?.openServices] : loss;
+function acceptedLoss({ strategy, loss }: RepairPlan): unknown {
+  // After quorum loss the count is a lower bound that differs between replicas.
+  if (strategy) return [loss?.isSurvivorStale, loss?.openServices?.toSorted()];
+  return loss && { ...loss, sentence: undefined };
 }
 
-/** A restart is the same one a moment later, and names are the same ones in another order. */
-function withoutChance(key: string, value: unknown): unknown {
-  if (key === 'restartedAt') return undefined;
-  const isNames =
-    Array.isArray(value) && value.every(it => typeof it === 'string');
-  return isNames ? [...value].sort() : value;
+/**
+ * Evens out what varies between two plans for the same work. Every other field
+ * counts as it is, including the order of lists.
+ */
+function normalize(action: RepairAction): unknown {
+  switch (action.type) {
+    case 'change-set':
+      return {
+        ...action,
+        change: { ...action.change, restartedAt: undefined },
+      };
+    case 'hold-clients':
+    case 'release-clients':
+      return { ...action, services: action.services.toSorted() };
+    case 'mend-catalog':
+      return { ...action, nodeIds: action.nodeIds.toSorted() };
+    default:
+      return action;
+  }
 }

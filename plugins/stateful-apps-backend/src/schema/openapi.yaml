@@ -1697,6 +1697,13 @@ components:
           properties:
             sentence: { type: string }
             atLeast: { $ref: '#/components/schemas/Count' }
+            replicas:
+              description: For maintenance operations, the replicas that the loss concerns, by pod name.
+              type: array
+              items: { type: string }
+            hasOtherCopy:
+              description: For maintenance operations, whether other servers have a copy of the lost data.
+              type: boolean
             highest:
               type: object
               required: [lastTerm, lastIndex, nodeId, ordinal, at]
@@ -1855,6 +1862,9 @@ components:
                   properties:
                     at: { $ref: '#/components/schemas/Instant' }
                     text: { type: string }
+                    code:
+                      description: Set on notes that later decisions depend on, such as `peers-staged`. Unlike the text, a code does not change.
+                      type: string
                     isLoss:
                       description: It tells of data that are lost by the step.
                       const: true

@@ -225,6 +225,18 @@ describe('the ordered roll-out', () => {
       next: { command: expect.stringMatching(/describe statefulset web$/) },
     });
   });
+
+  it('keeps counting the wait for the controller when the status message is reworded', () => {
+    const inputs = manyIdentities(2);
+    inputs.statefulSet.generation += 1;
+    const since = before(inputs, 130);
+    const { verdict } = assessApp(inputs, 1);
+    inputs.previous = {
+      verdict: { ...verdict, since, sentence: 'Other words.' },
+      identities: [],
+    };
+    expect(assessApp(inputs, 1).verdict.reason).toBe('RolloutStuck');
+  });
 });
 
 describe('a set', () => {

@@ -102,7 +102,7 @@ export type IdentityIncarnations = Readonly<
 /** What an assessment knows of the view before: what was said, and since when. @public */
 export interface SeenBefore {
   verdict: Pick<AppView['verdict'], 'reason' | 'since'> &
-    Partial<Pick<AppView['verdict'], 'sentence'>>;
+    Partial<Pick<AppView['verdict'], 'sentence' | 'evidence'>>;
   identities: ReadonlyArray<Pick<IdentityView, 'ordinal' | 'reason' | 'since'>>;
 }
 

@@ -1,3 +1,4 @@
+import { BackupView } from './backup';
 import { Evidence } from './health';
 import { RaftMark } from './raftRecord';
 import { RepairAction } from './repairAction';
@@ -30,6 +31,8 @@ export const REPAIR_GUARDS = {
     'All other servers vote and have caught up, and one may be lost.',
   QuorumKept:
     'As the forecast has it, the quorum is kept, no data are lost, and all comes back by itself.',
+  BackupCompatible:
+    'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
 } as const;
 
 /** @public */
@@ -83,6 +86,10 @@ export interface LossStatement {
   sentence: string;
   /** Entries that were seen to exist and that no survivor has, at least. */
   atLeast: number;
+  /** Maintenance operations: the replicas that the loss concerns, by pod name. */
+  replicas?: string[];
+  /** Maintenance operations: whether other servers have a copy of the lost data. */
+  hasOtherCopy?: boolean;
   /** The log that was furthest ahead of all ever seen. */
   highest?: RaftMark;
   /**
@@ -97,6 +104,8 @@ export interface LossStatement {
    * kept away, or need not be.
    */
   openServices?: string[];
+  /** Set if a restore uses a backup of another app or owner. The approver confirms that separately. */
+  isForeignBackup?: boolean;
 }
 
 /**
@@ -123,6 +132,18 @@ export interface RepairPlan {
   revision?: string;
   /** Raft's ids of the servers that are left out; one that shows up again ends the repair. */
   leftOut?: string[];
+  /** The backup that a restore uses. */
+  backup?: Pick<
+    BackupView,
+    | 'id'
+    | 'app'
+    | 'createdAt'
+    | 'consul'
+    | 'counts'
+    | 'trigger'
+    | 'afterLossAt'
+    | 'isForeign'
+  >;
   madeAt: string;
   /** Names, addresses and ids in it may be others after this instant. */
   expiresAt: string;

@@ -17,7 +17,17 @@ export type RepairState = 'running' | 'done' | 'stopped' | 'needs-person';
 /** What was seen or done in a step. @public */
 export interface RepairNote {
   at: string;
+  /** For display only; the wording may change. */
   text: string;
+  /**
+   * Set on notes that later decisions depend on.
+   *
+   * - `peers-staged`: every surviving server has the same `peers.json`.
+   * - `peers-unstaged`: no server read its `peers.json`, and removal has begun.
+   * - `restore-verified`: every server has the restored data.
+   * - `interrupted`: the backend crashed or lost its lock during the step.
+   */
+  code?: 'peers-staged' | 'peers-unstaged' | 'restore-verified' | 'interrupted';
   /** It tells of data that are lost by the step. */
   isLoss?: true;
 }
@@ -94,7 +104,7 @@ export interface RepairBackup {
 
 /** Answer of `GET /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups`. @public */
 export interface RepairBackupsView {
-  /** By name; none once they are older than a week. */
+  /** Sorted by name. Kept for a week, or for as long as the repair needs an operator. */
   backups: RepairBackup[];
   /** Why the caller can download none, and what to change; left out where the caller may. */
   off?: string;

@@ -26,7 +26,10 @@ export interface ActionContext {
   /** Aborted once somebody else has the repair. */
   signal: AbortSignal;
   /** Tells what was done or seen in between. */
-  note: (text: string, about?: Pick<RepairNote, 'isLoss'>) => Promise<void>;
+  note: (
+    text: string,
+    about?: Pick<RepairNote, 'code' | 'isLoss'>,
+  ) => Promise<void>;
 }
 
 /**

@@ -6,7 +6,7 @@ import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
 import { sleep } from '../../watch/sleep';
 import { OvertakenError, UnconfirmedError } from '../journal';
 import { Act, ActionContext } from './ActionContext';
-import { arePeersStaged, PEERS_STAGED } from './arePeersStaged';
+import { arePeersStaged } from './arePeersStaged';
 import { atOnce } from './atOnce';
 import { hasReadPeers } from './hasReadPeers';
 import { runIn } from './runIn';
@@ -83,7 +83,9 @@ async function stage(
       `${message} No server was restarted, and peers.json was taken away again.`,
     );
   }
-  await context.note(PEERS_STAGED);
+  await context.note('All have the same peers.json now.', {
+    code: 'peers-staged',
+  });
 }
 
 /** Whoever leads by now is not held up by one that is not reached: `verify` takes away what is left. */

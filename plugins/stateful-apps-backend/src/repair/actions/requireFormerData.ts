@@ -7,8 +7,6 @@ import { ActionContext } from './ActionContext';
 import { atOnce } from './atOnce';
 import { runIn } from './runIn';
 
-const RESTORED = 'Every server has what was restored.';
-
 /**
  * That all servers have the same does not tell that it is what was there before
  * the loss: those of a cluster that has begun anew agree as well.
@@ -31,7 +29,11 @@ export async function deleteRestoredMarker(
 ): Promise<void> {
   const { run, note } = context;
   if (!restores(run)) return;
-  if (!isSettled(run)) await note(RESTORED);
+  if (!isSettled(run)) {
+    await note('Every server has what was restored.', {
+      code: 'restore-verified',
+    });
+  }
   await runIn(context, server, {
     command: 'delete-marker',
     marker: 'restored',
@@ -43,7 +45,9 @@ function restores({ plan }: RepairRun): boolean {
 }
 
 function isSettled({ steps }: RepairRun): boolean {
-  return steps.some(({ notes }) => notes.some(({ text }) => text === RESTORED));
+  return steps.some(({ notes }) =>
+    notes.some(({ code }) => code === 'restore-verified'),
+  );
 }
 
 /** Raft goes on counting where servers go on with their data, and behind a snapshot that is restored. */

@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { OvertakenError } from '../journal';
 import { ActionContext } from './ActionContext';
-import { arePeersStaged, PEERS_UNREAD } from './arePeersStaged';
+import { arePeersStaged } from './arePeersStaged';
 import { hasReadPeers } from './hasReadPeers';
 import { readPod } from './readPod';
 import { runsAsPinned } from './runsAsPinned';
@@ -34,7 +34,10 @@ export async function takeBack(
       Promise.all(servers.map(it => hasReadPeers(context, it))),
     );
     if (read.includes(true)) return false;
-    await context.note(PEERS_UNREAD);
+    await context.note(
+      'No server has read its peers.json: each is taken away again.',
+      { code: 'peers-unstaged' },
+    );
   }
   const left = await Promise.all(servers.map(it => unstage(context, it)));
   return left.filter(Boolean).join(' ') || true;

@@ -5,6 +5,7 @@ import {
   AppRef,
   describeRepair,
   RepairMove,
+  RepairNote,
   RepairRun,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
@@ -190,13 +191,16 @@ export class RepairRunner {
     const { action } = run.plan.steps[step];
     if (!action) throw new Error(`Step ${step + 1} is for a person.`);
     const { notes } = run.steps[step];
-    const tell = (...texts: string[]): RepairStepRun['notes'] => {
+    const tell = (...added: Array<Omit<RepairNote, 'at'>>): RepairNote[] => {
       const at = isoTime(this.#tools.clock);
-      return [...notes, ...texts.map(text => ({ at, text }))];
+      return [...notes, ...added.map(note => ({ at, ...note }))];
     };
     // Why it is taken back stays what was said last.
-    const context = this.#context(run, step, text =>
-      this.#write(step, { ...run.steps[step], notes: tell(text, why) }),
+    const context = this.#context(run, step, (text, more) =>
+      this.#write(step, {
+        ...run.steps[step],
+        notes: tell({ text, ...more }, { text: why }),
+      }),
     );
     const about = { actionType: 'take-back', step: step + 1 };
     const isBack = await this.#audit(run, about, () =>
@@ -209,7 +213,11 @@ export class RepairRunner {
     }
     if (isBack) {
       const endedAt = isoTime(this.#tools.clock);
-      await this.#write(step, { endedAt, outcome: 'failed', notes: tell(why) });
+      await this.#write(step, {
+        endedAt,
+        outcome: 'failed',
+        notes: tell({ text: why }),
+      });
     }
     return false;
   }
@@ -222,7 +230,8 @@ export class RepairRunner {
     const { startedAt = isoTime(clock), notes } = run.steps[step];
     let current: RepairStepRun = { startedAt, notes };
     const note: ActionContext['note'] = async (text, more) => {
-      if (current.notes[current.notes.length - 1]?.text !== text) {
+      const last = current.notes.at(-1);
+      if (last?.text !== text || last.code !== more?.code) {
         const entry = { at: isoTime(clock), text, ...more };
         current = { ...current, notes: [...current.notes, entry] };
       }

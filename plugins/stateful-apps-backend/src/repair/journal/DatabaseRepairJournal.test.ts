@@ -69,6 +69,28 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect(await journal.open()).toEqual([]);
   });
 
+  it('adds codes to the notes that the first release stored without one', async () => {
+    const { journal } = await create();
+    const run = await journal.add(approved());
+    const hold = await journal.take((await journal.open())[0], 'one');
+    const notes = [
+      'All have the same peers.json now.',
+      'No server has read its peers.json: each is taken away again.',
+      'Every server has what was restored.',
+      'Any other note.',
+    ].map(text => ({ at: AT, text }));
+    const reworded = { at: AT, text: 'Staged.', code: 'peers-staged' };
+    await journal.writeStep(hold, 0, { notes: [...notes, reworded] });
+    const { steps } = await journal.find(ref, run.id);
+    expect(steps[0].notes.map(({ code }) => code)).toEqual([
+      'peers-staged',
+      'peers-unstaged',
+      'restore-verified',
+      undefined,
+      'peers-staged',
+    ]);
+  });
+
   it('lets one repair of a StatefulSet run at a time, and the next once it has ended', async () => {
     const { journal } = await create();
     const runs = Array.from({ length: 10 }, () => approved());

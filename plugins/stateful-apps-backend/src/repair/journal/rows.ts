@@ -1,11 +1,25 @@
 import {
   AppRef,
+  RepairNote,
   RepairPlan,
   RepairRun,
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { appColumns } from '../../database';
+
+/**
+ * The first release stored these notes without a code. The sentences are a
+ * storage format: never reword them here.
+ */
+const LEGACY_NOTE_CODES = new Map<string, RepairNote['code']>([
+  ['All have the same peers.json now.', 'peers-staged'],
+  [
+    'No server has read its peers.json: each is taken away again.',
+    'peers-unstaged',
+  ],
+  ['Every server has what was restored.', 'restore-verified'],
+]);
 
 export interface RepairRow extends AppRef {
   id: string;
@@ -93,6 +107,11 @@ function toStepRun(row: StepRow | undefined): RepairStepRun {
     ...(row.started_at && { startedAt: row.started_at }),
     ...(row.ended_at && { endedAt: row.ended_at }),
     ...(row.outcome && { outcome: row.outcome }),
-    notes: JSON.parse(row.notes),
+    notes: JSON.parse(row.notes).map(withLegacyCode),
   };
+}
+
+function withLegacyCode(note: RepairNote): RepairNote {
+  const code = note.code ?? LEGACY_NOTE_CODES.get(note.text);
+  return code ? { ...note, code } : note;
 }

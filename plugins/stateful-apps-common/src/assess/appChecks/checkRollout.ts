@@ -6,24 +6,29 @@ import { THRESHOLDS } from '../thresholds';
 import { wholeSeconds } from '../wholeSeconds';
 import { AppCheck } from './AppCheck';
 
-const NOT_TAKEN_IN =
-  'The latest change of the StatefulSet has not been taken up yet.';
+const OBSERVED_GENERATION = 'status.observedGeneration';
 
-/** Since when just this is said: a roll-out before the change has the same reason. */
-function saidSince({ inputs }: AssessContext): string {
-  const { sentence, since } = inputs.previous?.verdict ?? {};
-  return (sentence === NOT_TAKEN_IN && since) || wholeSeconds(inputs.now);
+/**
+ * Since when the controller has not observed the latest generation. An earlier
+ * rollout has the same reason code, so the evidence distinguishes the two.
+ */
+function unobservedSince({ inputs }: AssessContext): string {
+  const before = inputs.previous?.verdict;
+  const wasUnobserved = before?.evidence?.some(
+    ({ field }) => field === OBSERVED_GENERATION,
+  );
+  return (wasUnobserved && before?.since) || wholeSeconds(inputs.now);
 }
 
 function notTakenIn(context: AssessContext): AppVerdict {
   const { namespace, name, generation, status } = context.set;
-  const since = saidSince(context);
+  const since = unobservedSince(context);
   const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.pending;
   return {
     state: isStuck ? 'needs-person' : 'healing',
     reason: isStuck ? 'RolloutStuck' : 'RollingUpdate',
     since,
-    sentence: NOT_TAKEN_IN,
+    sentence: 'The latest change of the StatefulSet has not been taken up yet.',
     next: isStuck
       ? personStep(
           "Look at the StatefulSet's events, and whether the controller manager runs.",
@@ -36,7 +41,7 @@ function notTakenIn(context: AssessContext): AppVerdict {
     evidence: [
       evidence(
         `StatefulSet/${name}`,
-        'status.observedGeneration',
+        OBSERVED_GENERATION,
         `${status.observedGeneration} of ${generation}`,
       ),
     ],

@@ -73,6 +73,8 @@ export function recreateClaim(
         ? `What was on claim ${claimName} is gone already; the other servers have the data.`
         : `What was on claim ${claimName} is gone already, and comes back from a backup only.`,
       atLeast: 0,
+      replicas: [pod.name],
+      hasOtherCopy: isConsul,
     },
     untouched: ['the StatefulSet', 'all other pods and their claims'],
     steps: () => [

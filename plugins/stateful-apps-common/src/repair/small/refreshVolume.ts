@@ -41,6 +41,8 @@ export function refreshVolume(
     loss: {
       sentence: `What is on claim ${claim.name} is deleted; the other servers have all of it.`,
       atLeast: 0,
+      replicas: [pod.name],
+      hasOtherCopy: true,
     },
     untouched: ['the StatefulSet', 'all other pods and their claims'],
     steps: () => [

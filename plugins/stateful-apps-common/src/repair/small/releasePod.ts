@@ -45,6 +45,8 @@ function lossOf(subject: SmallCase, { name, nodeName, ordinal }: PodFacts) {
   return {
     sentence: `What ${name} had on the disks of ${nodeName} is gone with the machine.${others}`,
     atLeast: 0,
+    replicas: [name],
+    hasOtherCopy: Boolean(subject.consul?.quorum.leader),
   } satisfies LossStatement;
 }
 
