@@ -4,54 +4,109 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract, Extract } from 'tar-stream';
 
-/** Of small files, the content itself. */
-const MAX_TEXT = 64 * 1024;
+const MIB = 1024 ** 2;
 
-/** Consul's log takes 64 MiB at once, nearly all of them zeros: by zlib's own 16 KiB that is several times the work. */
-const PIECE_BYTES = 1024 ** 2;
+/** A data directory has a few dozen files, and a snapshot has three. */
+const MAX_ENTRIES = 10_000;
+const MAX_UNPACKED_GIB = 64;
+
+/** Bytes outside file contents. This also bounds the memory that file names take. */
+const MAX_HEADER_MIB = 32;
+
+/** The files whose content is needed; of all others only the digest is kept. */
+const TEXT_FILES = new Set(['node-id', 'meta.json', 'SHA256SUMS']);
+const MAX_TEXT_BYTES = 64 * 1024;
+
+/** Consul preallocates 64 MiB of zeros for its log, which is slow in zlib's default 16 KiB pieces. */
+const PIECE_BYTES = MIB;
 
 /** One file of an archive. */
 export interface ArchivedFile {
   /** Hexadecimal. */
   sha256: string;
-  /** Left out for large files. */
+  /** Only for `node-id`, `meta.json` and `SHA256SUMS`, up to 64 KiB. */
   text?: string;
 }
 
 /**
- * The files of a gzipped tar archive by their names, without `./` before them.
+ * Reads a gzipped tar archive in bounded memory.
  *
- * @throws Error unless it is whole.
+ * @returns its files by name, without a leading `./`.
+ * @throws Error if the archive is incomplete or exceeds a limit.
  */
 export async function readArchive(
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<Map<string, ArchivedFile>> {
   const archive = extract();
+  let headerBytes = 0;
+  async function* limitHeaders(unpacked: AsyncIterable<Uint8Array>) {
+    for await (const piece of unpacked) {
+      headerBytes += piece.length;
+      if (headerBytes > MAX_HEADER_MIB * MIB) {
+        throw new Error(
+          `The archive has more than ${MAX_HEADER_MIB} MiB of headers and padding.`,
+        );
+      }
+      yield piece;
+    }
+  }
   const [files] = await Promise.all([
-    readFiles(archive),
+    readFiles(archive, contentBytes => {
+      headerBytes -= contentBytes;
+    }),
     pipeline(
       Readable.from(bytes),
       createGunzip({ chunkSize: PIECE_BYTES }),
+      limitHeaders,
       archive,
     ),
   ]);
   return files;
 }
 
-async function readFiles(archive: Extract): Promise<Map<string, ArchivedFile>> {
+async function readFiles(
+  archive: Extract,
+  onContent: (bytes: number) => void,
+): Promise<Map<string, ArchivedFile>> {
   const files = new Map<string, ArchivedFile>();
+  let entries = 0;
+  let unpacked = 0;
   for await (const entry of archive) {
-    const { name, size } = entry.header;
-    const hash = createHash('sha256');
-    const small: Uint8Array[] = [];
-    for await (const part of entry as AsyncIterable<Uint8Array>) {
-      hash.update(part);
-      if (size <= MAX_TEXT) small.push(part);
+    const name = entry.header.name.replace(/^\.\//, '');
+    const { size = 0 } = entry.header;
+    entries += 1;
+    unpacked += Math.abs(size);
+    const error = limitError(entries, unpacked);
+    if (error) {
+      // Otherwise the pipeline reports only a premature close.
+      archive.destroy(error);
+      throw error;
     }
-    files.set(name.replace(/^\.\//, ''), {
+    const isText = TEXT_FILES.has(name) && size <= MAX_TEXT_BYTES;
+    const hash = createHash('sha256');
+    const parts: Uint8Array[] = [];
+    for await (const part of entry as AsyncIterable<Uint8Array>) {
+      onContent(part.length);
+      hash.update(part);
+      if (isText) parts.push(part);
+    }
+    files.set(name, {
       sha256: hash.digest('hex'),
-      ...(size <= MAX_TEXT && { text: Buffer.concat(small).toString('utf8') }),
+      ...(isText && { text: Buffer.concat(parts).toString('utf8') }),
     });
   }
   return files;
+}
+
+function limitError(entries: number, unpacked: number): Error | undefined {
+  if (entries > MAX_ENTRIES) {
+    return new Error(`The archive has more than ${MAX_ENTRIES} entries.`);
+  }
+  // Negated, so that a size that is not a number is refused too.
+  if (!(unpacked <= MAX_UNPACKED_GIB * 1024 * MIB)) {
+    return new Error(
+      `The archive unpacks to more than ${MAX_UNPACKED_GIB} GiB.`,
+    );
+  }
+  return undefined;
 }

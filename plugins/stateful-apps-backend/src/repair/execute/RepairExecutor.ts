@@ -1,8 +1,10 @@
 import { toError } from '@backstage/errors';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { isoTime } from '../../clock';
 import { sleep } from '../../watch/sleep';
 import { OpenRepair } from '../journal';
 import { PATIENCE_MS, RepairLock } from '../lock';
+import { recordInterruption } from './recordInterruption';
 import { RepairRunner, RepairTools } from './RepairRunner';
 
 const LOOK_MS = 3_000;
@@ -88,6 +90,11 @@ export class RepairExecutor {
     if (!lock) return;
     const { signal } = this.#stop;
     try {
+      // A backend that shuts down in order clears the holder.
+      if (seen.holder) {
+        const { journal, clock } = this.#tools;
+        await recordInterruption(journal, seen.ref, lock.hold, isoTime(clock));
+      }
       await new RepairRunner(seen.ref, lock, this.#tools, signal).run();
     } finally {
       await lock.end({ free: signal.aborted });
