@@ -16,8 +16,15 @@ type Given = Omit<RepairTools, 'journal' | 'backups' | 'decide'> & {
 export function createRepairs(options: Given) {
   const { knex, clock, settings, leases, decide = nextMove } = options;
   const journal = new DatabaseRepairJournal(knex);
-  const { backupKey: key, maxBackupBytes: maxBytes } = settings;
-  const backups = new DatabaseRepairBackups({ knex, key, clock, maxBytes });
+  const backups = new DatabaseRepairBackups({
+    knex,
+    clock,
+    key: settings.backupKey,
+    previousKeys: settings.previousBackupKeys,
+    maxBytes: settings.maxBackupBytes,
+    maxTotalBytes: settings.maxTotalBackupBytes,
+    resolvedRepairs: settings.resolvedRepairs,
+  });
   const tools = { ...options, journal, backups, decide };
   const executor = new RepairExecutor(tools);
   const memories: Memory[] = [journal, { prune: () => backups.prune() }];

@@ -7,9 +7,10 @@ import { checkArchive } from '../backup';
 import { ActionContext } from './ActionContext';
 
 /**
- * Saves what a server gives, and reads it back as whoever needs it would.
+ * Saves what a server sends, and verifies it by reading it back. Only a verified
+ * copy is listed and replaces an earlier one.
  *
- * @throws Error where it cannot be read back, or is not what it should be.
+ * @throws Error if the copy cannot be read back or is not what was expected.
  */
 export async function keep(
   { gateway, backups, hold, signal, note }: ActionContext,
@@ -18,17 +19,18 @@ export async function keep(
 ): Promise<RepairBackup> {
   const { name, expected } = as;
   const bytes = gateway.save(from.target, from.content, { signal });
-  const saved = await backups.save(hold, name, bytes);
-  const back = await backups.read(hold.id, name);
-  try {
-    if (!back) throw new Error('It cannot be found.');
-    await checkArchive(back, expected);
-  } catch (cause) {
-    throw new Error(
-      `${name} was saved, but is no good copy. ${(cause as Error).message}`,
-      { cause },
-    );
-  }
+  const saved = await backups.save(hold, name, bytes, async stored => {
+    try {
+      await checkArchive(stored, expected);
+    } catch (cause) {
+      throw new Error(
+        `${name} failed verification and was discarded. ${
+          (cause as Error).message
+        }`,
+        { cause },
+      );
+    }
+  });
   const size = Math.ceil(saved.bytes / 1024);
   await note(
     `Saved and read back: ${name}, ${size} KiB, SHA-256 ${saved.sha256}.`,

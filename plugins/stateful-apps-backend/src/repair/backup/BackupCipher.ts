@@ -7,6 +7,7 @@ import {
 
 const ALGORITHM = 'aes-256-gcm';
 const KEY_BYTES = 32;
+const KEY_ID_BYTES = 8;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 
@@ -61,6 +62,14 @@ export class BackupCipher {
       decipher.final(),
     ]);
   }
+}
+
+/** Identifies a key in rows and messages without revealing it. */
+export function keyIdOf(secret: string): string {
+  const info = 'stateful-apps repair backup key id';
+  return Buffer.from(
+    hkdfSync('sha256', secret, '', info, KEY_ID_BYTES),
+  ).toString('hex');
 }
 
 function nonceOf({ number }: ChunkPlace): Buffer {

@@ -5,7 +5,7 @@ import { Knex } from 'knex';
 import { Clock, isoTime } from '../../clock';
 import { freeBytes } from '../../database';
 import { RepairHold, whileHeld } from '../journal';
-import { BackupCipher } from './BackupCipher';
+import { BackupCipher, keyIdOf } from './BackupCipher';
 import { inChunks } from './inChunks';
 import { RepairBackups } from './RepairBackups';
 
@@ -15,11 +15,16 @@ interface BackupRow {
   name: string;
   made_at: string;
   salt: string;
+  /** `null` in rows of the first release. */
+  key_id: string | null;
   /** PostgreSQL has texts for it. */
   size: number | string | null;
   chunks: number | null;
   sha256: string | null;
 }
+
+/** What is needed to decrypt a copy. */
+type StoredCopy = Pick<BackupRow, 'id' | 'repair_id' | 'name' | 'chunks'>;
 
 interface ChunkRow {
   backup_id: string;
@@ -30,28 +35,41 @@ interface ChunkRow {
 const BACKUPS = 'repair_backups';
 const CHUNKS = 'repair_backup_chunks';
 
+const MIB = 1024 ** 2;
 const CHUNK_BYTES = 256 * 1024;
-const MAX_BYTES = 1024 ** 3;
+const MAX_BYTES = 1024 * MIB;
+/** The default quota, as a multiple of the limit for one copy. */
+const QUOTA_COPIES = 10;
 const KEPT_MS = 7 * 24 * 3_600_000;
 
 /** In Backstage's own database, SQLite and PostgreSQL alike, encrypted. */
 export class DatabaseRepairBackups implements RepairBackups {
   readonly #knex: Knex;
-  readonly #key: string;
+  /** The first key encrypts; all decrypt. */
+  readonly #keys: readonly string[];
   readonly #clock: Clock;
   readonly #maxBytes: number;
+  readonly #maxTotalBytes: number;
+  readonly #resolvedRepairs: readonly string[];
 
   constructor(options: {
     /** As `openDatabase` gives it. */
     knex: Knex;
     key: string;
+    previousKeys?: readonly string[];
     clock: Clock;
     maxBytes?: number;
+    maxTotalBytes?: number;
+    /** IDs of `needs-person` repairs whose copies may expire. */
+    resolvedRepairs?: readonly string[];
   }) {
     this.#knex = options.knex;
-    this.#key = options.key;
+    this.#keys = [options.key, ...(options.previousKeys ?? [])];
     this.#clock = options.clock;
     this.#maxBytes = options.maxBytes ?? MAX_BYTES;
+    this.#maxTotalBytes =
+      options.maxTotalBytes ?? QUOTA_COPIES * this.#maxBytes;
+    this.#resolvedRepairs = options.resolvedRepairs ?? [];
   }
 
   freeBytes(): Promise<number | undefined> {
@@ -62,35 +80,59 @@ export class DatabaseRepairBackups implements RepairBackups {
     hold: RepairHold,
     name: string,
     bytes: AsyncIterable<Uint8Array>,
+    verify?: (stored: AsyncIterable<Uint8Array>) => Promise<void>,
   ): Promise<RepairBackup> {
-    const id = randomUUID();
-    const repairId = hold.id;
-    const cipher = new BackupCipher(this.#key);
+    const [key] = this.#keys;
+    const cipher = new BackupCipher(key);
+    const place = { repair_id: hold.id, name };
+    const copy = { id: randomUUID(), ...place };
+    await this.#deleteIncomplete(hold, name);
     await written(
       name,
       this.#knex(BACKUPS).insert({
-        id,
-        repair_id: repairId,
-        name,
+        ...copy,
         made_at: isoTime(this.#clock),
         salt: cipher.salt,
+        key_id: keyIdOf(key),
       }),
     );
     try {
-      return await this.#fill(hold, { id, name, cipher }, bytes);
+      const { size, chunks, sha256 } = await this.#fill(copy, cipher, bytes);
+      await verify?.(this.#open({ ...copy, chunks }, cipher));
+      // Other copies may have been completed while this one was written.
+      this.#requireQuota(name, size, await this.#usedByOthers(place));
+      // A holder that was overtaken may have read data that has changed since.
+      await whileHeld(this.#knex, hold, {}, async tx => {
+        const earlier = this.#whole(hold.id).where({ name }).transacting(tx);
+        await this.#delete(await earlier.pluck('id'), tx);
+        await tx<BackupRow>(BACKUPS)
+          .where({ id: copy.id })
+          .update({ size, chunks, sha256 });
+      });
+      return { name, bytes: size, sha256 };
     } catch (error) {
-      // Else each try would leave all of it. What cannot be deleted now is pruned.
-      await this.#delete([id]).catch(() => {});
+      // If this fails too, the next attempt or pruning deletes the rows.
+      await this.#delete([copy.id]).catch(() => {});
       throw error;
     }
   }
 
+  /** Deletes what a crashed attempt left, which the quota does not count. */
+  async #deleteIncomplete(hold: RepairHold, name: string): Promise<void> {
+    const ids = await this.#knex<BackupRow>(BACKUPS)
+      .where({ repair_id: hold.id, name })
+      .whereNull('sha256')
+      .pluck('id');
+    if (ids.length === 0) return;
+    await whileHeld(this.#knex, hold, {}, tx => this.#delete(ids, tx));
+  }
+
   async #fill(
-    hold: RepairHold,
-    { id, name, cipher }: { id: string; name: string; cipher: BackupCipher },
+    { id, repair_id: repairId, name }: Omit<StoredCopy, 'chunks'>,
+    cipher: BackupCipher,
     bytes: AsyncIterable<Uint8Array>,
-  ): Promise<RepairBackup> {
-    const repairId = hold.id;
+  ): Promise<{ size: number; chunks: number; sha256: string }> {
+    const used = await this.#usedByOthers({ repair_id: repairId, name });
     const hash = createHash('sha256');
     let size = 0;
     let number = 0;
@@ -99,33 +141,41 @@ export class DatabaseRepairBackups implements RepairBackups {
       if (size > this.#maxBytes) {
         throw new Error(
           `${name} has more than ${Math.floor(
-            this.#maxBytes / 1024 ** 2,
+            this.#maxBytes / MIB,
           )} MiB, compressed: that is too much for Backstage's database. Repair it by hand, with the commands of the plan.`,
         );
       }
+      this.#requireQuota(name, size, used);
       hash.update(chunk);
-      const place = { repairId, name, number, isLast };
-      const sealed = cipher.seal(chunk, place);
+      const sealed = cipher.seal(chunk, { repairId, name, number, isLast });
       await written(
         name,
         this.#knex(CHUNKS).insert({ backup_id: id, number, bytes: sealed }),
       );
       number += 1;
     }
-    const sha256 = hash.digest('hex');
-    const before = this.#whole(repairId).where({ name }).select('id');
-    // Whoever was overtaken may have read what has changed since.
-    await whileHeld(this.#knex, hold, {}, async tx => {
-      const replaced = await before.transacting(tx);
-      await this.#delete(
-        replaced.map(row => row.id),
-        tx,
-      );
-      await tx<BackupRow>(BACKUPS)
-        .where({ id })
-        .update({ size, chunks: number, sha256 });
-    });
-    return { name, bytes: size, sha256 };
+    return { size, chunks: number, sha256: hash.digest('hex') };
+  }
+
+  /** The size of all complete copies, except the one that is being replaced. */
+  async #usedByOthers({
+    repair_id,
+    name,
+  }: Pick<BackupRow, 'repair_id' | 'name'>): Promise<number> {
+    const [{ total }] = await this.#knex(BACKUPS)
+      .whereNot(same => same.where({ repair_id, name }))
+      .sum({ total: 'size' });
+    return Number(total ?? 0);
+  }
+
+  #requireQuota(name: string, size: number, used: number): void {
+    if (used + size <= this.#maxTotalBytes) return;
+    const quota = Math.floor(this.#maxTotalBytes / MIB);
+    throw new Error(
+      `${name} does not fit into the quota for repair backups: other copies use ${Math.ceil(
+        used / MIB,
+      )} of ${quota} MiB. Raise statefulApps.repair.maxTotalBackupMiB, or run the plan's commands manually.`,
+    );
   }
 
   async list(repairId: string): Promise<RepairBackup[]> {
@@ -142,15 +192,27 @@ export class DatabaseRepairBackups implements RepairBackups {
     name: string,
   ): Promise<AsyncIterable<Uint8Array> | undefined> {
     const row = await this.#whole(repairId).where({ name }).first();
-    return row && this.#open(row);
+    return row && this.#open(row, await this.#cipherFor(row));
   }
 
   async prune(): Promise<void> {
     const before = new Date(this.#clock.now() - KEPT_MS).toISOString();
-    const old = await this.#knex<BackupRow>(BACKUPS)
-      .where('made_at', '<', before)
+    // After a failed rebuild, these copies may be all that is left of the data.
+    const unresolved = this.#knex('repairs')
+      .where({ state: 'running' })
+      .orWhere(repair =>
+        repair
+          .where({ state: 'needs-person' })
+          .whereNotIn('id', this.#resolvedRepairs),
+      )
       .select('id');
-    await this.#delete(old.map(({ id }) => id));
+    const expired = await this.#knex<BackupRow>(BACKUPS)
+      .where('made_at', '<', before)
+      .where(copy =>
+        copy.whereNull('sha256').orWhereNotIn('repair_id', unresolved),
+      )
+      .pluck('id');
+    await this.#delete(expired);
   }
 
   #whole(repairId: string) {
@@ -159,25 +221,60 @@ export class DatabaseRepairBackups implements RepairBackups {
       .whereNotNull('sha256');
   }
 
-  async *#open(row: BackupRow): AsyncGenerator<Uint8Array> {
-    const { id, repair_id: repairId, name, chunks } = row;
-    const cipher = new BackupCipher(this.#key, row.salt);
+  async #cipherFor(row: BackupRow): Promise<BackupCipher> {
+    const { name, salt, key_id: keyId } = row;
+    const fix =
+      'Add the earlier backupKey to statefulApps.repair.previousBackupKeys.';
+    if (keyId !== null) {
+      const key = this.#keys.find(it => keyIdOf(it) === keyId);
+      if (key !== undefined) return new BackupCipher(key, salt);
+      const configured = this.#keys.map(keyIdOf).join(', ');
+      throw new Error(
+        `${name} was encrypted with key ${keyId}, but the configured keys are ${configured}. ${fix}`,
+      );
+    }
+    // Without an ID, the right key is the one that authenticates the first chunk.
+    for (const key of this.#keys) {
+      const cipher = new BackupCipher(key, salt);
+      if (await this.#readChunk(row, cipher, 0)) return cipher;
+    }
+    throw new Error(
+      `No configured key decrypts ${name}: backupKey has changed, or the copy is damaged. ${fix}`,
+    );
+  }
+
+  async *#open(
+    copy: StoredCopy,
+    cipher: BackupCipher,
+  ): AsyncGenerator<Uint8Array> {
+    const { name, chunks } = copy;
     for (let number = 0; number < (chunks ?? 0); number += 1) {
-      const chunk = await this.#knex<ChunkRow>(CHUNKS)
-        .where({ backup_id: id, number })
-        .first();
-      const isLast = number + 1 === chunks;
-      try {
-        if (!chunk) throw new Error('It is missing.');
-        yield cipher.open(chunk.bytes, { repairId, name, number, isLast });
-      } catch (cause) {
+      const chunk = await this.#readChunk(copy, cipher, number);
+      if (!chunk) {
         throw new Error(
-          `Piece ${
+          `Chunk ${
             number + 1
-          } of ${chunks} of ${name} is not as it was saved, or statefulApps.repair.backupKey is another one by now.`,
-          { cause },
+          } of ${chunks} of ${name} is not as it was saved: its database row is damaged or missing.`,
         );
       }
+      yield chunk;
+    }
+  }
+
+  /** @returns `undefined` if the chunk is missing or fails authentication. */
+  async #readChunk(
+    { id, repair_id: repairId, name, chunks }: StoredCopy,
+    cipher: BackupCipher,
+    number: number,
+  ): Promise<Buffer | undefined> {
+    const row = await this.#knex<ChunkRow>(CHUNKS)
+      .where({ backup_id: id, number })
+      .first();
+    const isLast = number + 1 === chunks;
+    try {
+      return row && cipher.open(row.bytes, { repairId, name, number, isLast });
+    } catch {
+      return undefined;
     }
   }
 

@@ -7,15 +7,17 @@ export interface RepairBackups {
   freeBytes(): Promise<number | undefined>;
 
   /**
-   * Keeps bytes as they come, and nothing of them unless they are whole. They
-   * replace what was saved under this name before.
+   * Stores a stream. The copy is listed, and replaces an earlier one of the same
+   * name, only after it is complete and `verify` has accepted it.
    *
+   * @param verify - gets the stored copy, read back; throws to discard it.
    * @throws OvertakenError
    */
   save(
     hold: RepairHold,
     name: string,
     bytes: AsyncIterable<Uint8Array>,
+    verify?: (stored: AsyncIterable<Uint8Array>) => Promise<void>,
   ): Promise<RepairBackup>;
 
   /** By name. */
@@ -25,12 +27,13 @@ export interface RepairBackups {
    * What was saved under a name, in pieces; throws where one of them is not as it was.
    *
    * @returns `undefined` where there is none.
+   * @throws Error if its key is not configured.
    */
   read(
     repairId: string,
     name: string,
   ): Promise<AsyncIterable<Uint8Array> | undefined>;
 
-  /** Forgets what is older than a week, whatever else is remembered for how long. */
+  /** Deletes copies older than a week, unless their repair runs or needs an operator. */
   prune(): Promise<void>;
 }

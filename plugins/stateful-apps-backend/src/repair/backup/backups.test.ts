@@ -191,8 +191,10 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
   });
 
   it('forgets it after a week, also what never became whole', async () => {
-    const { knex, backups, hold, clock } = await create();
+    const { knex, backups, hold, clock, journal } = await create();
     await backups.save(hold, NAME, inParts('x'));
+    const endedAt = new Date(clock.now()).toISOString();
+    await journal.end(hold, { state: 'done', why: 'Done.', endedAt });
     await clock.advance(6 * 24 * 3_600_000);
     await backups.prune();
     expect(await backups.list(hold.id)).toHaveLength(1);

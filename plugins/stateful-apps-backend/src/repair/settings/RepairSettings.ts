@@ -6,6 +6,12 @@ export interface RepairSettings {
   clusters: ReadonlyMap<string, readonly string[]>;
   /** Encrypts what repairs save in the database. */
   backupKey: string;
+  /** Earlier values of `backupKey`; they only decrypt. */
+  previousBackupKeys?: readonly string[];
   /** Of each thing that is saved. */
   maxBackupBytes?: number;
+  /** Quota for all repair backups together. */
+  maxTotalBackupBytes?: number;
+  /** IDs of `needs-person` repairs whose backups may expire. */
+  resolvedRepairs?: readonly string[];
 }

@@ -48,9 +48,22 @@ export function readRepairSettings(
       `Repairs are refused, as ${PATH}.maxBackupMiB is ${maxBackupMiB}: no data could be saved first. Set a size above 0, or leave it out.`,
     );
   }
+  const totalMiB = config.getOptionalNumber(`${PATH}.maxTotalBackupMiB`);
+  if (totalMiB !== undefined && !(totalMiB > 0)) {
+    return off(
+      `Repairs are disabled because ${PATH}.maxTotalBackupMiB is ${totalMiB}, so no backup could be saved. Set a size above 0, or remove the setting.`,
+    );
+  }
   return {
     clusters,
     backupKey,
+    previousBackupKeys: config.getOptionalStringArray(
+      `${PATH}.previousBackupKeys`,
+    ),
+    resolvedRepairs: config
+      .getOptionalStringArray(`${PATH}.resolvedRepairs`)
+      ?.map(id => id.trim().toLowerCase()),
+    ...(totalMiB && { maxTotalBackupBytes: totalMiB * 1024 ** 2 }),
     ...(maxBackupMiB && { maxBackupBytes: maxBackupMiB * 1024 ** 2 }),
   };
 }
