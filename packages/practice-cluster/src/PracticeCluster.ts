@@ -21,7 +21,13 @@ export interface PracticeWorld {
 }
 
 /** The users that every practice cluster has. @public */
-export type StandardUser = 'admin' | 'read' | 'probe' | 'create' | 'repair';
+export type StandardUser =
+  | 'admin'
+  | 'read'
+  | 'probe'
+  | 'create'
+  | 'repair'
+  | 'backup';
 
 /** @public */
 export interface PracticeClusterOptions {

@@ -12,3 +12,4 @@ export * from './kubelets/Machines';
 export * from './machinery/patch/jsonPatch';
 export * from './machinery/patch/strategicMergePatch';
 export * from './scenarios';
+export { encodeMsgpack } from './programs/consul/snapshot/msgpack';

@@ -19,6 +19,7 @@ const STANDARD_USERS: StandardUser[] = [
   'probe',
   'create',
   'repair',
+  'backup',
 ];
 const WATCH_WINDOW = 1000;
 const BOOKMARK_INTERVAL_MS = 60_000;

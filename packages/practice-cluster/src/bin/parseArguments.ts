@@ -7,7 +7,7 @@ const DEFAULT_KUBECONFIG = '.cache/practice-cluster/kubeconfig';
 export const USAGE = `usage: practice-cluster [options]
 
   --kubeconfig FILE  where to write the kubeconfig (default: .cache/practice-cluster/kubeconfig)
-  --tokens FILE      also write {url, readToken, probeToken, createToken, repairToken, adminToken} as JSON
+  --tokens FILE      also write {url, readToken, probeToken, createToken, repairToken, backupToken, adminToken} as JSON
   --port N           port on 127.0.0.1 (default 0: a free one)
   --seed N           decides all chance in the cluster (default 1)
   --speed X          how many times as fast as real time (default 1)

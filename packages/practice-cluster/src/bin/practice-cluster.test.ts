@@ -60,6 +60,7 @@ describe('practice-cluster', () => {
       'probeToken',
       'createToken',
       'repairToken',
+      'backupToken',
       'adminToken',
     ]);
     expect(output()).toBe(

@@ -15,13 +15,14 @@ async function main(): Promise<void> {
   const cluster = await startPracticeCluster(options);
   writePrivateFile(options.kubeconfig, cluster.kubeconfig());
   if (options.tokens) {
-    const { read, probe, create, repair, admin } = cluster.tokens;
+    const { read, probe, create, repair, backup, admin } = cluster.tokens;
     const tokens = {
       url: cluster.url,
       readToken: read,
       probeToken: probe,
       createToken: create,
       repairToken: repair,
+      backupToken: backup,
       adminToken: admin,
     };
     writePrivateFile(options.tokens, `${JSON.stringify(tokens)}\n`);

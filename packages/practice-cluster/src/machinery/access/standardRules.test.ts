@@ -79,4 +79,8 @@ describe('STANDARD_RULES', () => {
       expect(namespaces).toEqual(['course', 'lab']);
     }
   });
+
+  it('grant the backup user the documented permissions', () => {
+    expect(granted(STANDARD_RULES.backup)).toEqual(documented('backup.yaml'));
+  });
 });

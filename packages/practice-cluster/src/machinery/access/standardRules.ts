@@ -69,7 +69,8 @@ const MANAGE = ['get', 'list', 'create', 'patch', 'delete'];
  * needs; `probe` has those of `docs/rbac/probe.yaml`, and may ask kubelets for
  * disk use; `create` has the rights of `docs/rbac/create.yaml` in two
  * namespaces, and may make namespaces; `repair` has those of
- * `docs/rbac/repair.yaml` in the same ones; `admin` may do everything.
+ * `docs/rbac/repair.yaml` and `backup` those of `docs/rbac/backup.yaml`, in the
+ * same ones; `admin` may do everything.
  *
  * @public
  */
@@ -209,6 +210,17 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
           verbs: ['get', 'create', 'patch'],
           apiGroups: ['coordination.k8s.io'],
           resources: ['leases'],
+        },
+      ]),
+    ],
+    backup: [
+      ...DISCOVERY,
+      ...inNamespaces(WRITABLE, [
+        { verbs: ['get'], apiGroups: [''], resources: ['pods', 'pods/proxy'] },
+        {
+          verbs: ['get', 'create'],
+          apiGroups: [''],
+          resources: ['pods/portforward'],
         },
       ]),
     ],

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { accessorOf } from '../raft/encodeState';
 import { StateData } from '../raft/StateData';
 import { Exchange } from './Exchange';
 
@@ -51,12 +51,4 @@ function listOf(path: string, { managementTokens, aclIndex }: StateData) {
     ...indexes,
   }));
   return [anonymous, ...tokens];
-}
-
-/** A UUID that stays the same for a secret, and does not tell it. */
-function accessorOf(secret: string): string {
-  return createHash('md5')
-    .update(secret)
-    .digest('hex')
-    .replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

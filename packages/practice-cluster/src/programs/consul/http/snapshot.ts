@@ -22,7 +22,11 @@ export function saveSnapshot(exchange: Exchange): void {
     exchange.text(500, `Raft error when taking snapshot: ${snapshot}`);
     return;
   }
-  const bytes = packSnapshot(snapshot, agent.context.clock.now());
+  const bytes = packSnapshot(
+    snapshot,
+    agent.context.clock.now(),
+    agent.config.datacenter,
+  );
   exchange.answer(200, bytes, {
     ...exchange.readHeaders(server, snapshot.index),
     'Content-Type': 'application/x-gzip',

@@ -73,12 +73,10 @@ export class RaftFiles {
     const directory = `${this.path}/snapshots`;
     const [id] = this.files.list(directory);
     if (id === undefined) return undefined;
-    const read = (name: string) =>
-      this.files.readText(`${directory}/${id}/${name}`);
     const { index, term, configuration, configurationIndex } = JSON.parse(
-      read('meta.json'),
+      this.files.readText(`${directory}/${id}/meta.json`),
     );
-    const data = decodeState(read('state.bin'));
+    const data = decodeState(this.files.read(`${directory}/${id}/state.bin`));
     return { index, term, configuration, configurationIndex, data };
   }
 

@@ -45,6 +45,8 @@ export interface StateData {
   aclIndex: number;
   /** The first leader's own, until somebody sets others. */
   autopilot?: KeptAutopilotSettings;
+  /** Records from a real Consul's snapshot that are not simulated, and the secrets of their tokens. They only pass into later snapshots. */
+  foreign?: { records: readonly Uint8Array[]; secrets: readonly string[] };
 }
 
 /** One entry of the log. @public */

@@ -6,8 +6,12 @@ import { RaftSnapshot } from '../raft/LogEntry';
 import { SnapshotMeta } from './SnapshotMeta';
 
 /** A snapshot as Consul gives it out: an archive of what it is, what is in it, and their digests. @public */
-export function packSnapshot(snapshot: RaftSnapshot, now: number): Uint8Array {
-  const state = Buffer.from(encodeState(snapshot.data));
+export function packSnapshot(
+  snapshot: RaftSnapshot,
+  now: number,
+  datacenter: string,
+): Uint8Array {
+  const state = encodeState(snapshot.data, datacenter);
   const meta: SnapshotMeta = {
     Version: 1,
     ID: `${snapshot.term}-${snapshot.index}-${now}`,

@@ -19,22 +19,26 @@ export function unpackSnapshot(archive: Uint8Array): SavedSnapshot | string {
   const entries = unpack(archive);
   if (!entries) return 'failed to read snapshot file: unexpected EOF';
   const files = new Map(entries.map(({ path, bytes }) => [path, bytes]));
-  const text = (path: string) => Buffer.from(files.get(path) ?? []).toString();
-  const sums = text('SHA256SUMS')
+  const read = (path: string) => Buffer.from(files.get(path) ?? []);
+  const sums = String(read('SHA256SUMS'))
     .split('\n')
     .filter(line => line !== '');
   if (sums.length === 0) return 'failed checking integrity of snapshot: EOF';
   for (const sum of sums) {
     const [digest, path] = sum.split('  ');
-    const hash = createHash('sha256').update(text(path)).digest('hex');
+    const hash = createHash('sha256').update(read(path)).digest('hex');
     if (hash !== digest) {
       return `failed checking integrity of snapshot: hash check failed for "${path}"`;
     }
   }
-  return {
-    meta: JSON.parse(text('meta.json')),
-    data: decodeState(text('state.bin')),
-  };
+  try {
+    return {
+      meta: JSON.parse(String(read('meta.json'))),
+      data: decodeState(read('state.bin')),
+    };
+  } catch (error) {
+    return `failed to restore snapshot: ${(error as Error).message}`;
+  }
 }
 
 function unpack(archive: Uint8Array) {
