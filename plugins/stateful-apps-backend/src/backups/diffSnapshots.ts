@@ -1,0 +1,73 @@
+import {
+  BackupDiff,
+  diffKeys,
+  KeyChange,
+} from '@stateful-apps/backstage-plugin-common';
+import { digestSnapshot } from './snapshot';
+
+const MAX_ITEMS = 1000;
+const MAX_VALUE_BYTES = 4096;
+
+type Snapshot = () => AsyncIterable<Uint8Array>;
+
+interface Excerpt {
+  base64: string;
+  isTruncated: boolean;
+}
+
+/**
+ * The effect of a restore on the live keys. Reads the live snapshot once, so
+ * that names and values agree. With `values`, reads the backup twice.
+ */
+export async function diffSnapshots(
+  snapshots: { backup: Snapshot; live: Snapshot },
+  options: { prefix?: string; values?: boolean } = {},
+): Promise<Omit<BackupDiff, 'backupId' | 'asOf'>> {
+  const selection = { prefix: options.prefix };
+  const backup = await digestSnapshot(snapshots.backup(), selection);
+
+  // Snapshots are sorted by key, so only the first differences can be listed.
+  const liveValues = new Map<string, Excerpt>();
+  const differing = { changed: 0, removed: 0 };
+  const live = await digestSnapshot(
+    snapshots.live(),
+    selection,
+    ({ key, value }, digest) => {
+      const saved = backup.records.keys.get(key);
+      if (!options.values || saved?.digest === digest) return;
+      if (differing[saved ? 'changed' : 'removed']++ < MAX_ITEMS) {
+        liveValues.set(key, excerpt(value));
+      }
+    },
+  );
+
+  const diff = {
+    ...diffKeys(backup, live, MAX_ITEMS),
+    counts: { backup: backup.counts, live: live.counts },
+  };
+  if (!options.values || diff.items.length === 0) return diff;
+
+  const backupValues = new Map<string, Excerpt>();
+  await digestSnapshot(
+    snapshots.backup(),
+    { ...selection, keys: diff.items.map(item => item.key) },
+    ({ key, value }) => backupValues.set(key, excerpt(value)),
+  );
+  const items = diff.items.map((item): KeyChange => {
+    const saved = backupValues.get(item.key);
+    const current = liveValues.get(item.key);
+    const isTruncated = Boolean(saved?.isTruncated || current?.isTruncated);
+    return {
+      ...item,
+      values: { backup: saved?.base64, live: current?.base64, isTruncated },
+    };
+  });
+  return { ...diff, items };
+}
+
+function excerpt(value: Uint8Array): Excerpt {
+  return {
+    base64: Buffer.from(value.subarray(0, MAX_VALUE_BYTES)).toString('base64'),
+    isTruncated: value.length > MAX_VALUE_BYTES,
+  };
+}

@@ -1,0 +1,3 @@
+export { InvalidSnapshotError } from './archive';
+export { digestSnapshot, readKeys } from './contents';
+export { inspectSnapshot } from './inspectSnapshot';

@@ -1,0 +1,54 @@
+import { SnapshotSummary } from '../types';
+import { readState } from './archive';
+import { MsgpackError } from './msgpack';
+import { RecordReader, registrationOf, StateRecord } from './records';
+
+type Origin = Pick<SnapshotSummary, 'version' | 'edition' | 'datacenter'>;
+
+/**
+ * Reads a snapshot to its end, verifies it and counts its records.
+ *
+ * @throws InvalidSnapshotError, or the error of `bytes`.
+ */
+export async function inspectSnapshot(
+  bytes: AsyncIterable<Uint8Array>,
+): Promise<SnapshotSummary> {
+  const state = readState(bytes);
+  let reader: RecordReader | undefined = new RecordReader();
+  const origin: Origin = {};
+  for (;;) {
+    const next = await state.next();
+    try {
+      const records = next.done ? reader?.end() : reader?.push(next.value);
+      for (const record of records ?? []) noteOrigin(origin, record);
+    } catch (error) {
+      if (!(error instanceof MsgpackError)) throw error;
+      // The layout is internal to Consul, so a backup must not depend on it.
+      reader = undefined;
+    }
+    if (next.done) {
+      return {
+        ...next.value,
+        ...origin,
+        ...(reader && { counts: reader.counts }),
+      };
+    }
+  }
+}
+
+/** `meta.json` lacks these facts, but the servers' entries in the catalog have them. */
+function noteOrigin(origin: Origin, record: StateRecord): void {
+  if (record.type === 'enterprise') origin.edition = 'enterprise';
+  if (record.type !== 'services') return;
+  const server = registrationOf(record);
+  if (!server?.node.isServer) return;
+  if (/^[\w-]{1,128}$/.test(server.datacenter)) {
+    origin.datacenter = server.datacenter;
+  }
+  if (server.version.includes('+ent')) origin.edition = 'enterprise';
+  const [version] = /^\d{1,4}\.\d{1,4}\.\d{1,4}/.exec(server.version) ?? [];
+  const highest = origin.version ?? '';
+  if (version && version.localeCompare(highest, 'en', { numeric: true }) > 0) {
+    origin.version = version;
+  }
+}

@@ -1,0 +1,75 @@
+import {
+  AppRef,
+  BackupManifest,
+  BackupTrigger,
+  SnapshotCounts,
+} from '@stateful-apps/backstage-plugin-common';
+
+/** What the caller knows about a snapshot. The repository adds what it reads from the file. */
+export type NewBackup = Pick<
+  BackupManifest,
+  'app' | 'setUid' | 'owners' | 'trigger' | 'createdBy' | 'afterLossAt'
+> & {
+  consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
+};
+
+/** What reading a whole snapshot shows. */
+export interface SnapshotSummary {
+  index: number;
+  term: number;
+  bytes: number;
+  sha256: string;
+  /** Absent if `state.bin` could not be decoded; its layout is internal to Consul. */
+  counts?: SnapshotCounts;
+  /** The highest version among the servers in the snapshot's catalog. */
+  version?: string;
+  /** Set only if the records show Enterprise. */
+  edition?: 'enterprise';
+  datacenter?: string;
+}
+
+/** Encrypted snapshots in a store, with their index in the database. */
+export interface BackupRepository {
+  /**
+   * Encrypts and stores a snapshot, reads it back and verifies it. Only then
+   * is it listed. After a failure nothing of it remains.
+   */
+  save(
+    backup: NewBackup,
+    snapshot: AsyncIterable<Uint8Array>,
+    options?: { signal?: AbortSignal },
+  ): Promise<BackupManifest>;
+
+  /** Backups of every StatefulSet that has had this name, newest first. */
+  list(app: AppRef): Promise<BackupManifest[]>;
+
+  /** A backup of any app. */
+  find(id: string): Promise<BackupManifest | undefined>;
+
+  /** The decrypted snapshot. Throws, at the latest in place of the last chunk, if the file is missing, cut or altered. */
+  read(
+    backup: BackupManifest,
+    options?: { signal?: AbortSignal },
+  ): AsyncIterable<Uint8Array>;
+
+  /** Reads the stored file to its end, and throws unless it is still a valid snapshot. */
+  verify(
+    backup: BackupManifest,
+    options?: { signal?: AbortSignal },
+  ): Promise<SnapshotSummary>;
+
+  /** Deletes what the retention policy does not keep, except for the backups in `keep`. */
+  prune(app: AppRef, options?: { keep?: string[] }): Promise<void>;
+}
+
+/** Takes a backup of a running app with the backup credential, and records the attempt. */
+export interface BackupTaker {
+  take(
+    app: AppRef,
+    options: {
+      trigger: BackupTrigger;
+      createdBy?: string;
+      signal?: AbortSignal;
+    },
+  ): Promise<BackupManifest>;
+}
