@@ -1,3 +1,4 @@
+export * from './backups';
 export * from './events';
 export * from './gateway/Gateway';
 export * from './gateway/GatewayError';

@@ -1,0 +1,130 @@
+import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
+import { Knex } from 'knex';
+import { Clock, isoTime } from '../../clock';
+import { appColumns } from '../../database';
+
+/**
+ * Only `verified` backups are listed. `saving` and `deleting` record the
+ * intent, so that the files of an interrupted operation can be removed later.
+ */
+export type BackupState =
+  | 'saving'
+  | 'verified'
+  | 'missing'
+  | 'damaged'
+  | 'deleting';
+
+export interface IndexEntry {
+  id: string;
+  app: AppRef;
+  state: BackupState;
+  /** When it entered that state. */
+  since: string;
+}
+
+interface Row extends AppRef {
+  id: string;
+  created_at: string;
+  state: BackupState;
+  state_since: string;
+  manifest: string | null;
+}
+
+/** The states of a backup that was saved completely. */
+const SAVED: BackupState[] = ['verified', 'missing', 'damaged'];
+
+/** The backups in the database. Its digests, not the store's, decide whether a file is intact. */
+export class BackupIndex {
+  readonly #knex: Knex;
+  readonly #clock: Clock;
+
+  constructor(knex: Knex, clock: Clock) {
+    this.#knex = knex;
+    this.#clock = clock;
+  }
+
+  async begin(
+    backup: Pick<BackupManifest, 'id' | 'app' | 'createdAt'>,
+  ): Promise<void> {
+    await this.#table().insert(this.#row(backup, 'saving'));
+  }
+
+  /** Lists a backup, unless its row is already past `saving`. */
+  async add(manifest: BackupManifest): Promise<void> {
+    await this.#table()
+      .insert({
+        ...this.#row(manifest, 'verified'),
+        manifest: JSON.stringify(manifest),
+      })
+      .onConflict('id')
+      .merge(['state', 'state_since', 'manifest'])
+      .where('backups.state', 'saving');
+  }
+
+  async move(id: string, from: BackupState[], to: BackupState): Promise<void> {
+    await this.#table()
+      .where({ id })
+      .whereIn('state', from)
+      .update({ state: to, state_since: isoTime(this.#clock) });
+  }
+
+  /** With `state`, removes the row only if it is still in that state. */
+  async remove(id: string, state?: BackupState): Promise<void> {
+    await this.#table()
+      .where(state ? { id, state } : { id })
+      .delete();
+  }
+
+  /** Newest first. */
+  async list(app: AppRef, state: BackupState): Promise<BackupManifest[]> {
+    const rows = await this.#table()
+      .where({ ...appColumns(app), state })
+      .orderBy('created_at', 'desc')
+      .orderBy('id', 'desc')
+      .select('manifest');
+    return rows.map(row => JSON.parse(row.manifest!));
+  }
+
+  async find(id: string): Promise<BackupManifest | undefined> {
+    const row = await this.#table()
+      .where({ id })
+      .whereIn('state', SAVED)
+      .first('manifest');
+    return row && JSON.parse(row.manifest!);
+  }
+
+  /** The backups of all apps, in every state. */
+  async entries(): Promise<IndexEntry[]> {
+    const rows = await this.#table().select(
+      'id',
+      'cluster',
+      'namespace',
+      'name',
+      'state',
+      'state_since',
+    );
+    return rows.map(row => ({
+      id: row.id,
+      app: appColumns(row),
+      state: row.state,
+      since: row.state_since,
+    }));
+  }
+
+  #row(
+    backup: Pick<BackupManifest, 'id' | 'app' | 'createdAt'>,
+    state: BackupState,
+  ): Omit<Row, 'manifest'> {
+    return {
+      id: backup.id,
+      ...appColumns(backup.app),
+      created_at: backup.createdAt,
+      state,
+      state_since: isoTime(this.#clock),
+    };
+  }
+
+  #table() {
+    return this.#knex<Row>('backups');
+  }
+}

@@ -1,0 +1,196 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  AppRef,
+  BackupManifest,
+  expiredBackups,
+  RetentionPolicy,
+} from '@stateful-apps/backstage-plugin-common';
+import { Clock, isoTime } from '../../clock';
+import { appColumns } from '../../database';
+import { inspectSnapshot } from '../snapshot';
+import { BackupRepository, NewBackup, SnapshotSummary } from '../types';
+import { BackupFiles, BadBackupFileError } from './BackupFiles';
+import { BackupIndex, BackupState } from './BackupIndex';
+import { isBackupId, newBackupId } from './manifest';
+
+interface Options {
+  files: BackupFiles;
+  index: BackupIndex;
+  retention: RetentionPolicy;
+  maxBytes: number;
+  /** Resolves when the index can be read. After a lost database it is filled from the store first. */
+  indexed: () => Promise<void>;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+/**
+ * Saves in this order: intent in the index, encrypted file, verification,
+ * manifest, listing. A manifest in the store thus proves a verified backup.
+ */
+export class DefaultBackupRepository implements BackupRepository {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async save(
+    backup: NewBackup,
+    snapshot: AsyncIterable<Uint8Array>,
+    { signal }: { signal?: AbortSignal } = {},
+  ): Promise<BackupManifest> {
+    const { files, index, clock, maxBytes } = this.#options;
+    signal?.throwIfAborted();
+    const createdAt = isoTime(clock);
+    const id = newBackupId(createdAt);
+    const app = appColumns(backup.app);
+    await index.begin({ id, app, createdAt });
+    try {
+      const source = limit(snapshot, maxBytes, signal);
+      const file = await files.writeSnapshot({ id, app }, source, signal);
+      const summary = await inspectSnapshot(
+        files.readSnapshot({ id, app, file }, signal),
+      );
+      const manifest = withoutUndefined<BackupManifest>({
+        format: 1,
+        id,
+        app,
+        setUid: backup.setUid,
+        owners: backup.owners,
+        trigger: backup.trigger,
+        createdBy: backup.createdBy,
+        createdAt,
+        verifiedAt: isoTime(clock),
+        consul: {
+          ...backup.consul,
+          index: summary.index,
+          term: summary.term,
+          version: backup.consul.version ?? summary.version,
+          edition: backup.consul.edition ?? summary.edition,
+          datacenter: backup.consul.datacenter ?? summary.datacenter,
+        },
+        snapshot: { bytes: summary.bytes, sha256: summary.sha256 },
+        file,
+        counts: summary.counts,
+        afterLossAt: backup.afterLossAt,
+      });
+      await files.writeManifest(manifest, signal);
+      await index.add(manifest);
+      return manifest;
+    } catch (error) {
+      await this.#delete({ id, app }).catch(cause =>
+        this.#options.logger.warn(
+          `The files of the failed backup ${id} will be deleted later: ${cause.message}`,
+        ),
+      );
+      throw error instanceof BadBackupFileError
+        ? new ConflictError(
+            `The snapshot was not saved: the file was ${error.problem} when it was read back. Check the backup store.`,
+          )
+        : error;
+    }
+  }
+
+  async list(app: AppRef): Promise<BackupManifest[]> {
+    await this.#options.indexed();
+    return this.#options.index.list(app, 'verified');
+  }
+
+  async find(id: string): Promise<BackupManifest | undefined> {
+    if (!isBackupId(id)) return undefined;
+    await this.#options.indexed();
+    return this.#options.index.find(id);
+  }
+
+  async *read(
+    backup: BackupManifest,
+    { signal }: { signal?: AbortSignal } = {},
+  ): AsyncGenerator<Uint8Array> {
+    const { files, index, logger } = this.#options;
+    // The outcome of the read does not depend on the database.
+    const move = (from: BackupState[], to: BackupState) =>
+      index.move(backup.id, from, to).catch(error => {
+        logger.warn(`Cannot mark backup ${backup.id} as ${to}: ${error}`);
+      });
+    try {
+      yield* files.readSnapshot(backup, signal);
+    } catch (error) {
+      if (error instanceof BadBackupFileError) {
+        await move(['verified'], error.problem);
+      }
+      throw error;
+    }
+    await move(['missing', 'damaged'], 'verified');
+  }
+
+  verify(
+    backup: BackupManifest,
+    options?: { signal?: AbortSignal },
+  ): Promise<SnapshotSummary> {
+    return inspectSnapshot(this.read(backup, options));
+  }
+
+  async prune(
+    app: AppRef,
+    { keep = [] }: { keep?: string[] } = {},
+  ): Promise<void> {
+    const { retention, clock } = this.#options;
+    const expired = expiredBackups(
+      await this.list(app),
+      retention,
+      clock.now(),
+    );
+    for (const backup of expired.reverse()) {
+      if (!keep.includes(backup.id)) await this.#delete(backup);
+    }
+  }
+
+  async #delete(backup: { id: string; app: AppRef }): Promise<void> {
+    const { files, index } = this.#options;
+    await index.move(backup.id, ['saving', 'verified'], 'deleting');
+    await files.delete(backup);
+    await index.remove(backup.id);
+  }
+}
+
+/** Fails when the snapshot is too large, and when the signal aborts, also while the source is stalled. */
+async function* limit(
+  snapshot: AsyncIterable<Uint8Array>,
+  maxBytes: number,
+  signal?: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  const iterator = snapshot[Symbol.asyncIterator]();
+  let interrupt: (reason: unknown) => void = () => {};
+  const onAbort = () => interrupt(signal?.reason);
+  signal?.addEventListener('abort', onAbort);
+  const read = () =>
+    new Promise<IteratorResult<Uint8Array>>((resolve, reject) => {
+      signal?.throwIfAborted();
+      interrupt = reject;
+      iterator.next().then(resolve, reject);
+    });
+  try {
+    let bytes = 0;
+    for (let next = await read(); !next.done; next = await read()) {
+      bytes += next.value.length;
+      if (bytes > maxBytes) {
+        throw new InputError(
+          `The snapshot exceeds ${
+            maxBytes / 2 ** 20
+          } MiB. Raise statefulApps.backups.maxSnapshotMiB.`,
+        );
+      }
+      yield next.value;
+    }
+  } finally {
+    signal?.removeEventListener('abort', onAbort);
+    iterator.return?.().catch(() => {});
+  }
+}
+
+/** Makes the result of `save` equal to what `list` parses later. */
+function withoutUndefined<T>(value: T): T {
+  return JSON.parse(JSON.stringify(value));
+}

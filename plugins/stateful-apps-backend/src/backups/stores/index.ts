@@ -1,0 +1,91 @@
+import { Config } from '@backstage/config';
+import { DefaultAwsCredentialsManager } from '@backstage/integration-aws-node';
+import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { LocalBackupStore } from './LocalBackupStore';
+import { S3BackupStore } from './S3BackupStore';
+
+export { LocalBackupStore };
+
+const KEY = 'statefulApps.backups.store';
+
+/** The store of `statefulApps.backups.store`, and a warning if it is only the default directory. */
+export function readBackupStore(config: Config): {
+  store: BackupStore;
+  warning?: string;
+} {
+  const type = optionalText(config, 'type') ?? 'local';
+  if (type.toLowerCase() === 'awss3') return { store: readS3Store(config) };
+  if (type.toLowerCase() !== 'local') {
+    throw new Error(
+      `${KEY}.type is ${JSON.stringify(type)}. Use local or awsS3.`,
+    );
+  }
+  if (config.has(`${KEY}.bucketName`)) {
+    throw new Error(
+      `${KEY}.bucketName is set, but the store is a local directory. Set ${KEY}.type to awsS3.`,
+    );
+  }
+  const directory = optionalText(config, 'directory');
+  const store = new LocalBackupStore(directory ?? 'stateful-apps-backups');
+  if (directory) return { store };
+  return {
+    store,
+    warning: `Backups are stored in the default directory ${store.location}, which is lost if the backend's container is replaced. Set ${KEY}.directory to a persistent volume, or use S3.`,
+  };
+}
+
+function readS3Store(config: Config): S3BackupStore {
+  const bucketName = optionalText(config, 'bucketName');
+  if (!bucketName || /[/\s]/.test(bucketName)) {
+    throw new Error(
+      `${KEY}.bucketName must be the name of a bucket, without s3:// or a path. Put a path in ${KEY}.bucketRootPath.`,
+    );
+  }
+  const sse = optionalText(config, 'sse');
+  if (sse !== undefined && sse !== 'aws:kms' && sse !== 'AES256') {
+    throw new Error(`${KEY}.sse must be aws:kms or AES256.`);
+  }
+  const endpoint = optionalText(config, 'endpoint');
+  if (endpoint && !(/^https?:\/\//i.test(endpoint) && URL.canParse(endpoint))) {
+    throw new Error(
+      `${KEY}.endpoint must be a URL that starts with https:// or http://.`,
+    );
+  }
+  const rootPath = optionalText(config, 'bucketRootPath') ?? '';
+  return new S3BackupStore({
+    bucketName,
+    bucketRootPath: rootPath.split('/').filter(Boolean).join('/'),
+    sse,
+    client: {
+      endpoint,
+      // Compatible services ignore the region, but the SDK requires one.
+      region: optionalText(config, 'region') ?? (endpoint && 'us-east-1'),
+      forcePathStyle: config.getOptionalBoolean(`${KEY}.s3ForcePathStyle`),
+      maxAttempts: config.getOptionalNumber(`${KEY}.maxAttempts`) ?? 3,
+      credentials: readS3Credentials(config),
+    },
+  });
+}
+
+function readS3Credentials(config: Config) {
+  if (config.has(`${KEY}.credentials`)) {
+    const text = (name: string) =>
+      config.getString(`${KEY}.credentials.${name}`).trim();
+    return {
+      accessKeyId: text('accessKeyId'),
+      secretAccessKey: text('secretAccessKey'),
+    };
+  }
+  const accountId = optionalText(config, 'accountId');
+  const manager = DefaultAwsCredentialsManager.fromConfig(config);
+  // Resolved on first use, so that the backend starts while AWS is unreachable.
+  return async () => {
+    const provider = await manager.getCredentialProvider({ accountId });
+    return provider.sdkCredentialProvider();
+  };
+}
+
+function optionalText(config: Config, name: string): string | undefined {
+  if (config.getOptional(`${KEY}.${name}`) === '') return undefined;
+  return config.getOptionalString(`${KEY}.${name}`)?.trim() || undefined;
+}

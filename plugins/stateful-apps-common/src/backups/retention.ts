@@ -1,0 +1,129 @@
+import { BackupManifest } from '../model';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+/** Which backups of an app are kept. A backup is kept if any rule keeps it. @public */
+export interface RetentionPolicy {
+  /** Keeps this many of the newest backups. */
+  last: number;
+  /** Keeps the newest backup of each of this many days (UTC). Days without a backup do not count. */
+  daily: number;
+  /** Keeps the newest backup of each of this many weeks, from Monday (UTC). */
+  weekly: number;
+  /** Keeps safety backups for this many days. */
+  safetyDays: number;
+}
+
+/**
+ * The backups that the policy does not keep, newest first.
+ *
+ * The policy applies to each series separately, so a backup only displaces
+ * backups of the same data. A series has one StatefulSet UID, one set of
+ * owners and one `afterLossAt`. Uploads, safety backups, backups taken without
+ * a quorum and backups without any key form series of their own.
+ *
+ * @param backups - The verified backups of one app name.
+ * @param now - Milliseconds since the epoch.
+ * @public
+ */
+export function expiredBackups(
+  backups: readonly BackupManifest[],
+  policy: RetentionPolicy,
+  now: number,
+): BackupManifest[] {
+  // A backup dated in the future, by a wrong clock, would displace every new one.
+  const newestFirst = backups
+    .filter(backup => timeOf(backup) <= now + HOUR_MS)
+    .sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
+  const losses = new Set(backups.flatMap(each => each.afterLossAt ?? []));
+
+  const kept = new Set<BackupManifest | undefined>();
+  for (const series of groupBy(newestFirst, seriesKey)) {
+    const keptByPolicy =
+      series[0].trigger === 'safety'
+        ? keepSafety(series, newestFirst, now - policy.safetyDays * DAY_MS)
+        : keepTiers(series, policy);
+    for (const backup of keptByPolicy) kept.add(backup);
+    // The last state before a loss stays, because the restore may have used another backup.
+    for (const lostAt of losses) {
+      kept.add(series.find(backup => timeOf(backup) < Date.parse(lostAt)));
+    }
+  }
+  return newestFirst.filter(backup => !kept.has(backup));
+}
+
+function keepTiers(
+  series: BackupManifest[],
+  policy: RetentionPolicy,
+): BackupManifest[] {
+  const newestPer = (period: (backup: BackupManifest) => number) =>
+    groupBy(series, period).map(([newest]) => newest);
+  return [
+    ...series.slice(0, Math.max(1, policy.last)),
+    ...newestPer(dayOf).slice(0, policy.daily),
+    ...newestPer(weekOf).slice(0, policy.weekly),
+  ];
+}
+
+/** An old safety backup stays until a regular backup of the same source follows it. */
+function keepSafety(
+  series: BackupManifest[],
+  all: BackupManifest[],
+  since: number,
+): BackupManifest[] {
+  const [newest] = series;
+  const isSuperseded = all.some(
+    other =>
+      kindOf(other) === 'regular' &&
+      !other.afterLossAt &&
+      sourceKey(other) === sourceKey(newest) &&
+      timeOf(other) > timeOf(newest),
+  );
+  return series.filter(
+    backup => timeOf(backup) >= since || (backup === newest && !isSuperseded),
+  );
+}
+
+function seriesKey(backup: BackupManifest): string {
+  return JSON.stringify([
+    sourceKey(backup),
+    backup.afterLossAt,
+    kindOf(backup),
+  ]);
+}
+
+function sourceKey({ setUid, owners }: BackupManifest): string {
+  return JSON.stringify([setUid, [...owners].sort()]);
+}
+
+function kindOf({ trigger, counts }: BackupManifest): string {
+  if (['safety', 'upload', 'quorum-lost'].includes(trigger)) return trigger;
+  // Covers a cluster that came back empty while no backend was watching it.
+  return counts && !counts.keys ? 'empty' : 'regular';
+}
+
+function timeOf(backup: BackupManifest): number {
+  return Date.parse(backup.createdAt);
+}
+
+function dayOf(backup: BackupManifest): number {
+  return Math.floor(timeOf(backup) / DAY_MS);
+}
+
+function weekOf(backup: BackupManifest): number {
+  // The epoch was a Thursday.
+  return Math.floor((dayOf(backup) + 3) / 7);
+}
+
+/** Keeps the order of the items, within the groups and among them. */
+function groupBy<T>(items: T[], keyOf: (item: T) => string | number): T[][] {
+  const groups = new Map<string | number, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return [...groups.values()];
+}
