@@ -1,7 +1,9 @@
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   BackupManifest,
   BackupTrigger,
+  BackupView,
   SnapshotCounts,
 } from '@stateful-apps/backstage-plugin-common';
 
@@ -19,6 +21,8 @@ export interface SnapshotSummary {
   term: number;
   bytes: number;
   sha256: string;
+  /** The size of `state.bin`, which Consul unpacks into its temp directory. */
+  stateBytes: number;
   /** Absent if `state.bin` could not be decoded; its layout is internal to Consul. */
   counts?: SnapshotCounts;
   /** The highest version among the servers in the snapshot's catalog. */
@@ -72,4 +76,29 @@ export interface BackupTaker {
       signal?: AbortSignal;
     },
   ): Promise<BackupManifest>;
+}
+
+/** What a restore needs of backups. */
+export interface RestoreSource {
+  /** Why backups are disabled for the app, or `undefined` if they are enabled. */
+  whyDisabled(ref: AppRef): string | undefined;
+  repository: BackupRepository;
+  taker: BackupTaker;
+  /**
+   * A backup that the caller may use for this app, with `isForeign` set.
+   *
+   * @throws NotAllowedError if backups are disabled for the app.
+   * @throws NotFoundError if it does not exist, or is foreign and the caller
+   * lacks the download permission on its source.
+   */
+  resolveBackup(
+    ref: AppRef,
+    id: string,
+    credentials: BackstageCredentials,
+  ): Promise<BackupView>;
+  /** The app's current snapshot, without storing it. */
+  liveSnapshot(
+    ref: AppRef,
+    options?: { signal?: AbortSignal },
+  ): AsyncIterable<Uint8Array>;
 }

@@ -158,10 +158,9 @@ function checkSums(files: Map<string, ArchivedFile>): void {
   }
 }
 
-function readMeta(files: Map<string, ArchivedFile>): {
-  index: number;
-  term: number;
-} {
+function readMeta(
+  files: Map<string, ArchivedFile>,
+): Pick<SnapshotSummary, 'index' | 'term' | 'stateBytes'> {
   let meta;
   try {
     meta = JSON.parse(files.get('meta.json')!.text);
@@ -179,7 +178,7 @@ function readMeta(files: Map<string, ArchivedFile>): {
       `state.bin has ${size} bytes, but meta.json specifies ${meta.Size}`,
     );
   }
-  return { index: meta.Index, term: meta.Term };
+  return { index: meta.Index, term: meta.Term, stateBytes: size };
 }
 
 function explain(error: unknown, size: number): InvalidSnapshotError {

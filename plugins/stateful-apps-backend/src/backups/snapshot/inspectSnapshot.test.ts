@@ -23,17 +23,19 @@ const server = version => [
 
 describe('inspectSnapshot', () => {
   it.each([1, 7, 1 << 20])('counts records in chunks of %i', async size => {
-    const bytes = await buildSnapshot([
+    const records = [
       [0, { Node: 'n', Service: null, Check: null }],
       [0, { Node: 'n', Service: null, Check: { CheckID: 'c' } }],
       keyRecord('a', 'x'),
       [5, { Key: 'deleted' }],
       [17, {}],
       [60, [1, 2]],
-    ]);
+    ];
+    const bytes = await buildSnapshot(records);
     expect(await inspectSnapshot(streamOf(bytes, size))).toEqual({
       index: 7,
       term: 2,
+      stateBytes: stateOf(records).length,
       bytes: bytes.length,
       sha256: createHash('sha256').update(bytes).digest('hex'),
       counts: {

@@ -68,6 +68,7 @@ export const configSchema: SettingSchema = {
   log_level: 'any',
   node_meta: 'any',
   node_name: 'string',
+  peering: 'any',
   performance: 'any',
   ports: {
     dns: 'any',

@@ -1,0 +1,231 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import {
+  AppInputs,
+  AppRef,
+  BackupManifest,
+  cleanText,
+  completedSet,
+  Rehearsal,
+} from '@stateful-apps/backstage-plugin-common';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
+import { randomUUID } from 'node:crypto';
+import { Clock } from '../../clock';
+import { RepairSettings } from '../../repair/settings';
+import { sleep } from '../../watch/sleep';
+import { BackupRepository } from '../types';
+import { RehearsalTable } from './RehearsalTable';
+import { rehearse } from './rehearse';
+import {
+  DEADLINE_MINUTES,
+  deleteScratchPod,
+  scratchPodName,
+} from './scratchPod';
+
+const HEARTBEAT_MS = 10_000;
+/** A rehearsal without a heartbeat for this long has lost its backend. */
+const ABANDONED_MS = 60_000;
+const MAX_ERROR_LENGTH = 1000;
+const INTERRUPTED =
+  'The backend stopped during the rehearsal. Start the rehearsal again.';
+
+interface Options {
+  knex: Knex;
+  clock: Clock;
+  logger: LoggerService;
+  repository: Pick<BackupRepository, 'read' | 'find'>;
+  gateway: RepairGateway;
+  repairSettings: Pick<RepairSettings, 'off' | 'clusters'>;
+  inputs: (ref: AppRef) => AppInputs | undefined;
+}
+
+/** Runs trial restores, one at a time per app across all backend replicas. */
+export class Rehearsals {
+  readonly #table: RehearsalTable;
+  readonly #shutdown = new AbortController();
+  readonly #runs = new Set<Promise<void>>();
+
+  constructor(private readonly options: Options) {
+    this.#table = new RehearsalTable(options.knex);
+  }
+
+  /** Why the app's backups cannot be rehearsed; `undefined` if they can. */
+  whyUnavailable({ cluster, namespace }: AppRef): string | undefined {
+    const { off, clusters } = this.options.repairSettings;
+    if (off === undefined && clusters.get(cluster)?.includes(namespace)) {
+      return undefined;
+    }
+    return `Rehearsals use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;
+  }
+
+  /**
+   * Returns once the rehearsal is recorded, and runs it in the background.
+   *
+   * @throws ConflictError if the app already has a running rehearsal.
+   */
+  async start(
+    ref: AppRef,
+    backup: BackupManifest,
+    startedBy?: string,
+  ): Promise<Rehearsal> {
+    const reason = this.whyUnavailable(ref);
+    if (reason) throw new NotAllowedError(reason);
+    await this.#failAbandoned();
+    const rehearsal: Rehearsal = {
+      id: randomUUID(),
+      backupId: backup.id,
+      state: 'running',
+      startedAt: this.#now(),
+      ...(startedBy && { startedBy }),
+    };
+    await this.#table.insert(ref, rehearsal, scratchPodName(ref, rehearsal.id));
+    const run: Promise<void> = this.#run(ref, backup, rehearsal)
+      .catch(error => this.#warn('Cannot record a rehearsal', error))
+      .finally(() => this.#runs.delete(run));
+    this.#runs.add(run);
+    return rehearsal;
+  }
+
+  /** The app's latest rehearsal of each backup, by backup ID. */
+  async latest(ref: AppRef): Promise<Map<string, Rehearsal>> {
+    const rehearsals = await this.#table.list(ref);
+    return new Map(rehearsals.map(it => [it.backupId, it]));
+  }
+
+  /** IDs of the backups that are being rehearsed. */
+  async inUse(): Promise<string[]> {
+    return (await this.#table.running()).map(it => it.backupId);
+  }
+
+  /** Fails rehearsals whose backend is gone, and deletes leftover pods. Never throws. */
+  async sweep(): Promise<void> {
+    try {
+      await this.#failAbandoned();
+      for (const leftover of await this.#table.leftovers()) {
+        if (!this.whyUnavailable(leftover.ref)) await this.#deletePod(leftover);
+      }
+    } catch (error) {
+      this.#warn('Cannot clean up after rehearsals', error);
+    }
+  }
+
+  /** Ends the rehearsals of this replica and deletes their pods. */
+  async stop(): Promise<void> {
+    this.#shutdown.abort(new Error(INTERRUPTED));
+    await Promise.all(this.#runs);
+  }
+
+  async #run(
+    ref: AppRef,
+    backup: BackupManifest,
+    rehearsal: Rehearsal,
+  ): Promise<void> {
+    const { id } = rehearsal;
+    const controller = new AbortController();
+    const signal = AbortSignal.any([controller.signal, this.#shutdown.signal]);
+    const watchdog = this.#watch(id, controller);
+
+    let result: Awaited<ReturnType<typeof rehearse>>;
+    try {
+      const inputs = this.options.inputs(ref);
+      const container = inputs && completedSet(inputs)?.app.data?.container;
+      const { gateway, repository, clock } = this.options;
+      result = await rehearse({
+        ...{ id, ref, backup, container },
+        ...{ gateway, repository, clock, signal },
+      });
+    } catch (error) {
+      result = { error: (signal.aborted ? signal.reason : error).message };
+    }
+    // After an interrupted request the pod can appear late, so `sweep` checks again.
+    await this.#deletePod(
+      { id, ref, pod: scratchPodName(ref, id) },
+      { checkAgain: result.error !== undefined },
+    );
+    controller.abort();
+    await watchdog;
+    await this.#finish(rehearsal, result);
+    await this.#prune(ref);
+  }
+
+  /** Sends heartbeats, and aborts at the deadline or if another replica has ended the rehearsal. */
+  async #watch(id: string, controller: AbortController): Promise<void> {
+    const { clock } = this.options;
+    const deadline = clock.elapsed() + DEADLINE_MINUTES * 60_000;
+    for (;;) {
+      await sleep(clock, HEARTBEAT_MS, controller.signal);
+      if (controller.signal.aborted) return;
+      const isOurs = await this.#table
+        .heartbeat(id, this.#now())
+        .catch(error => {
+          this.#warn('Cannot record the heartbeat of a rehearsal', error);
+          return true;
+        });
+      if (!isOurs) controller.abort(new Error(INTERRUPTED));
+      else if (clock.elapsed() >= deadline) {
+        controller.abort(
+          new Error(
+            `The rehearsal did not finish within ${DEADLINE_MINUTES} minutes.`,
+          ),
+        );
+      }
+    }
+  }
+
+  async #finish(
+    rehearsal: Rehearsal,
+    { error, ...measured }: Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>,
+  ): Promise<void> {
+    await this.#table.finish({
+      ...rehearsal,
+      ...measured,
+      state: error === undefined ? 'passed' : 'failed',
+      finishedAt: this.#now(),
+      ...(error && { error: cleanText(error, MAX_ERROR_LENGTH) }),
+    });
+  }
+
+  async #failAbandoned(): Promise<void> {
+    for (const { heartbeatAt, ...rehearsal } of await this.#table.running()) {
+      if (this.options.clock.now() - Date.parse(heartbeatAt) > ABANDONED_MS) {
+        await this.#finish(rehearsal, { error: INTERRUPTED });
+      }
+    }
+  }
+
+  /** A pod that cannot be deleted now stays recorded for the next `sweep`. */
+  async #deletePod(
+    scratch: { id: string; ref: AppRef; pod: string },
+    { checkAgain = false } = {},
+  ): Promise<void> {
+    try {
+      await deleteScratchPod(this.options.gateway, scratch);
+      if (!checkAgain) await this.#table.markPodDeleted(scratch.id);
+    } catch (error) {
+      const name = `${scratch.ref.namespace}/${scratch.pod}`;
+      this.#warn(`Cannot delete the scratch pod ${name}`, error);
+    }
+  }
+
+  /** Keeps the latest rehearsal of each backup that still exists. */
+  async #prune(ref: AppRef): Promise<void> {
+    const rehearsals = await this.#table.list(ref);
+    const latest = new Map(rehearsals.map(it => [it.backupId, it.id]));
+    // The newest stays in any case, because the schedule counts from it.
+    for (const { id, backupId } of rehearsals.slice(0, -1)) {
+      const isLatest = latest.get(backupId) === id;
+      if (!isLatest || !(await this.options.repository.find(backupId))) {
+        await this.#table.delete(id);
+      }
+    }
+  }
+
+  #now(): string {
+    return new Date(this.options.clock.now()).toISOString();
+  }
+
+  #warn(message: string, error: unknown): void {
+    this.options.logger.warn(`${message}: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,211 @@
+import {
+  AppRef,
+  BackupManifest,
+  compareRestored,
+  Rehearsal,
+  SnapshotDigest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  GatewayError,
+  RepairGateway,
+  RepairTarget,
+} from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../../clock';
+import { PodObject } from '../../repair/actions/readPod';
+import { sleep } from '../../watch/sleep';
+import { digestSnapshot, inspectSnapshot } from '../snapshot';
+import { BackupRepository } from '../types';
+import { DATA_PATH, podRef, scratchPod, scratchPodName } from './scratchPod';
+
+const START_MS = 180_000;
+const SNAPSHOT_MS = 60_000;
+const EXIT_MS = 10_000;
+const POLL_MS = 500;
+
+/**
+ * Types that are compared by count. Catalog entries and sessions are not: the
+ * scratch server deregisters the nodes that it cannot see in gossip.
+ */
+const COUNTED_TYPES = ['roles', 'authMethods', 'bindingRules'];
+
+export interface RehearsalContext {
+  id: string;
+  ref: AppRef;
+  backup: BackupManifest;
+  /** The name of the Consul container, if it is known. */
+  container?: string;
+  gateway: RepairGateway;
+  repository: Pick<BackupRepository, 'read'>;
+  clock: Clock;
+  signal: AbortSignal;
+}
+
+interface ScratchPod {
+  metadata: { uid: string };
+  status?: {
+    phase?: string;
+    message?: string;
+    conditions?: Array<{ type: string; message?: string }>;
+    containerStatuses?: Array<{
+      state?: {
+        running?: object;
+        waiting?: { reason?: string; message?: string };
+        terminated?: { exitCode: number; reason?: string; message?: string };
+      };
+    }>;
+  };
+}
+
+/** The scratch pod has ended, so retrying is pointless. */
+class PodEndedError extends Error {}
+
+/** Restores the backup into a new scratch pod and compares the result. The caller deletes the pod. */
+export async function rehearse(
+  context: RehearsalContext,
+): Promise<Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>> {
+  const { gateway, repository, backup, clock, signal } = context;
+  const expected = await digestSnapshot(repository.read(backup, { signal }));
+  const target = await startPod(context);
+  const save = () => gateway.save(target, 'snapshot', { signal });
+
+  // Only a leader returns a snapshot, and the comparison needs its index.
+  const empty = await retry(context, SNAPSHOT_MS, () =>
+    inspectSnapshot(save()),
+  );
+
+  const startedAt = clock.elapsed();
+  try {
+    const bytes = repository.read(backup, { signal });
+    await gateway.load(target, 'snapshot', bytes, { signal });
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+    // If Consul crashed, the pod's status shows the reason a moment later.
+    await retry(context, EXIT_MS, () => Promise.reject(error)).catch(cause => {
+      throw new Error(
+        `Consul did not restore the snapshot. ${cause.message} If this repeats, rehearse the previous backup.`,
+      );
+    });
+  }
+  const restoreMs = clock.elapsed() - startedAt;
+
+  const actual = await retry(context, SNAPSHOT_MS, () =>
+    digestSnapshot(save()),
+  );
+  const problems = compare(expected, actual, empty.index);
+  return {
+    restoreMs,
+    counts: actual.counts,
+    ...(problems.length > 0 && {
+      error: `The restored data differs from the backup. ${problems.join(' ')}`,
+    }),
+  };
+}
+
+function compare(
+  expected: SnapshotDigest,
+  actual: SnapshotDigest,
+  indexBefore: number,
+): string[] {
+  const { problems } = compareRestored(expected, actual, {
+    restoredAtIndex: Math.max(expected.index, indexBefore),
+  });
+  for (const type of COUNTED_TYPES) {
+    const saved = expected.counts[type] ?? 0;
+    const restored = actual.counts[type] ?? 0;
+    if (saved !== restored) {
+      problems.push(`Records of type ${type}: ${restored} of ${saved}.`);
+    }
+  }
+  return problems;
+}
+
+async function startPod(context: RehearsalContext): Promise<RepairTarget> {
+  const { id, ref, gateway, signal } = context;
+  // The template exists even if the app has lost all its pods.
+  const set = (await gateway.getObject(
+    { ...podRef(ref, ref.name), resource: 'statefulsets' },
+    { signal },
+  )) as { spec: { template: PodObject } } | undefined;
+  if (!set) throw new Error(`The StatefulSet ${ref.name} does not exist.`);
+  const { template } = set.spec;
+  const { containers } = template.spec;
+  const { name: container, image } =
+    containers.find(it => it.name === context.container) ?? containers[0];
+
+  const pod = scratchPodName(ref, id);
+  const manifest = scratchPod(ref, {
+    rehearsalId: id,
+    template,
+    container: { name: container, image },
+    datacenter: context.backup.consul.datacenter ?? 'dc1',
+  });
+  try {
+    await gateway.createObject(podRef(ref, pod), manifest, { signal });
+  } catch (error) {
+    throw new Error(
+      `The scratch pod cannot be created: ${(error as Error).message}`,
+    );
+  }
+
+  const podUid = await retry(context, START_MS, async () => {
+    const { metadata, status } = await readPod(context);
+    const state = status?.containerStatuses?.[0]?.state;
+    if (state?.running) return metadata.uid;
+    const cause =
+      state?.waiting?.message ??
+      state?.waiting?.reason ??
+      status?.conditions?.find(it => it.type === 'PodScheduled')?.message ??
+      'no reason was reported';
+    throw new Error(
+      `The scratch pod did not start within ${
+        START_MS / 60_000
+      } minutes: ${cause}`,
+    );
+  });
+  const { cluster, namespace } = ref;
+  // Without `app`, the gateway uses the pod's CLI and sends none of the app's tokens.
+  return { cluster, namespace, pod, podUid, container, dataPath: DATA_PATH };
+}
+
+/** @throws PodEndedError with Consul's last words, if the pod is gone or has ended. */
+async function readPod(context: RehearsalContext): Promise<ScratchPod> {
+  const { id, ref, gateway, signal } = context;
+  const pod = (await gateway.getObject(podRef(ref, scratchPodName(ref, id)), {
+    signal,
+  })) as ScratchPod | undefined;
+  if (!pod) throw new PodEndedError('The scratch pod was deleted.');
+  const exit = pod.status?.containerStatuses?.[0]?.state?.terminated;
+  if (exit) {
+    // The rest of the log is not shown: reading logs is a separate permission.
+    const fatal = exit.message?.match(/^(panic:|==>) (?!Log data).*/gm)?.at(-1);
+    throw new PodEndedError(
+      `Consul exited with code ${exit.exitCode} (${fatal ?? exit.reason}).`,
+    );
+  }
+  if (pod.status?.phase === 'Failed') {
+    throw new PodEndedError(`The scratch pod failed: ${pod.status.message}`);
+  }
+  return pod;
+}
+
+/** Retries until the time is up or the scratch pod has ended. */
+async function retry<T>(
+  context: RehearsalContext,
+  limitMs: number,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  const { clock, signal } = context;
+  const deadline = clock.elapsed() + limitMs;
+  for (;;) {
+    try {
+      return await attempt();
+    } catch (error) {
+      signal.throwIfAborted();
+      await readPod(context).catch(cause => {
+        if (cause instanceof PodEndedError) throw cause;
+      });
+      if (clock.elapsed() >= deadline) throw error;
+    }
+    await sleep(clock, POLL_MS, signal);
+  }
+}
