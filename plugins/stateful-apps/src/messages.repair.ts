@@ -47,6 +47,7 @@ export const repairMessages = {
     GoneForGood: 'What is given up is gone for good',
     OthersHaveData: 'The other servers have the data',
     QuorumKept: 'The quorum and the data are kept',
+    BackupCompatible: 'This Consul can read the backup',
   },
   outcome: { pass: 'holds', fail: 'does not hold', unknown: 'not known' },
   see: 'See it yourself',

@@ -1,4 +1,5 @@
 import { adviceMessages } from './messages.advice';
+import { backupsMessages } from './messages.backups';
 import { boardMessages } from './messages.board';
 import { createMessages } from './messages.create';
 import { diagnosisMessages } from './messages.diagnosis';
@@ -97,6 +98,7 @@ export const messages = {
     heading_other: '{{count}} stateful apps',
   },
   advice: adviceMessages,
+  backups: backupsMessages,
   board: boardMessages,
   create: createMessages,
   diagnosis: diagnosisMessages,

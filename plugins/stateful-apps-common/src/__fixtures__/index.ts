@@ -3,3 +3,4 @@ export * from './FixtureName';
 export * from './loadFixture';
 export * from './loadManifest';
 export * from './manyIdentities';
+export * from './backups';

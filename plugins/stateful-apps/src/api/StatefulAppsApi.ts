@@ -23,6 +23,7 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery } from './AppListQuery';
+import { BackupsApi } from './BackupsApi';
 
 /** Options of a single request. @public */
 export interface RequestOptions {
@@ -57,6 +58,9 @@ export interface LogsOptions extends RequestOptions {
  * @public
  */
 export interface StatefulAppsApi {
+  /** Backups of Consul apps. If an implementation omits this, the tab has no Backups section. */
+  readonly backups?: BackupsApi;
+
   /** One page of the apps that the user may read, worst first. */
   listApps(query: AppListQuery, options?: RequestOptions): Promise<AppListView>;
 

@@ -26,8 +26,10 @@ import {
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery } from './AppListQuery';
+import { BackupsApi } from './BackupsApi';
 import { isStreamMessage } from './isStreamMessage';
 import { readEventStream } from './readEventStream';
+import { repairQuery } from './repairQuery';
 import {
   LogsOptions,
   RequestOptions,
@@ -44,6 +46,30 @@ import {
 export class StatefulAppsClient implements StatefulAppsApi {
   readonly #discoveryApi: DiscoveryApi;
   readonly #fetchApi: FetchApi;
+
+  /** {@inheritDoc StatefulAppsApi.backups} */
+  readonly backups: BackupsApi = {
+    list: ref => this.#getJson(`${appPath(ref)}/backups`),
+    create: ref => this.#postJson(`${appPath(ref)}/backups`, {}),
+    upload: async (ref, snapshot) => {
+      const response = await this.#request(`${appPath(ref)}/backups/upload`, {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/octet-stream' },
+        body: snapshot,
+      });
+      return response.json();
+    },
+    download: async (ref, id) => {
+      const path = `${backupPath(ref, id)}/download`;
+      return (await this.#request(path, {})).blob();
+    },
+    diff: (ref, id, { prefix, values } = {}) => {
+      const query = parametersOf({ prefix, values: values || undefined });
+      return this.#getJson(`${backupPath(ref, id)}/diff?${query}`);
+    },
+    rehearse: (ref, id) =>
+      this.#postJson(`${backupPath(ref, id)}/rehearsals`, {}),
+  };
 
   constructor(options: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) {
     this.#discoveryApi = options.discoveryApi;
@@ -96,7 +122,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<RepairPlanView> {
     return this.#getJson(
-      `${appPath(ref)}/repair-plan?${parametersOf({ ...request })}`,
+      `${appPath(ref)}/repair-plan?${repairQuery(request)}`,
       options,
     );
   }
@@ -299,6 +325,10 @@ function appPath({ cluster, namespace, name }: AppRef): string {
   return `/apps/${[cluster, namespace, name]
     .map(encodeURIComponent)
     .join('/')}`;
+}
+
+function backupPath(ref: AppRef, id: string): string {
+  return `${appPath(ref)}/backups/${encodeURIComponent(id)}`;
 }
 
 function repairPath(ref: AppRef, id: string): string {

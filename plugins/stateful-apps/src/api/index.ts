@@ -1,4 +1,5 @@
 export type { AppListQuery } from './AppListQuery';
+export type { BackupsApi } from './BackupsApi';
 export type {
   LogsOptions,
   RequestOptions,

@@ -18,7 +18,13 @@ const useStyles = makeStyles(
 export function Answered<TValue extends { asOf: string }>(props: {
   answer: Answer<TValue>;
   /** Whose messages say what is loading or failed. */
-  of: 'advice' | 'repair' | 'serverViews' | 'timeline' | 'whatIf';
+  of:
+    | 'advice'
+    | 'backups.diff'
+    | 'repair'
+    | 'serverViews'
+    | 'timeline'
+    | 'whatIf';
   children: (value: TValue) => ReactNode;
 }) {
   const { answer, of, children } = props;

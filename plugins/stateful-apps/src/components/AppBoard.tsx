@@ -1,3 +1,4 @@
+import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
 import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
@@ -7,6 +8,10 @@ import {
   offerRepairs,
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useMemo, useState } from 'react';
+import { BackupAge } from '../features/backups/BackupAge';
+import { BackupsSection } from '../features/backups/BackupsSection';
+import { RecoveryOffer } from '../features/backups/RestoreOffers';
+import { useSupportsBackups } from '../features/backups/useBackups';
 import { runningRepair } from '../hooks/runningRepair';
 import { ServerClock } from '../hooks/ServerClock';
 import { useOpenRepair } from '../hooks/useOpenRepair';
@@ -66,6 +71,7 @@ const useStyles = makeStyles(
       color: toneColor('quiet', theme),
       overflowWrap: 'anywhere',
     },
+    backup: { textTransform: 'none', textDecoration: 'underline dotted' },
   }),
   { name: 'StatefulAppsAppBoard' },
 );
@@ -118,6 +124,7 @@ function AppBoardBody(props: {
   entityRef?: string;
 }) {
   const { view, ahead = 0, entityRef } = props;
+  const classes = useStyles();
   const t = useText();
   const repairs = useRepairs(view);
   const { linkTo } = useOpenRepair(view.ref);
@@ -129,6 +136,8 @@ function AppBoardBody(props: {
       : undefined;
   const [wantedLogs, setWantedLogs] = useState<{ pod: string }>();
   const onLogs = useCallback((pod: string) => setWantedLogs({ pod }), []);
+  const supportsBackups = useSupportsBackups(view);
+  const [backupsOpened, setBackupsOpened] = useState(0);
   const models = useMemo(
     () => ({
       headline: headlineModel(view, t, repairLink),
@@ -139,11 +148,30 @@ function AppBoardBody(props: {
     }),
     [view, t, repairLink],
   );
+  const repairButton = <RepairButton view={view} repairs={repairs.value} />;
   return (
     <ServerClock.Provider value={ahead}>
       <RepairOffers.Provider value={models.offers}>
-        <Headline headline={models.headline}>
-          <RepairButton view={view} repairs={repairs.value} />
+        <Headline
+          headline={models.headline}
+          aside={
+            supportsBackups &&
+            view.backup && (
+              <Button
+                size="small"
+                className={classes.backup}
+                onClick={() => setBackupsOpened(count => count + 1)}
+              >
+                <BackupAge status={view.backup} />
+              </Button>
+            )
+          }
+        >
+          {supportsBackups && !running ? (
+            <RecoveryOffer view={view}>{repairButton}</RecoveryOffer>
+          ) : (
+            repairButton
+          )}
           <RepairMenu name={view.ref.name} />
         </Headline>
         <OpenRepair view={view} repairs={repairs} />
@@ -158,6 +186,9 @@ function AppBoardBody(props: {
         />
         <OtherMembers members={view.otherMembers} />
         <LeftoverClaims claims={view.leftoverClaims} />
+        {supportsBackups && (
+          <BackupsSection view={view} openRequests={backupsOpened} />
+        )}
         <Logs view={view} wanted={wantedLogs} />
         <ServerViews view={view} />
         <Places view={view} />

@@ -2,6 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
 import { ReactNode } from 'react';
+import { BackupAge } from '../features/backups/BackupAge';
 import { useText } from '../hooks/useText';
 import { stateLook } from '../viewModel/stateLook';
 import { summarySentence } from '../viewModel/summarySentence';
@@ -67,6 +68,7 @@ export function AppLine(props: {
         <div className={classes.sentence}>
           <ChangingText text={summarySentence(summary, t)} />
         </div>
+        {summary.backup && <BackupAge status={summary.backup} />}
         {props.children}
       </div>
     </div>

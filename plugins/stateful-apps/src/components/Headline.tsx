@@ -26,6 +26,13 @@ const useStyles = makeStyles(
     },
     icon: { fontSize: '1.75rem', flex: 'none' },
     text: { color: theme.palette.text.primary, minWidth: 0, flex: 1 },
+    top: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'flex-start',
+      gap: theme.spacing(0, 2),
+    },
+    status: { flex: '1 1 320px', minWidth: 0 },
     sentence: {
       margin: 0,
       fontSize: '1.0625rem',
@@ -48,6 +55,8 @@ export function Headline(props: {
   headline: HeadlineModel;
   /** What can be done about it. */
   children?: ReactNode;
+  /** Shown beside the status message, outside its live region. */
+  aside?: ReactNode;
 }) {
   const { word, tone, sentence, quorum, next, evidence } = props.headline;
   const classes = useStyles();
@@ -62,14 +71,17 @@ export function Headline(props: {
     >
       <ToneIcon tone={tone} className={classes.icon} />
       <div className={classes.text}>
-        <div aria-live="polite">
-          <p className={classes.sentence}>
-            <span className={classNames(classes.word, tones[tone])}>
-              {word}.
-            </span>{' '}
-            {sentence}
-          </p>
-          {quorum && <p className={classes.quorum}>{quorum}</p>}
+        <div className={classes.top}>
+          <div aria-live="polite" className={classes.status}>
+            <p className={classes.sentence}>
+              <span className={classNames(classes.word, tones[tone])}>
+                {word}.
+              </span>{' '}
+              {sentence}
+            </p>
+            {quorum && <p className={classes.quorum}>{quorum}</p>}
+          </div>
+          {props.aside}
         </div>
         {next && <NextStep step={next} />}
         {props.children}

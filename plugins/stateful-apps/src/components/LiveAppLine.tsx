@@ -3,6 +3,7 @@ import {
   parseAppId,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
+import { ServerClock } from '../hooks/ServerClock';
 import { useStatefulApp } from '../hooks/useStatefulApp';
 import { AppLine } from './AppLine';
 import { LiveAge } from './LiveAge';
@@ -11,9 +12,12 @@ import { LiveAge } from './LiveAge';
 export function LiveAppLine(props: { summary: AppSummary }) {
   const state = useStatefulApp(parseAppId(props.summary.id));
   const view = 'data' in state ? state.data : undefined;
+  const ahead = 'data' in state ? state.ahead : undefined;
   return (
-    <AppLine summary={view ? summarizeApp(view) : props.summary}>
-      <LiveAge state={state} />
-    </AppLine>
+    <ServerClock.Provider value={ahead ?? 0}>
+      <AppLine summary={view ? summarizeApp(view) : props.summary}>
+        <LiveAge state={state} />
+      </AppLine>
+    </ServerClock.Provider>
   );
 }

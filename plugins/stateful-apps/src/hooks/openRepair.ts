@@ -4,13 +4,14 @@ import {
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { repairQuery } from '../api/repairQuery';
 
 /** What is open of an app's repairs: the plan of one that is asked for, or one that was approved. */
 export type OpenRepair = { request: RepairRequest } | { id: string };
 
 /** What each kind of repair has to know beside its kind. */
 const ABOUT: Record<
-  RepairKind,
+  Exclude<RepairKind, 'restore'>,
   'ordinal' | 'replicas' | 'nodeId' | 'member' | undefined
 > = {
   quorum: undefined,
@@ -26,7 +27,18 @@ const ABOUT: Record<
   'roll-back': undefined,
 };
 const KINDS = new Map(Object.entries(ABOUT));
-const OURS = ['app', 'repair', 'ordinal', 'replicas', 'nodeId', 'member'];
+const OURS = [
+  'app',
+  'repair',
+  'ordinal',
+  'replicas',
+  'nodeId',
+  'member',
+  'backup',
+  'key',
+  'prefix',
+  'safetyBackup',
+];
 
 /**
  * What an address says is open of an app's repairs. A plan is named as in the
@@ -39,6 +51,7 @@ export function readOpenRepair(
   const id = stringifyAppRef(app);
   const repair = parameters.get('repair');
   if (!repair || (parameters.get('app') ?? id) !== id) return undefined;
+  if (repair === 'restore') return { request: readRestore(parameters) };
   if (!KINDS.has(repair)) return { id: repair };
   const about = KINDS.get(repair);
   if (!about) return { request: { repair } as RepairRequest };
@@ -52,6 +65,18 @@ export function readOpenRepair(
   };
 }
 
+function readRestore(parameters: URLSearchParams): RepairRequest {
+  const keys = parameters.getAll('key');
+  const prefix = parameters.get('prefix');
+  return {
+    repair: 'restore',
+    backup: parameters.get('backup') ?? '',
+    ...(keys.length > 0 && { keys }),
+    ...(prefix && { prefix }),
+    ...(parameters.get('safetyBackup') === 'skip' && { safetyBackup: 'skip' }),
+  };
+}
+
 /** An address with something else open of an app's repairs, or nothing. */
 export function writeOpenRepair(
   parameters: URLSearchParams,
@@ -62,9 +87,10 @@ export function writeOpenRepair(
   for (const name of OURS) next.delete(name);
   if (!open) return next;
   next.set('app', stringifyAppRef(app));
-  const values = 'id' in open ? { repair: open.id } : open.request;
-  for (const [name, value] of Object.entries(values)) {
-    next.set(name, String(value));
-  }
+  if ('id' in open) next.set('repair', open.id);
+  else
+    repairQuery(open.request).forEach((value, name) =>
+      next.append(name, value),
+    );
   return next;
 }

@@ -1,6 +1,7 @@
 import {
   ANNOTATION_STATEFULSET,
   AppSummary,
+  BackupStatus,
   isWorse,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
@@ -31,6 +32,7 @@ export interface FleetRow {
   /** The annotation that would make the app an entity's own; left out where one has it. */
   claimLine?: string;
   changedAt?: string;
+  backup?: BackupStatus;
 }
 
 /** The row of an app. */
@@ -59,6 +61,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     claimLine:
       entityRefs.length === 0 ? `${ANNOTATION_STATEFULSET}: ${id}` : undefined,
     changedAt: summary.changedAt,
+    backup: summary.backup,
   };
 }
 

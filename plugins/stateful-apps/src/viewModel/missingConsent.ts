@@ -8,6 +8,7 @@ export function missingConsent(
   given: {
     acceptsLossOf?: string;
     acceptsStaleOf?: string;
+    acceptsForeignOf?: string;
     name: string;
     reason: string;
   },
@@ -20,6 +21,9 @@ export function missingConsent(
     plan.loss?.isSurvivorStale &&
       given.acceptsStaleOf !== plan.id &&
       t('repair.consent.missingStale'),
+    plan.loss?.isForeignBackup &&
+      given.acceptsForeignOf !== plan.id &&
+      t('backups.restore.missingForeign'),
     given.name !== setName && t('repair.consent.missingName'),
     !given.reason.trim() && t('repair.consent.missingReason'),
   ].filter(Boolean);

@@ -27,6 +27,13 @@ export function repairName(
       return t(`repair.name.${request.repair}`, {
         pod: `${name}-${request.ordinal}`,
       });
+    case 'restore':
+      if (request.keys) {
+        return t('backups.restore.keys', { count: request.keys.length });
+      }
+      return request.prefix
+        ? t('backups.restore.prefix', { prefix: visibleText(request.prefix) })
+        : t('backups.restore.all');
     default:
       return t(`repair.name.${request.repair}`);
   }

@@ -2,6 +2,7 @@ import { Link } from '@backstage/core-components';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
+import { BackupAge } from '../../features/backups/BackupAge';
 import { useText } from '../../hooks/useText';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { FleetRow } from '../../viewModel/fleetRows';
@@ -61,6 +62,7 @@ export function FleetTableRow(props: { row: FleetRow }) {
         <div className={classes.sentence} title={row.sentence}>
           <ChangingText text={row.sentence} />
         </div>
+        {row.backup && <BackupAge status={row.backup} />}
       </td>
       <td>
         <Squares identities={row.identities} />

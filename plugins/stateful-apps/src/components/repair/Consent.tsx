@@ -14,6 +14,8 @@ export interface ConsentDraft {
   acceptsLossOf?: string;
   /** The same for a survivor that is stale. */
   acceptsStaleOf?: string;
+  /** The same for a backup of an app with another owner. */
+  acceptsForeignOf?: string;
   name: string;
   reason: string;
 }
@@ -51,6 +53,16 @@ export function Consent(props: {
           planId={plan.id}
           acceptedId={draft.acceptsStaleOf}
           onChange={acceptsStaleOf => onChange({ ...draft, acceptsStaleOf })}
+        />
+      )}
+      {plan.loss?.isForeignBackup && (
+        <Acceptance
+          label={t('backups.restore.foreign')}
+          planId={plan.id}
+          acceptedId={draft.acceptsForeignOf}
+          onChange={acceptsForeignOf =>
+            onChange({ ...draft, acceptsForeignOf })
+          }
         />
       )}
       <TextField

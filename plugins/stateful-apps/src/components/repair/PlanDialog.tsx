@@ -13,6 +13,8 @@ import {
 import { useId, useState } from 'react';
 import { repairInTheWay } from '../../api/repairInTheWay';
 import { saidBy } from '../../api/saidBy';
+import { RestorePreview } from '../../features/backups/RestorePreview';
+import { useBackups } from '../../features/backups/useBackups';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
 import { useReadPlan } from '../../hooks/useReadPlan';
 import { useRepairPlan } from '../../hooks/useRepairPlan';
@@ -56,11 +58,13 @@ export function PlanDialog(props: {
   onApproved: (run: RepairRun) => void;
   onClose: () => void;
 }) {
-  const { view, request, off, onAsk, onClose } = props;
+  const { view, request, onAsk, onClose } = props;
   const { ref } = view;
   const classes = useStyles();
   const t = useText();
   const id = useId();
+  const { value: backups } = useBackups(view, request.repair === 'restore');
+  const off = props.off ?? backups?.denied.restore;
   const answer = useRepairPlan(view, request);
   const read = useReadPlan(request, answer.value);
   const approval = useApproval(view, request, read, props.onApproved);
@@ -99,6 +103,9 @@ export function PlanDialog(props: {
               if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
             }}
           />
+        )}
+        {request.repair === 'restore' && (
+          <RestorePreview view={view} request={request} backup={plan?.backup} />
         )}
         <Answered answer={{ ...answer, value: plan }} of="repair">
           {shown => (

@@ -1,5 +1,6 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { RestoreFollowUp } from '../../features/backups/RestoreOffers';
 import { useText } from '../../hooks/useText';
 import { runModel } from '../../viewModel/runModel';
 import { ToneIcon } from '../ToneIcon';
@@ -64,6 +65,9 @@ export function RunProgress({ run }: { run: RepairRun }) {
           <div className={classes.quiet}>{approved}</div>
         </div>
       </div>
+      {!isRunning && run.request.repair === 'restore' && (
+        <RestoreFollowUp run={run} request={run.request} />
+      )}
       <ol
         className={classes.steps}
         style={{

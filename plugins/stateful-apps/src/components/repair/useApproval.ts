@@ -61,6 +61,9 @@ export function useApproval(
       ...(plan.loss?.isSurvivorStale && {
         acceptsStaleSurvivor: acceptsStaleOf === plan.id,
       }),
+      ...(plan.loss?.isForeignBackup && {
+        acceptsForeignBackup: draft.acceptsForeignOf === plan.id,
+      }),
       reason: reason.trim(),
     });
     onApproved(run);

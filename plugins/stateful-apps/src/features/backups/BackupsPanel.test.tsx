@@ -1,0 +1,190 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { FakeBackups } from '../../__testUtils__/FakeBackups';
+import { NOW } from '../../__testUtils__/now';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { EntityStateful } from '../../components/EntityStateful';
+import { Fleet } from '../../components/fleet/Fleet';
+import { saveFile } from '../../components/saveFile';
+import { StatefulCard } from '../../components/StatefulCard';
+import { BackupsPanel } from './BackupsPanel';
+
+jest.mock('../../components/saveFile');
+
+const server = setupServer();
+registerMswTestHooks(server);
+const user = userEvent.setup();
+const lastAt = '2026-11-22T09:58:00Z';
+let backups;
+
+beforeEach(() => {
+  backups = new FakeBackups();
+  server.use(...backups.handlers);
+});
+
+const button = name => screen.findByRole('button', { name });
+
+describe('the backup status', () => {
+  function show(element, backup) {
+    server.use(...new FakeBackend([consulView(3, { backup })]).handlers);
+    renderWithBackend(element, { entity: consulEntity });
+  }
+
+  it('opens the section from beside the status', async () => {
+    show(<EntityStateful />, { state: 'ok', lastAt });
+    const status = await button('Last backup 4 min ago');
+    expect(backups.requests).toEqual([]);
+    await user.click(status);
+    await screen.findByRole('table', { name: 'Stored backups' });
+    expect(await button('Hide backups')).toHaveFocus();
+  });
+
+  it('says why backups are disabled', async () => {
+    backups.view.disabled = 'Set statefulApps.backups.enabled.';
+    show(<EntityStateful />, undefined);
+    await user.click(await button('Show backups'));
+    await screen.findByText('Set statefulApps.backups.enabled.');
+    expect(screen.queryByText('Back up now')).toBeNull();
+    expect(screen.queryByText(/Last backup/)).toBeNull();
+  });
+
+  it('is on the card', async () => {
+    show(<StatefulCard />, { state: 'failed', lastAt });
+    expect(
+      await screen.findByText('Backup failed; last good backup 4 min ago'),
+    ).toBeVisible();
+  });
+
+  it('is on the fleet page', async () => {
+    show(<Fleet />, { state: 'overdue' });
+    expect(
+      await screen.findByText('Backup overdue; no backup yet'),
+    ).toBeVisible();
+  });
+});
+
+describe('BackupsPanel', () => {
+  const show = () =>
+    renderWithBackend(<BackupsPanel view={consulView(3)} />).container;
+  const rowOf = async id => (await screen.findByText(id)).closest('tr');
+  const press = async (action, id) =>
+    user.click(within(await rowOf(id)).getByText(action));
+
+  it('shows the schedule, the attempts and every problem', async () => {
+    Object.assign(backups.view, {
+      status: { state: 'failed', lastAt },
+      schedule: { text: '1h', source: 'annotation', nextAt: lastAt },
+      warnings: ['The directory is not shared.'],
+      runs: [
+        { state: 'failed', startedAt: NOW, error: 'The store is full.' },
+        { state: 'succeeded', startedAt: lastAt, bytes: 2048 },
+      ].map(run => ({ ...run, id: run.state, trigger: 'schedule' })),
+    });
+    const panel = show();
+    await screen.findByText('The latest backup failed. The store is full.');
+    expect(panel).toHaveTextContent('The directory is not shared.');
+    expect(panel).toHaveTextContent('1h (from the annotation)');
+    expect(panel).toHaveTextContent('2 backups, 4.5 KiB');
+    expect(panel).toHaveTextContent('2 attempts, 1 failed.');
+    await user.click(screen.getByText('Show attempts as a table'));
+    expect(
+      screen.getByRole('table', { name: 'Recent attempts' }),
+    ).toHaveTextContent('Scheduled2 KiBSucceeded');
+    await expectNoViolations(panel);
+  });
+
+  it('recovers from a failed load, and says that there are no backups', async () => {
+    backups.failures.list = 'The database is away.';
+    backups.view.items = [];
+    show();
+    await screen.findByText(/could not be loaded: The database is away/);
+    backups.failures = {};
+    await user.click(screen.getByText('Try again'));
+    expect(
+      await screen.findByText('This app has no backups yet.'),
+    ).toBeVisible();
+  });
+
+  it('takes one backup at a time, and follows it to its end', async () => {
+    show();
+    await user.click(await button('Back up now'));
+    await screen.findByText(/^1 attempt/);
+    await user.click(await button('Back up now'));
+    backups.view.runs[0].state = 'succeeded';
+    await screen.findByText('The backup is stored and verified.');
+    expect(backups.view.runs).toHaveLength(1);
+  });
+
+  it('uploads a snapshot, also after a refusal', async () => {
+    backups.failures.upload = 'The file is not a Consul snapshot.';
+    show();
+    const input = await screen.findByLabelText('Upload a snapshot');
+    const file = new File(['snapshot'], 'backup.snap');
+    await user.upload(input, file);
+    await screen.findByText(/uploaded: The file is not a Consul snapshot/);
+    backups.failures = {};
+    await user.upload(input, file);
+    expect(await rowOf('file')).toHaveTextContent('Uploaded');
+    expect(backups.uploadTypes).toEqual(['application/octet-stream']);
+  });
+
+  it('downloads a backup', async () => {
+    show();
+    await press('Download', 'old');
+    await screen.findByText('The snapshot is downloaded.');
+    expect(backups.requests).toContain('/old/download');
+    expect(saveFile).toHaveBeenCalledWith('consul-old.snap', expect.anything());
+  });
+
+  it('shows a rehearsal apart from the verification', async () => {
+    show();
+    expect(await rowOf('old')).toHaveTextContent('VerifiedNot rehearsed');
+    await press('Rehearse', 'old');
+    await screen.findByText('Running');
+    Object.assign(backups.view.items[1].rehearsal, {
+      state: 'failed',
+      error: 'Two tokens are missing.',
+    });
+    await screen.findByText('The rehearsal failed: Two tokens are missing.');
+    expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
+  });
+
+  it('hides what is denied, and says why', async () => {
+    const why = 'Ask for the permission.';
+    backups.view.denied = { create: why, download: why, restore: why };
+    const panel = show();
+    await press('Compare', 'new');
+    expect(panel).toHaveTextContent(
+      `Not available: Back up now, Download, Restore. ${why}`,
+    );
+    await screen.findByText('app/c');
+    expect(screen.queryByRole('checkbox')).toBeNull();
+    expect(screen.queryByText(/^(Back up now|Download|Restore.*)$/)).toBeNull();
+  });
+
+  it('compares by prefix, and loads values only on request', async () => {
+    show();
+    await press('Compare', 'new');
+    const dialog = await screen.findByRole('dialog');
+    await screen.findByText(/1 added, 1 changed, 1 removed, 9 unchanged/);
+    expect(dialog).toHaveTextContent('tokens (3 now, 2 in the backup)');
+    await user.click(screen.getByLabelText('Select other'));
+    await user.click(screen.getByLabelText('Key prefix'));
+    await user.paste(' /app/ ');
+    await screen.findByText(/1 added, 1 changed, 0 removed/);
+    expect(await button('Restore the keys under app/…')).toBeEnabled();
+    expect(backups.requests.join()).not.toContain('values');
+    await user.click(screen.getByLabelText('Show values'));
+    await screen.findByText('<b>é</b>');
+    await waitFor(() =>
+      expect(dialog).toHaveTextContent('changes it(binary data)(empty)'),
+    );
+    await expectNoViolations(dialog);
+  });
+});

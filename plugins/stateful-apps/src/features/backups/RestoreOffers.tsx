@@ -1,0 +1,152 @@
+import Button from '@material-ui/core/Button';
+import {
+  AppRef,
+  AppView,
+  RepairRun,
+  RestoreRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import { ReactNode, useId } from 'react';
+import { saidBy } from '../../api/saidBy';
+import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../viewModel/formatTime';
+import { visibleSentence } from '../../viewModel/visibleSentence';
+import { canUndo, previousBackup } from './model';
+import { useBackups } from './useBackups';
+import { useBackupStyles } from './useBackupStyles';
+
+const DATA_LOST = ['AllLost', 'RecreatedEmpty'];
+
+/** After the loss of all data: one button that restores the last backup from before the loss. */
+export function RecoveryOffer(props: {
+  view: AppView;
+  /** Shown if there is no such backup. */
+  children: ReactNode;
+}) {
+  const { view, children } = props;
+  const shared = useBackupStyles();
+  const t = useText();
+  const isNeeded =
+    view.backup !== undefined && DATA_LOST.includes(view.verdict.reason);
+  const { value, error } = useBackups(view, isNeeded);
+  if (!isNeeded) return <>{children}</>;
+  if (!value?.recovery) {
+    return (
+      <>
+        {error && (
+          <p role="alert" className={shared.text}>
+            {t('backups.restore.recoveryFailed', {
+              message: visibleSentence(saidBy(error)),
+            })}
+          </p>
+        )}
+        {(value || error) && children}
+      </>
+    );
+  }
+  const { backupId, message } = value.recovery;
+  const backup = value.items.find(({ id }) => id === backupId);
+  return (
+    <Offer
+      isPrimary
+      app={view.ref}
+      request={{ repair: 'restore', backup: backupId }}
+      label={
+        backup
+          ? t('backups.restore.recover', { time: formatTime(backup.createdAt) })
+          : t('backups.restore.all')
+      }
+      help={visibleSentence(message)}
+    />
+  );
+}
+
+/** What a user can do after a restore has ended: undo it, or try it another way. */
+export function RestoreFollowUp(props: {
+  run: RepairRun;
+  request: RestoreRequest;
+}) {
+  const { run, request } = props;
+  const shared = useBackupStyles();
+  const t = useText();
+  const { value, error } = useBackups(run, run.isBackupRefused === true);
+  const previous =
+    value && run.plan.backup && previousBackup(value.items, run.plan.backup);
+  // The next restore takes its own safety backup, even if this restore skipped it.
+  const { safetyBackup: _skipped, ...sameKeys } = request;
+  return (
+    <>
+      {run.isSafetyBackupFailed && (
+        <Offer
+          app={run.ref}
+          request={{ ...request, safetyBackup: 'skip' }}
+          label={t('backups.restore.skipSafety')}
+          help={t('backups.restore.skipSafetyHelp')}
+        />
+      )}
+      {previous && (
+        <Offer
+          app={run.ref}
+          request={{ ...sameKeys, backup: previous.id }}
+          label={t('backups.restore.previous', {
+            time: formatTime(previous.createdAt),
+          })}
+          help={t('backups.restore.previousHelp')}
+        />
+      )}
+      {value && !previous && (
+        <p className={shared.text}>{t('backups.restore.noPrevious')}</p>
+      )}
+      {error && !value && (
+        <p role="alert" className={shared.text}>
+          {t('backups.restore.recoveryFailed', {
+            message: visibleSentence(saidBy(error)),
+          })}
+        </p>
+      )}
+      {run.safetyBackup && canUndo(run) && (
+        <Offer
+          app={run.ref}
+          request={{ ...sameKeys, backup: run.safetyBackup }}
+          label={t('backups.restore.undo')}
+          help={t(
+            request.keys || request.prefix
+              ? 'backups.restore.undoKeysHelp'
+              : 'backups.restore.undoHelp',
+          )}
+        />
+      )}
+    </>
+  );
+}
+
+/** A button that opens the plan of a restore, with its consequence beside it. */
+function Offer(props: {
+  app: AppRef;
+  request: RestoreRequest;
+  label: string;
+  help: string;
+  isPrimary?: boolean;
+}) {
+  const shared = useBackupStyles();
+  const t = useText();
+  const id = useId();
+  const { show } = useOpenRepair(props.app);
+  return (
+    <div className={shared.row}>
+      <Button
+        variant={props.isPrimary ? 'contained' : 'outlined'}
+        size={props.isPrimary ? 'medium' : 'small'}
+        color="primary"
+        className={shared.button}
+        aria-describedby={id}
+        onClick={() => show({ request: props.request })}
+      >
+        {t('repair.opens', { what: props.label })}
+      </Button>
+      <span id={id} className={shared.text}>
+        {props.help}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import {
+  AppView,
+  RepairPlan,
+  RestoreRequest,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { useId } from 'react';
+import { Answered } from '../../components/Answered';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../viewModel/formatTime';
+import { visibleText } from '../../viewModel/visibleText';
+import { KeyChanges } from './KeyChanges';
+import { commonPrefix, narrowDiff } from './model';
+import { useBackupDiff } from './useBackups';
+import { useBackupStyles } from './useBackupStyles';
+
+/** Few enough to leave the plan in view. */
+const FIRST_ROWS = 4;
+
+const useStyles = makeStyles(
+  theme => ({
+    root: { marginBottom: theme.spacing(2) },
+    heading: { fontWeight: 600 },
+  }),
+  { name: 'StatefulAppsRestorePreview' },
+);
+
+/** In the plan of a restore: which backup it uses, and which keys it changes. */
+export function RestorePreview(props: {
+  view: AppView;
+  request: RestoreRequest;
+  backup?: RepairPlan['backup'];
+}) {
+  const { view, request, backup } = props;
+  const { keys, prefix } = request;
+  const classes = useStyles();
+  const shared = useBackupStyles();
+  const t = useText();
+  const id = useId();
+  const answer = useBackupDiff(view, request.backup, {
+    prefix: keys ? commonPrefix(keys) : prefix,
+  });
+  return (
+    <section aria-labelledby={id} className={classes.root}>
+      {request.safetyBackup === 'skip' && (
+        <Alert className={shared.alert} severity="warning">
+          {t('backups.restore.noSafety')}
+        </Alert>
+      )}
+      <Typography
+        id={id}
+        component="h3"
+        variant="subtitle1"
+        className={classes.heading}
+      >
+        {t('backups.diff.heading')}
+      </Typography>
+      {backup && (
+        <p className={shared.note}>
+          {t('backups.restore.source', {
+            time: formatTime(backup.createdAt),
+            trigger: t(`backups.trigger.${backup.trigger}`),
+            app: visibleText(stringifyAppRef(backup.app)),
+          })}
+        </p>
+      )}
+      <Answered answer={answer} of="backups.diff">
+        {all => {
+          const diff = keys ? narrowDiff(all, keys) : all;
+          return diff ? (
+            <KeyChanges
+              diff={diff}
+              firstRows={FIRST_ROWS}
+              isWholeBackup={!keys && !prefix}
+              onRefresh={answer.retry}
+            />
+          ) : (
+            <p className={shared.text}>{t('backups.diff.incomplete')}</p>
+          );
+        }}
+      </Answered>
+    </section>
+  );
+}

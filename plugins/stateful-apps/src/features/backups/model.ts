@@ -1,0 +1,140 @@
+import {
+  BackupDiff,
+  BackupRun,
+  BackupStatus,
+  BackupView,
+  RepairRun,
+  RestoreRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import { repairQuery } from '../../api/repairQuery';
+import { Translate } from '../../Translate';
+import { Tone } from '../../viewModel/Fact';
+import { formatAge } from '../../viewModel/formatAge';
+
+/** The keys travel in the page's URL and the plan's, and proxies commonly refuse more than 8 KiB. */
+const MAX_QUERY_LENGTH = 4_000;
+/** The backend's limit. */
+const MAX_KEYS = 100;
+
+export const STATUS_TONES: Record<BackupStatus['state'], Tone> = {
+  ok: 'quiet',
+  none: 'warn',
+  overdue: 'warn',
+  failed: 'bad',
+};
+
+/** "Last backup 4 min ago", or the problem. */
+export function statusText(
+  { state, lastAt }: BackupStatus,
+  now: number,
+  t: Translate,
+): string {
+  const hasProblem = state === 'failed' || state === 'overdue';
+  if (!lastAt) {
+    return t(
+      hasProblem ? `backups.status.${state}None` : 'backups.status.none',
+    );
+  }
+  const age = formatAge(now - Date.parse(lastAt), t);
+  return t(`backups.status.${hasProblem ? state : 'ok'}`, { age });
+}
+
+/** The longest time without a successful backup, from the first attempt until now. */
+export function longestGapMs(runs: BackupRun[], now: number): number {
+  const starts = runs.map(({ startedAt }) => Date.parse(startedAt));
+  const successes = starts.filter((_, at) => runs[at].state === 'succeeded');
+  const times = [Math.min(...starts, now), ...successes, now].sort(
+    (a, b) => a - b,
+  );
+  return Math.max(...times.slice(1).map((time, at) => time - times[at]));
+}
+
+/** Drops surrounding spaces and leading slashes, which no Consul key has. */
+export function cleanPrefix(typed: string): string {
+  return typed.trim().replace(/^\/+/, '');
+}
+
+/** Whether one restore can name all of these keys. */
+export function fitsOneRestore(request: RestoreRequest): boolean {
+  return (
+    (request.keys?.length ?? 0) <= MAX_KEYS &&
+    repairQuery(request).toString().length <= MAX_QUERY_LENGTH
+  );
+}
+
+/** The longest prefix of all keys, in whole code points. */
+export function commonPrefix([first = '', ...others]: string[]): string {
+  let prefix = '';
+  for (const character of first) {
+    const longer = prefix + character;
+    if (!others.every(key => key.startsWith(longer))) break;
+    prefix = longer;
+  }
+  return prefix;
+}
+
+/**
+ * Narrows a comparison to some keys.
+ *
+ * @returns `undefined` if the list was cut and lacks one of the keys, whose change is then unknown.
+ */
+export function narrowDiff(
+  diff: BackupDiff,
+  keys: string[],
+): BackupDiff | undefined {
+  const selected = new Set(keys);
+  const items = diff.items.filter(({ key }) => selected.has(key));
+  const unchanged = selected.size - items.length;
+  if (diff.isTruncated && unchanged > 0) return undefined;
+  const totals = { added: 0, changed: 0, removed: 0, unchanged };
+  for (const { change } of items) totals[change] += 1;
+  return { ...diff, items, totals, isTruncated: false };
+}
+
+/** A Base64 value as text, or `undefined` if it is not UTF-8. */
+export function decodeValue(
+  base64: string,
+  isTruncated = false,
+): string | undefined {
+  try {
+    const bytes = Uint8Array.from(atob(base64), byte => byte.charCodeAt(0));
+    // A truncated value can end in the middle of a character.
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(
+      bytes,
+      { stream: isTruncated },
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a finished restore has a safety backup and may have changed data. */
+export function canUndo(run: RepairRun): boolean {
+  if (!run.safetyBackup || run.state === 'running') return false;
+  if (run.state !== 'stopped') return true;
+  return (
+    !run.isBackupRefused &&
+    run.plan.steps.some(
+      (step, at) => step.isPointOfNoReturn && run.steps[at]?.startedAt,
+    )
+  );
+}
+
+/**
+ * The backup to try after a backup was refused. Backups of an emptied cluster or
+ * of another owner, and those that failed a rehearsal, are no substitute.
+ */
+export function previousBackup(
+  newestFirst: BackupView[],
+  refused: Pick<BackupView, 'createdAt'>,
+): BackupView | undefined {
+  // By time, because the list omits a backup that was found to be corrupt.
+  return newestFirst
+    .filter(
+      ({ createdAt }) => Date.parse(createdAt) < Date.parse(refused.createdAt),
+    )
+    .find(
+      ({ afterLossAt, isForeign, rehearsal }) =>
+        !afterLossAt && !isForeign && rehearsal?.state !== 'failed',
+    );
+}

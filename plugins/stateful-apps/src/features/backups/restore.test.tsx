@@ -1,0 +1,160 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import {
+  approvedRun,
+  restorePlanView,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { FakeBackups } from '../../__testUtils__/FakeBackups';
+import { NOW } from '../../__testUtils__/now';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { EntityStateful } from '../../components/EntityStateful';
+
+describe('a restore', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+  let backups;
+  let backend;
+
+  beforeEach(() => {
+    backups = new FakeBackups();
+    backend = new FakeBackend([consulView(3, { backup: backups.view.status })]);
+    backend.repairPlan = restorePlanView();
+    backend.approve = ({ request }) =>
+      approvedRun(backend.repairPlan, { request });
+    server.use(...backend.handlers, ...backups.handlers);
+  });
+
+  const show = (path?: string) =>
+    renderWithBackend(<EntityStateful />, { entity: consulEntity, path });
+  const click = async text => user.click(await screen.findByText(text));
+  const expectPlan = query =>
+    waitFor(() => expect([...backend.plansAsked]).toEqual([query]));
+
+  function loseAll(reason) {
+    backend.views[0].verdict = {
+      state: 'needs-person',
+      reason,
+      sentence: 'All data is lost.',
+      evidence: [],
+    };
+  }
+
+  async function consent() {
+    await click('I accept this loss');
+    await user.type(screen.getByLabelText(/^Name of the/), 'consul');
+    await user.type(screen.getByLabelText(/^Reason/), 'Lost');
+  }
+
+  it.each(['AllLost', 'RecreatedEmpty'])(
+    'is offered with one button after %s',
+    async reason => {
+      loseAll(reason);
+      backups.view.recovery = {
+        backupId: 'old',
+        lostAt: NOW,
+        message: 'One hour of writes is lost.',
+      };
+      show();
+      const offer = await screen.findByText(/^Restore the backup of /);
+      expect(offer.closest('button')).toHaveAccessibleDescription(
+        'One hour of writes is lost.',
+      );
+      expect(screen.queryByText(/^Repair: /)).toBeNull();
+      await user.click(offer);
+      await expectPlan('?repair=restore&backup=old');
+      await screen.findByText(/1 added, 1 changed, 1 removed/);
+      await screen.findByText('I accept this loss');
+      await expectNoViolations(screen.getByRole('dialog'));
+    },
+  );
+
+  it('leaves the repair button if no backup predates the loss', async () => {
+    loseAll('AllLost');
+    show();
+    expect(await screen.findByText(/^Repair: /)).toBeVisible();
+  });
+
+  it('of selected keys shows and approves only those keys', async () => {
+    show();
+    await click('Show backups');
+    await user.click((await screen.findAllByText('Compare'))[0]);
+    await user.click(await screen.findByLabelText('Select app/a,b'));
+    await user.click(screen.getByLabelText('Select other'));
+    await click('Restore 2 keys…');
+    await expectPlan('?repair=restore&backup=new&key=app%2Fa%2Cb&key=other');
+    await screen.findByText(/1 added, 0 changed, 1 removed, 0 unchanged/);
+    expect(screen.queryByText('app/c')).toBeNull();
+    await consent();
+    await user.click(screen.getByRole('button', { name: 'Restore 2 keys' }));
+    await waitFor(() => expect(backend.approvals).toHaveLength(1));
+    expect(backend.approvals[0].request).toEqual({
+      repair: 'restore',
+      backup: 'new',
+      keys: ['app/a,b', 'other'],
+    });
+    expect(backend.approvals[0]).not.toHaveProperty('acceptsForeignBackup');
+  });
+
+  it('of a foreign backup needs its own confirmation, and no comparison', async () => {
+    backend.repairPlan.loss.isForeignBackup = true;
+    backups.failures.diff = 'There is no leader.';
+    show('/?repair=restore&backup=old');
+    await screen.findByText(/with the live keys: There is no leader/);
+    await consent();
+    expect(screen.getByText(/^Still missing/)).toHaveTextContent('origin');
+    const begin = screen.getByRole('button', { name: 'Restore the backup' });
+    expect(begin).toBeDisabled();
+    await click(/^I confirm that this backup/);
+    await user.click(begin);
+    await waitFor(() =>
+      expect(backend.approvals).toMatchObject([{ acceptsForeignBackup: true }]),
+    );
+  });
+
+  it('cannot be approved without the permission to restore', async () => {
+    backups.view.denied = { restore: 'You lack the restore permission.' };
+    show('/?repair=restore&backup=old');
+    const dialog = await screen.findByRole('dialog');
+    await within(dialog).findByText(/You lack the restore permission/);
+    expect(screen.queryByText('I accept this loss')).toBeNull();
+  });
+
+  it.each([
+    [
+      'Undo the restore…',
+      { state: 'done', safetyBackup: 'safety' },
+      'backup=safety&prefix=app%2F',
+    ],
+    [
+      'Restore without a safety backup…',
+      { state: 'stopped', isSafetyBackupFailed: true },
+      'backup=new&prefix=app%2F&safetyBackup=skip',
+    ],
+    [
+      /^Restore the previous backup/,
+      { state: 'stopped', safetyBackup: 'safety', isBackupRefused: true },
+      'backup=old&prefix=app%2F',
+    ],
+  ])('that has ended offers only %s', async (label, end, query) => {
+    const request = { repair: 'restore', backup: 'new', prefix: 'app/' };
+    backend.repairs = {
+      repairs: [approvedRun(backend.repairPlan, { request, ...end })],
+    };
+    show('/?repair=run-1');
+    const offer = await screen.findByText(label);
+    expect(screen.getAllByText(/^(Undo|Restore) .*…$/)).toEqual([offer]);
+    await user.click(offer);
+    await expectPlan(`?repair=restore&${query}`);
+    await screen.findByText('Key changes');
+    expect(screen.queryByText(/^No safety backup will/) !== null).toBe(
+      query.endsWith('skip'),
+    );
+  });
+});

@@ -1,0 +1,71 @@
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  AppRef,
+  AppView,
+  BackupDiff,
+  BackupsView,
+} from '@stateful-apps/backstage-plugin-common';
+import { useCallback, useReducer } from 'react';
+import useInterval from 'react-use/esm/useInterval';
+import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
+import { Answer, useAnswer } from '../../hooks/useAnswer';
+
+const BUSY_POLL_MS = 1_000;
+/** Other users' rehearsals and the next scheduled run do not show in the app's stream. */
+const IDLE_POLL_MS = 30_000;
+
+/** Whether the app can have backups and the API implementation supports them. */
+export function useSupportsBackups({ kind }: AppView): boolean {
+  const api = useApi(statefulAppsApiRef);
+  return kind === 'consul' && api.backups !== undefined;
+}
+
+/**
+ * The backups of an app. They are reloaded when its status changes, and
+ * polled quickly while a backup or a rehearsal runs.
+ */
+export function useBackups(
+  app: Pick<AppView, 'ref'> & Partial<Pick<AppView, 'backup' | 'verdict'>>,
+  isNeeded = true,
+): Answer<BackupsView | undefined> {
+  const { ref, backup, verdict } = app;
+  const list = useCallback(
+    async (api: StatefulAppsApi, of: AppRef) =>
+      isNeeded ? api.backups?.list(of) : undefined,
+    [isNeeded],
+  );
+  // The answer's own `retry` does nothing during a load, which may predate a change.
+  const [reloads, retry] = useReducer((count: number) => count + 1, 0);
+  const mark = [backup?.state, backup?.lastAt, verdict?.reason, reloads].join();
+  const answer = useAnswer(ref, isNeeded ? mark : '', list);
+  const { value, error, isLoading } = answer;
+  const isBusy =
+    value?.runs.some(({ state }) => state === 'running') ||
+    value?.items.some(({ rehearsal }) => rehearsal?.state === 'running');
+  const interval = isBusy && !error ? BUSY_POLL_MS : IDLE_POLL_MS;
+  useInterval(retry, isNeeded && !isLoading ? interval : null);
+  return { ...answer, retry };
+}
+
+/**
+ * The effect of a restore on the live keys. It is not polled, because each
+ * comparison makes Consul write a snapshot.
+ */
+export function useBackupDiff(
+  { ref, quorum }: AppView,
+  id: string,
+  { prefix = '', values = false }: { prefix?: string; values?: boolean },
+): Answer<BackupDiff> {
+  const query = JSON.stringify([id, prefix, values]);
+  const compare = useCallback(
+    async (api: StatefulAppsApi, app: AppRef) => ({
+      query,
+      diff: await api.backups?.diff(app, id, { prefix, values }),
+    }),
+    [query, id, prefix, values],
+  );
+  // A comparison fails without a leader, so repeat it once there is a leader.
+  const mark = String(quorum?.leader !== undefined);
+  const { value, ...answer } = useAnswer(ref, mark, compare);
+  return value?.query === query ? { ...answer, value: value.diff } : answer;
+}
