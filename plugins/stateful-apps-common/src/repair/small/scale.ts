@@ -3,7 +3,7 @@ import { runQuestion } from '../../forecast/runQuestion';
 import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, changeSet, handOver } from './steps';
+import { awaitWhole, changeSet, handOver, warnOfElection } from './steps';
 
 /** Another number of replicas. @internal */
 export function scale(subject: SmallCase, replicas: number): SmallAnswer {
@@ -27,13 +27,23 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
     step => step.lost,
   );
   const loss: LossStatement | undefined =
-    lost.length > 0 ? { sentence: lost.join(' '), atLeast: 0 } : undefined;
+    lost.length > 0
+      ? {
+          sentence: lost.join(' '),
+          atLeast: 0,
+          replicas: leaving.map(ordinal => `${name}-${ordinal}`),
+        }
+      : undefined;
   return {
     guards: [
       nobodyActs(subject, 'set'),
       forecastAllows(subject, question, isLess),
     ],
-    why: `${name} has a size of ${before}, and one of ${replicas} is wanted.`,
+    why: warnOfElection(
+      subject,
+      leaving,
+      `${name} has a size of ${before}, and one of ${replicas} is wanted.`,
+    ),
     ...(loss && { loss }),
     untouched: [
       isLess
