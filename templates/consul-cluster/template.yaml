@@ -113,6 +113,14 @@ spec:
           description: Whoever reads or writes needs a token. The first one lies in a Secret; the tab shows less without one.
           type: boolean
           default: false
+        backupSchedule:
+          title: Backup schedule
+          description: >-
+            Optional. An interval such as 6h, a cron expression in UTC, @daily,
+            or off. Requires backups to be enabled in Backstage. Default: the
+            schedule in Backstage's config.
+          type: string
+          maxLength: 200
     - title: Preflight
       properties:
         preflight:
@@ -140,6 +148,7 @@ spec:
               gossipEncryption: '{gossipEncryption}'
               tls: '{tls}'
               acls: '{acls}'
+              backupSchedule: '{backupSchedule}'
             # The repository describes the component then.
             unless:
               entity: '{repository}'
@@ -164,6 +173,7 @@ spec:
         gossipEncryption: ${{ parameters.gossipEncryption }}
         tls: ${{ parameters.tls }}
         acls: ${{ parameters.acls }}
+        backupSchedule: ${{ parameters.backupSchedule }}
     # After the app: what fails here leaves an app that the next try finds as it
     # is, whereas a repository that is left behind stands in its way.
     - id: known

@@ -49,6 +49,8 @@ export interface ConsulOptions {
   publishNotReadyAddresses: boolean;
   /** Of autopilot; `0` is Consul's own default. */
   minQuorum: number;
+  /** Value of the StatefulSet's annotation `stateful-apps.io/backup-schedule`. Default: no annotation. */
+  backupSchedule?: string;
 }
 
 /** What each identity of a web app serves. @public */

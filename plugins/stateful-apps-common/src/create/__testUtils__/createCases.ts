@@ -17,6 +17,7 @@ type Varied<T> = Required<{
     | 'targetPath'
     | 'entityRef'
     | 'entity'
+    | 'backupSchedule'
   >]: T[K];
 }> & { entity: EntityDescription | 'no description' | 'no entity' };
 

@@ -1,6 +1,9 @@
 import type { StatefulSet } from 'kubernetes-types/apps/v1';
 import type { Affinity, Container, PodSpec } from 'kubernetes-types/core/v1';
-import { LABEL_GOSSIP_KEY } from '../../annotations';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  LABEL_GOSSIP_KEY,
+} from '../../annotations';
 import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
 import { buildVolume } from '../buildVolume';
@@ -177,6 +180,13 @@ export function buildConsulSet(
     metadata: {
       ...context.meta(context.name),
       ...context.setMarks,
+      // Not on the pod template, where a new schedule would restart the servers.
+      ...(options.backupSchedule && {
+        annotations: {
+          ...context.setMarks.annotations,
+          [ANNOTATION_BACKUP_SCHEDULE]: options.backupSchedule,
+        },
+      }),
     },
     spec,
   };

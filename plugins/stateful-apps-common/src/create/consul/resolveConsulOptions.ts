@@ -44,6 +44,8 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
   const { preset = 'recommended', servers = 3 } = choices;
   const usual = preset === 'course' ? course() : recommended(servers);
   const persistence = choices.persistence ?? usual.persistence;
+  // Forms send an empty string for a field that was left empty.
+  const backupSchedule = choices.backupSchedule?.trim().replace(/\s+/g, ' ');
   return {
     kind: 'consul',
     preset,
@@ -70,5 +72,6 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
     publishNotReadyAddresses:
       choices.publishNotReadyAddresses ?? usual.publishNotReadyAddresses,
     minQuorum: choices.minQuorum ?? usual.minQuorum,
+    ...(backupSchedule && { backupSchedule }),
   };
 }

@@ -23,6 +23,7 @@ export interface ConsulInput
         | 'podManagementPolicy'
         | 'publishNotReadyAddresses'
         | 'minQuorum'
+        | 'backupSchedule'
       >
     > {
   persistence?: Exclude<PersistenceOptions, { type: 'claim' }> | ClaimInput;

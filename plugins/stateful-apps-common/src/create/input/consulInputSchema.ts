@@ -86,5 +86,11 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
         'Number of servers below which autopilot removes none; 0 is Consul’s own default. For example 2 for three servers.',
       )
       .optional(),
+    backupSchedule: z
+      .string()
+      .describe(
+        'When to take backups: an interval such as `6h`, a cron expression in UTC such as `0 3 * * *`, or `off`. Requires `statefulApps.backups`. Default: `statefulApps.backups.schedule`.',
+      )
+      .optional(),
   })
   .strict();

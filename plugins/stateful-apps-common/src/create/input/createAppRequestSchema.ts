@@ -34,6 +34,7 @@ const consulOptions = z
     podManagementPolicy: z.enum(['OrderedReady', 'Parallel']),
     publishNotReadyAddresses: z.boolean(),
     minQuorum: z.number().int().min(0).max(9),
+    backupSchedule: z.string().optional(),
   })
   .strict();
 

@@ -1,4 +1,5 @@
 import { LEAVE_SECONDS } from '../../assess/consul';
+import { parseBackupSchedule } from '../../backups/schedule';
 import { parseQuantity } from '../../kubernetes';
 import { AppOptions, ConsulOptions, ResourceOptions } from '../../model';
 import { checkPages } from '../checks/checkPages';
@@ -36,6 +37,13 @@ function quorumProblems(options: ConsulOptions): OptionProblem[] {
   ];
 }
 
+function scheduleProblems({ backupSchedule }: ConsulOptions): OptionProblem[] {
+  if (backupSchedule === undefined) return [];
+  const schedule = parseBackupSchedule(backupSchedule);
+  if (schedule.type !== 'invalid') return [];
+  return [{ path: ['backupSchedule'], message: schedule.error }];
+}
+
 function resourceProblems(resources: ResourceOptions): OptionProblem[] {
   const problems: OptionProblem[] = [];
   for (const name of ['cpu', 'memory'] as const) {
@@ -60,7 +68,12 @@ function resourceProblems(resources: ResourceOptions): OptionProblem[] {
 export function findOptionProblems(options: AppOptions): OptionProblem[] {
   const problems = resourceProblems(options.resources);
   if (options.kind === 'consul') {
-    return [...problems, ...leaveProblems(options), ...quorumProblems(options)];
+    return [
+      ...problems,
+      ...leaveProblems(options),
+      ...quorumProblems(options),
+      ...scheduleProblems(options),
+    ];
   }
   if (options.html.source !== 'inline') return problems;
   const pages = checkPages(options.html.pages, options.replicas);
