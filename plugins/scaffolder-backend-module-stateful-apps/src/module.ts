@@ -10,7 +10,7 @@ import { systemClock } from './wait';
 
 /**
  * Gives the scaffolder the actions of stateful apps: create, wait, check,
- * repair, delete.
+ * repair, back up, restore, delete.
  *
  * @public
  */

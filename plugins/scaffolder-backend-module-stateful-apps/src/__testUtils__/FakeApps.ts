@@ -19,6 +19,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
+import { FakeBackups } from './FakeBackups';
 import { FakeRepairs } from './FakeRepairs';
 
 const ALLOWED: PreflightReport = {
@@ -57,6 +58,7 @@ export class FakeApps
   /** Changes what `createApp` answers. */
   createAnswer: Partial<CreateAppResult> = {};
   deleteAnswer: Partial<DeleteAppResult> = {};
+  readonly backups = new FakeBackups();
   readonly repairs = new FakeRepairs();
   readonly #exists = new Set<string>();
 

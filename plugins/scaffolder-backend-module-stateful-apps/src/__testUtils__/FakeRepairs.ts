@@ -8,7 +8,10 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { approvedRun } from '@stateful-apps/backstage-plugin-common/testUtils';
+import {
+  approvedRun,
+  restorePlanView,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
 
 /** Repairs as the backend has them; each goes one step on whenever somebody looks at it. */
 export class FakeRepairs {
@@ -24,7 +27,10 @@ export class FakeRepairs {
     why: 'All steps are done.',
   };
 
+  restorePlan = restorePlanView();
+
   plan(request: RepairRequest): RepairPlanView {
+    if (request.repair === 'restore') return this.restorePlan;
     const inputs =
       this.inputs.length > 1 ? this.inputs.shift() : this.inputs[0];
     const plan = inputs && planRepair(inputs, request);

@@ -18,5 +18,21 @@ export function createWellRig(component: string): ActionRig {
       },
     ],
   });
+  // An operator approves the plan of a restore as soon as the log links to it.
+  rig.onSleep = () => {
+    const link = /https:\S+repair=restore\S+/.exec(rig.lines.at(-1) ?? '');
+    if (!link) return;
+    const query = new URL(link[0]).searchParams;
+    rig.apps.repairs.approve({
+      planId: 'read',
+      reason: 'Test',
+      request: {
+        repair: 'restore',
+        backup: query.get('backup'),
+        ...(query.has('key') && { keys: query.getAll('key') }),
+        ...(query.has('prefix') && { prefix: query.get('prefix') }),
+      },
+    });
+  };
   return rig;
 }

@@ -1,4 +1,7 @@
 import { CatalogService } from '@backstage/plugin-catalog-node';
+import { createBackupAction } from '../backups/backupAction';
+import { createRehearseAction } from '../backups/rehearseAction';
+import { createRestoreAction } from '../backups/restoreAction';
 import { withoutStack } from '../log';
 import { Clock } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
@@ -30,6 +33,9 @@ export function createActions(
     tellingPlainly(createRejoinAction(dependencies)),
     tellingPlainly(createRemovePeerAction(dependencies)),
     tellingPlainly(createRestartPodAction(dependencies)),
+    tellingPlainly(createBackupAction(dependencies)),
+    tellingPlainly(createRestoreAction(dependencies)),
+    tellingPlainly(createRehearseAction(dependencies)),
   ];
 }
 

@@ -31,6 +31,7 @@ export const createConsulExamples: TemplateExample[] = [
         persistence: { type: 'claim', size: '2Gi' },
         tls: true,
         acls: true,
+        backupSchedule: '6h',
       },
     },
   ),

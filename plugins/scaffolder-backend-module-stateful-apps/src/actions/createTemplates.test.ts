@@ -208,6 +208,13 @@ describe('the templates that create apps', () => {
     },
   );
 
+  it('passes the backup schedule on only if the form has one', async () => {
+    await run('consul-cluster', { name: 'hourly', backupSchedule: '1h' });
+    await run('consul-cluster', { name: 'unscheduled' });
+    expect(requests[0].options).toHaveProperty('backupSchedule', '1h');
+    expect(requests[1].options).not.toHaveProperty('backupSchedule');
+  });
+
   it.each(Object.keys(TEMPLATES))(
     '%s registers a catalog-info.yaml with our annotations where one is, and does so once',
     async template => {

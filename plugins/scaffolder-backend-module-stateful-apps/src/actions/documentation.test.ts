@@ -46,10 +46,13 @@ describe('steps of templates as they are written down', () => {
   /** Runs the steps that are ours, and gives what each of them gave. */
   async function run(steps: Step[], parameters: JsonObject) {
     const outputs: JsonObject = {};
+    // Later steps use the backups that earlier steps took.
+    const { backups } = createWellRig('registry').apps;
     for (const { id, action, input } of steps) {
       // The others belong to Backstage, or look and are no actions of this module.
       if (!/^stateful-apps:(?!.*-stateful-app)/.test(action)) continue;
       const rig = createWellRig('registry');
+      Object.assign(rig.apps, { backups });
       const values = { parameters, steps: outputs };
       const filled = fillIn(input, path => at(values, path)) as JsonObject;
       await rig.run(action, filled, { workspacePath: workspace.path });

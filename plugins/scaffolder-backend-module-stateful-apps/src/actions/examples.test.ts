@@ -1,6 +1,11 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { parse } from 'yaml';
 import { createWellRig } from '../__testUtils__/createWellRig';
+import {
+  backupExamples,
+  rehearseExamples,
+  restoreExamples,
+} from '../backups/examples';
 import { consulHealthExamples } from './consulHealth.examples';
 import { createConsulExamples } from './createConsul.examples';
 import { createNginxExamples } from './createNginx.examples';
@@ -25,6 +30,9 @@ describe('the examples of the actions', () => {
       ...rejoinExamples,
       ...removePeerExamples,
       ...restartPodExamples,
+      ...backupExamples,
+      ...restoreExamples,
+      ...rehearseExamples,
     ].map(({ description, example }) => [description, example]),
   )('%s', async (_, example) => {
     const rig = createWellRig('web');

@@ -90,6 +90,7 @@ export function createRepairConsulAction({
 
       const { plan, refusal } = await plannedRepair(
         view,
+        QUORUM,
         context,
         // Where nobody can approve the plan, no proof is worth waiting for.
         isOffForAll ? 0 : undefined,
@@ -120,6 +121,7 @@ export function createRepairConsulAction({
       logger.info(`Somebody has to read the plan and approve it: ${page}`);
       const { id, approvedBy } = await awaitApproval(view, before, {
         ...context,
+        matches: ({ repair }) => repair === 'quorum',
         deadline: clock.now() + timeoutSeconds * 1_000,
       });
       logger.info(`Approved by ${approvedBy}:`);

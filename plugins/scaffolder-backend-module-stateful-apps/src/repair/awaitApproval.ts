@@ -1,4 +1,8 @@
-import { AppView, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppView,
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
 import { callApps } from '../log';
 import { untilTrue } from '../wait';
 import { RepairContext } from './RepairContext';
@@ -6,7 +10,7 @@ import { RepairContext } from './RepairContext';
 const INTERVAL_MS = 3_000;
 
 /**
- * Waits until somebody has approved the repair of the quorum on its page.
+ * Waits until a user has approved a matching repair on the app's page.
  *
  * @param before - ids of the repairs that there were when the task began.
  * @throws Error when time is up.
@@ -14,9 +18,12 @@ const INTERVAL_MS = 3_000;
 export async function awaitApproval(
   { ref }: AppView,
   before: readonly string[],
-  options: RepairContext & { deadline: number },
+  options: RepairContext & {
+    deadline: number;
+    matches: (request: RepairRequest) => boolean;
+  },
 ): Promise<RepairRun> {
-  const { apps, credentials, signal, clock, deadline } = options;
+  const { apps, credentials, signal, clock, deadline, matches } = options;
   const since = clock.now();
   const counts = ({ id, state, endedAt }: RepairRun) =>
     state === 'running' ||
@@ -29,9 +36,7 @@ export async function awaitApproval(
         'Whether the repair was approved is not known',
         () => apps.getRepairs(ref, { credentials, signal }),
       );
-      return repairs.find(
-        run => run.request.repair === 'quorum' && counts(run),
-      );
+      return repairs.find(run => matches(run.request) && counts(run));
     },
     { clock, signal, deadline, intervalMs: INTERVAL_MS },
   );

@@ -2,6 +2,7 @@ import {
   AppView,
   GuardResult,
   RepairPlanView,
+  RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { callApps } from '../log';
 import { untilTrue } from '../wait';
@@ -12,13 +13,14 @@ const INTERVAL_MS = 5_000;
 const PATIENCE_MS = 5 * 60_000;
 
 /**
- * The plan for a lost quorum, once all that time alone can prove is proven.
+ * The plan of a repair, once all that time alone can prove is proven.
  *
  * @param patienceMs - how long to wait for these proofs; 0 takes the plan as it is.
  * @returns the plan with the guard that refuses it, where one does.
  */
 export async function plannedRepair(
   { ref }: AppView,
+  request: RepairRequest,
   { apps, clock, credentials, logger, signal }: RepairContext,
   patienceMs = PATIENCE_MS,
 ): Promise<{ plan: RepairPlanView; refusal?: GuardResult }> {
@@ -27,7 +29,7 @@ export async function plannedRepair(
   const found = await untilTrue(
     async () => {
       const plan = await callApps('There is no plan for a repair', () =>
-        apps.getRepairPlan(ref, { repair: 'quorum' }, { credentials, signal }),
+        apps.getRepairPlan(ref, request, { credentials, signal }),
       );
       const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
       last = { plan, ...(refusal && { refusal }) };

@@ -23,7 +23,9 @@ export function repairPath(
     query.set('app', stringifyAppRef(ref));
   }
   for (const [name, value] of Object.entries(request)) {
-    query.set(name, String(value));
+    // Each of `keys` is its own parameter, because a key can contain commas.
+    if (Array.isArray(value)) value.forEach(key => query.append('key', key));
+    else query.set(name, String(value));
   }
   return `${path}?${query}`;
 }

@@ -25,6 +25,7 @@ import {
   SentAppView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
+import { BackupsService } from './BackupsService';
 import { ListAppsQuery, StatefulAppsService } from './StatefulAppsService';
 
 interface CallOptions {
@@ -40,6 +41,22 @@ interface WriteOptions extends CallOptions {
 export class DefaultStatefulAppsService implements StatefulAppsService {
   readonly #discovery: DiscoveryService;
   readonly #auth: AuthService;
+
+  readonly backups: BackupsService = {
+    list: (ref, options) => this.#get(`${pathOf(ref)}/backups`, options),
+    create: (ref, options) => this.#post(`${pathOf(ref)}/backups`, {}, options),
+    getRun: (ref, runId, options) =>
+      this.#get(
+        `${pathOf(ref)}/backups/runs/${encodeURIComponent(runId)}`,
+        options,
+      ),
+    rehearse: (ref, backupId, options) =>
+      this.#post(
+        `${pathOf(ref)}/backups/${encodeURIComponent(backupId)}/rehearsals`,
+        {},
+        options,
+      ),
+  };
 
   private constructor(discovery: DiscoveryService, auth: AuthService) {
     this.#discovery = discovery;
@@ -119,9 +136,12 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     request: RepairRequest,
     options: CallOptions,
   ): Promise<RepairPlanView> {
-    const query = new URLSearchParams(
-      Object.entries(request).map(([name, value]) => [name, String(value)]),
-    );
+    const query = new URLSearchParams();
+    for (const [name, value] of Object.entries(request)) {
+      // Each of `keys` is its own parameter, because a key can contain commas.
+      if (Array.isArray(value)) value.forEach(key => query.append('key', key));
+      else if (value !== undefined) query.set(name, String(value));
+    }
     return this.#get(`${pathOf(ref)}/repair-plan?${query}`, options);
   }
 

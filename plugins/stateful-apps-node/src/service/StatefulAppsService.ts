@@ -20,6 +20,7 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
+import { BackupsService } from './BackupsService';
 
 /** Which apps to list. Values of one field are alternatives; fields narrow each other. @public */
 export interface ListAppsQuery {
@@ -44,6 +45,9 @@ export interface ListAppsQuery {
  * @public
  */
 export interface StatefulAppsService {
+  /** Backups of Consul apps. The default service has them; another implementation may omit them. */
+  readonly backups?: BackupsService;
+
   /** One page of apps, worst first. */
   listApps(
     query: ListAppsQuery,

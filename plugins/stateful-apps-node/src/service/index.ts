@@ -1,2 +1,3 @@
+export * from './BackupsService';
 export * from './StatefulAppsService';
 export * from './statefulAppsServiceRef';

@@ -90,6 +90,32 @@ describe('statefulAppsServiceRef', () => {
     }
   });
 
+  it('calls the backup routes, and names each key of a restore separately', async () => {
+    const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
+    const before = asked.length;
+    await apps.backups.list(ref, { credentials });
+    await apps.backups.create(ref, { credentials });
+    await apps.backups.getRun(ref, 'a/b', { credentials });
+    await apps.backups.rehearse(ref, 'a/b', { credentials });
+    await apps.getRepairPlan(
+      ref,
+      {
+        repair: 'restore',
+        backup: 'b1',
+        keys: ['a,b', 'c&d'],
+        prefix: undefined,
+      },
+      { credentials },
+    );
+    expect(asked.slice(before).map(it => it.url)).toEqual([
+      '/apps/one/course/consul/backups',
+      '/apps/one/course/consul/backups',
+      '/apps/one/course/consul/backups/runs/a%2Fb',
+      '/apps/one/course/consul/backups/a%2Fb/rehearsals',
+      '/apps/one/course/consul/repair-plan?repair=restore&backup=b1&key=a%2Cb&key=c%26d',
+    ]);
+  });
+
   it('fails with what the plugin said', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'none' };
     await expect(apps.getApp(ref, { credentials })).rejects.toMatchObject({
