@@ -46,6 +46,22 @@ export interface Config {
       /** How much the copy of one server's data may take of the database, compressed; 1024 if left out. */
       maxBackupMiB?: number;
 
+      /**
+       * Earlier values of `backupKey`. They only decrypt, so existing repair
+       * backups stay readable after a key change. Default: none.
+       * @deepVisibility secret
+       */
+      previousBackupKeys?: string[];
+
+      /** Limits the size of all repair backups together, in MiB. Default: 10 times `maxBackupMiB`. */
+      maxTotalBackupMiB?: number;
+
+      /**
+       * IDs of repairs that ended as `needs-person` and whose backups may expire.
+       * The backups of other such repairs are kept indefinitely. Default: none.
+       */
+      resolvedRepairs?: string[];
+
       /** Where apps may be repaired; nowhere else. */
       clusters?: Array<{
         /** The name that plugin-kubernetes has for the cluster. */
@@ -54,6 +70,89 @@ export interface Config {
         /** Each namespace by its name; there are no patterns. */
         namespaces: string[];
       }>;
+    };
+
+    /** Backups of Consul apps. The gateway module has their tokens. See docs/backup-restore.md. */
+    backups?: {
+      /** Enables backups. Requires `permission.enabled: true`. Default: `false`. */
+      enabled?: boolean;
+
+      /** Clusters and namespaces whose Consul apps can be backed up. */
+      clusters?: Array<{
+        /** The cluster's name in the Kubernetes plugin. */
+        name: string;
+
+        /** Exact names; patterns are not supported. */
+        namespaces: string[];
+      }>;
+
+      /**
+       * Schedule of apps without the annotation `stateful-apps.io/backup-schedule`:
+       * an interval of at least 1 minute (`6h`, `30 min`), a cron expression in
+       * UTC (`0 3 * * *`, `@daily`), or `off`. Default: `off`.
+       */
+      schedule?: string | false | HumanDuration | { cron: string };
+
+      /** Trial restores of each app's newest backup into a scratch pod. */
+      rehearsal?: {
+        /** In the format of `schedule`. Requires `unattended`. Default: `off`. */
+        schedule?: string | false | HumanDuration | { cron: string };
+
+        /** Allows scheduled rehearsals to use the repair credential without a user's approval. Default: `false`. */
+        unattended?: boolean;
+      };
+
+      /**
+       * age identities (`AGE-SECRET-KEY-1…`), as `age-keygen` writes them. The first encrypts new backups, and all decrypt. Required if backups are enabled.
+       * @deepVisibility secret
+       */
+      keys?: string[];
+      /** Largest snapshot that is saved or uploaded, in MiB. Default: `4096`. */
+      maxSnapshotMiB?: number;
+      /** Which backups of each app are kept. */
+      retention?: {
+        /** Keeps this many of the newest backups. At least 1. Default: `24`. */
+        last?: number;
+        /** Keeps the newest backup of each of this many days (UTC). Default: `7`. */
+        daily?: number;
+        /** Keeps the newest backup of each of this many weeks. Default: `4`. */
+        weekly?: number;
+        /** Keeps safety backups for this many days. At least 1. Default: `7`. */
+        safetyDays?: number;
+      };
+      /** Where backups are stored. Default: a local directory. */
+      store?:
+        | {
+            type?: 'local';
+            /** Must be persistent, and shared by all backend replicas. Default: `stateful-apps-backups` in the backend's working directory. */
+            directory?: string;
+          }
+        | {
+            type: 'awsS3';
+            /** The bucket, which must exist. */
+            bucketName: string;
+            /** Prefix of all object keys. Default: none. */
+            bucketRootPath?: string;
+            /** Default: the AWS SDK's region, such as `AWS_REGION`; `us-east-1` if `endpoint` is set. */
+            region?: string;
+            /** URL of an S3-compatible service. Default: AWS. */
+            endpoint?: string;
+            /** Puts the bucket name in the path instead of the host name. Default: `false`. */
+            s3ForcePathStyle?: boolean;
+            /** Server-side encryption, in addition to age. Default: the bucket's setting. */
+            sse?: 'aws:kms' | 'AES256';
+            /** Attempts per request. Default: `3`. */
+            maxAttempts?: number;
+            /** Uses the credentials of this account in Backstage's `aws` config. Default: the main account. */
+            accountId?: string;
+            /** Static credentials, instead of Backstage's `aws` config. */
+            credentials?: {
+              /** @visibility secret */
+              accessKeyId: string;
+              /** @visibility secret */
+              secretAccessKey: string;
+            };
+          };
     };
 
     /** Telling the owners of apps that these have become worse, where Backstage has notifications. */

@@ -1,3 +1,6 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { generateX25519Identity } from 'age-encryption';
 import { say } from '../lib/say.mjs';
 import { startPracticeCluster } from './startPracticeCluster.mjs';
 
@@ -25,8 +28,22 @@ export async function practiceClusters({ folder, port, options }) {
           namespaces: ['course', 'lab'],
         },
         repair: { token: tokens.repairToken, namespaces: ['course', 'lab'] },
+        backup: {
+          token: tokens.backupToken,
+          namespaces: ['course', 'lab'],
+          directory: join(folder, 'backups'),
+          key: await backupKey(join(folder, 'backup-key.txt')),
+        },
         kubeletStats: true,
       },
     ],
   };
+}
+
+/** Backups outlive a run, so their key does too. `age -d -i` reads the file. */
+async function backupKey(file) {
+  if (!existsSync(file)) {
+    writeFileSync(file, `${await generateX25519Identity()}\n`, { mode: 0o600 });
+  }
+  return readFileSync(file, 'utf8').trim();
 }

@@ -9,7 +9,7 @@ import { stringify } from 'yaml';
  * Kubelets are asked only where a cluster says `kubeletStats`: it takes a right
  * by which commands can be run in every pod. Apps can be created only where a
  * cluster says `create`, and repaired where it says `repair`: with which token
- * and in which namespaces.
+ * and in which namespaces. Backups are enabled for clusters with `backup`.
  * Holds tokens, hence readable by its owner alone.
  */
 export function writeConfig(
@@ -52,6 +52,7 @@ export function writeConfig(
       })),
       create: createConfig(clusters),
       repair: repairConfig(clusters),
+      backups: backupsConfig(clusters),
     },
   };
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -83,6 +84,22 @@ function repairConfig(clusters) {
       name,
       namespaces: repair.namespaces,
       serviceAccountToken: repair.token,
+    })),
+  };
+}
+
+function backupsConfig(clusters) {
+  const backedUp = clusters.filter(({ backup }) => backup);
+  if (backedUp.length === 0) return { enabled: false };
+  const { key, directory } = backedUp[0].backup;
+  return {
+    enabled: true,
+    keys: [key],
+    store: { type: 'local', directory },
+    clusters: backedUp.map(({ name, backup }) => ({
+      name,
+      namespaces: backup.namespaces,
+      serviceAccountToken: backup.token,
     })),
   };
 }

@@ -87,3 +87,27 @@ test('lets apps be repaired only where a cluster says so', () => {
     { name: 'practice', namespaces: ['course'], serviceAccountToken: 'r' },
   ]);
 });
+
+test('enables backups only for clusters with a backup token', () => {
+  const file = join(folder, 'app-config.yaml');
+  const write = (...clusters) => {
+    writeConfig(file, {
+      appPort: 1,
+      backendPort: 2,
+      databaseFolder: folder,
+      clusters,
+    });
+    return parse(readFileSync(file, 'utf8')).statefulApps.backups;
+  };
+  const cluster = { name: 'practice', url: 'http://127.0.0.1:1' };
+  assert.deepEqual(write(cluster), { enabled: false });
+  const backup = { token: 'b', namespaces: ['lab'], key: 'k', directory: 'd' };
+  assert.deepEqual(write({ ...cluster, backup }), {
+    enabled: true,
+    keys: ['k'],
+    store: { type: 'local', directory: 'd' },
+    clusters: [
+      { name: 'practice', namespaces: ['lab'], serviceAccountToken: 'b' },
+    ],
+  });
+});

@@ -12,6 +12,9 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
+  statefulAppsBackupCreatePermission,
+  statefulAppsBackupRehearsePermission,
+  statefulAppsBackupRestorePermission,
   statefulAppsDiagnosticsReadPermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
@@ -34,7 +37,7 @@ const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
 /**
- * A policy to start from. Of stateful apps, everybody sees, repairs and deletes
+ * A policy to start from. Of stateful apps, everybody sees, repairs, backs up, restores and deletes
  * those whose entity they own, reads their logs, and creates some in a namespace for
  * trying; some groups may do all of it everywhere. Whatever else the plugin asks a
  * permission for is denied until a policy grants it. Other plugins are left
@@ -54,7 +57,10 @@ export class StatefulAppsPermissionPolicy implements PermissionPolicy {
       isPermission(permission, statefulAppsAppReadPermission) ||
       isPermission(permission, statefulAppsDiagnosticsReadPermission) ||
       isPermission(permission, statefulAppsAppDeletePermission) ||
-      isPermission(permission, statefulAppsRepairExecutePermission)
+      isPermission(permission, statefulAppsRepairExecutePermission) ||
+      isPermission(permission, statefulAppsBackupCreatePermission) ||
+      isPermission(permission, statefulAppsBackupRestorePermission) ||
+      isPermission(permission, statefulAppsBackupRehearsePermission)
     ) {
       if (trusted) return ALLOW;
       return createStatefulAppsConditionalDecision(

@@ -3,9 +3,20 @@ import {
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
+import {
+  BackupStore,
+  backupStoreExtensionPoint,
+} from '@stateful-apps/backstage-plugin-node';
 import { actionsRegistryServiceRef, registerActions } from './actions';
+import {
+  BackupStatuses,
+  createBackupRouter,
+  createBackups,
+  readBackupSettings,
+} from './backups';
 import { clockServiceRef } from './clock';
 import {
+  backupGatewayServiceRef,
   createGatewayServiceRef,
   gatewayServiceRef,
   repairGatewayServiceRef,
@@ -27,32 +38,46 @@ import {
   NodeLeases,
   readRepairSettings,
   RepairTraces,
+  withSnapshotToken,
 } from './repair';
 import {
   createCreationRouter,
   createRepairRouter,
   createRouter,
 } from './router';
-import { createService } from './service';
+import { createAppAccess, createService } from './service';
 import { AppStore, FleetKeeper } from './state';
 import { DatabaseTimelineStore, TimelineKeeper } from './timeline';
 import { DefaultFleetWatcher } from './watch';
 
 /**
  * Watches the StatefulSets of every cluster that plugin-kubernetes knows,
- * serves their live state below `/api/stateful-apps`, and creates, deletes and
- * repairs apps where that is switched on.
+ * serves their live state below `/api/stateful-apps`, and creates, deletes,
+ * repairs and backs up apps if that is enabled.
  *
  * @public
  */
 export const statefulAppsPlugin = createBackendPlugin({
   pluginId: 'stateful-apps',
   register(env) {
+    let backupStore: BackupStore | undefined;
+    env.registerExtensionPoint(backupStoreExtensionPoint, {
+      setStore(store) {
+        if (backupStore) {
+          throw new Error(
+            'A backup store is already set. Install only one module that calls setStore.',
+          );
+        }
+        backupStore = store;
+      },
+    });
+
     env.registerInit({
       deps: {
         actions: actionsRegistryServiceRef,
         auditor: coreServices.auditor,
         auth: coreServices.auth,
+        backupGateway: backupGatewayServiceRef,
         catalog: catalogServiceRef,
         clock: clockServiceRef,
         config: coreServices.rootConfig,
@@ -92,6 +117,8 @@ export const statefulAppsPlugin = createBackendPlugin({
           config: deps.config,
         });
         const traces = new RepairTraces({ knex, clock, logger });
+        const backupSettings = readBackupSettings(deps.config);
+        const backupStatuses = new BackupStatuses(backupSettings);
         const clusters = new FleetKeeper({
           fleet,
           gateway,
@@ -100,24 +127,53 @@ export const statefulAppsPlugin = createBackendPlugin({
           timeline,
           interest,
           repairs: ref => traces.of(ref),
+          backups: backupStatuses,
           clock,
           logger,
         });
         const settings = readRepairSettings(deps.config, {
           isDatabaseInMemory: await isInMemory(knex),
         });
+        const createSettings = readCreateSettings(deps.config);
+        const access = createAppAccess({
+          ...deps,
+          store,
+          settings: createSettings,
+        });
+        const backups = await createBackups({
+          ...deps,
+          ...access,
+          settings: backupSettings,
+          statuses: backupStatuses,
+          repairSettings: settings,
+          backupStore,
+          store,
+          clusters,
+          inputs: clusters,
+          knex,
+        });
         const repairs = createRepairs({
           ...deps,
           gateway: deps.repairGateway,
+          restoreSource: backups.forRestore,
           inputs: clusters,
-          leases: new NodeLeases({ gateway, clock }),
+          leases: withSnapshotToken(
+            new NodeLeases({ gateway, clock }),
+            gateway,
+          ),
           knex,
           settings,
           interest,
           timeline,
         });
         if (settings.off === undefined) repairs.executor.start();
-        const memories = [history, timelines, told, ...repairs.memories];
+        const memories = [
+          history,
+          timelines,
+          told,
+          ...repairs.memories,
+          ...backups.memories,
+        ];
         await scheduleRetention({ ...deps, memories });
 
         const watching = { ...deps, apps: store, timeline, store: notices };
@@ -128,6 +184,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           ending.abort();
           for (const end of endings) end();
           await repairs.executor.stop();
+          await backups.stop();
           logs.stop();
           clusters.stop();
           await fleet.stop();
@@ -139,7 +196,8 @@ export const statefulAppsPlugin = createBackendPlugin({
           clusters,
           inputs: clusters,
           fleet,
-          settings: readCreateSettings(deps.config),
+          access,
+          settings: createSettings,
           repairs: { ...repairs, settings },
           crypto,
           history,
@@ -157,6 +215,9 @@ export const statefulAppsPlugin = createBackendPlugin({
         );
         httpRouter.use(createCreationRouter({ httpAuth, creator }));
         httpRouter.use(createRepairRouter({ httpAuth, repairer }));
+        httpRouter.use(
+          createBackupRouter({ httpAuth, service: backups.service }),
+        );
       },
     });
   },

@@ -7,6 +7,7 @@
 export * from './advise';
 export * from './annotations';
 export * from './assess';
+export * from './backups';
 export * from './consul';
 export * from './create';
 export * from './entities';

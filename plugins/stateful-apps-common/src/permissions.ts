@@ -51,12 +51,39 @@ export const statefulAppsRepairExecutePermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows to download the data of an app that a repair saved: all keys and values, and the tokens of its access control. @public */
+/** Allows downloading backups and the data that a repair saved. They contain every key, value and ACL token. @public */
 export const statefulAppsSnapshotDownloadPermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({
   name: 'stateful-apps.snapshot.download',
   attributes: { action: 'read' },
+  resourceType: RESOURCE_TYPE_STATEFUL_APP,
+});
+
+/** Allows taking a backup of an app and uploading a snapshot for it. @public */
+export const statefulAppsBackupCreatePermission: ResourcePermission<
+  typeof RESOURCE_TYPE_STATEFUL_APP
+> = createPermission({
+  name: 'stateful-apps.backup.create',
+  attributes: { action: 'create' },
+  resourceType: RESOURCE_TYPE_STATEFUL_APP,
+});
+
+/** Allows restoring a backup into an app. A restore also requires `stateful-apps.repair.execute`. @public */
+export const statefulAppsBackupRestorePermission: ResourcePermission<
+  typeof RESOURCE_TYPE_STATEFUL_APP
+> = createPermission({
+  name: 'stateful-apps.backup.restore',
+  attributes: { action: 'update' },
+  resourceType: RESOURCE_TYPE_STATEFUL_APP,
+});
+
+/** Allows restoring a backup into a scratch pod, as a test. @public */
+export const statefulAppsBackupRehearsePermission: ResourcePermission<
+  typeof RESOURCE_TYPE_STATEFUL_APP
+> = createPermission({
+  name: 'stateful-apps.backup.rehearse',
+  attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
@@ -68,4 +95,7 @@ export const statefulAppsPermissions = [
   statefulAppsDiagnosticsReadPermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
+  statefulAppsBackupCreatePermission,
+  statefulAppsBackupRestorePermission,
+  statefulAppsBackupRehearsePermission,
 ];

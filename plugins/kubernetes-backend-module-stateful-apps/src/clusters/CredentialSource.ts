@@ -7,7 +7,7 @@ import {
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf } from './authProviderOf';
 import { ClusterSettings } from './readClusterSettings';
-import { WriteUse } from './readWriteSettings';
+import { WRITE_USES, WriteUse } from './readWriteSettings';
 import { textOf } from './textOf';
 import { TextSetting } from './TextSetting';
 
@@ -54,7 +54,7 @@ export class CredentialSource {
     use: CredentialUse,
   ): Promise<KubernetesCredential> {
     const own = ownToken(settings, use);
-    const isWrite = use === 'create' || use === 'repair';
+    const isWrite = use !== 'read' && use !== 'probe';
     if (own) {
       const token = await textOf(own);
       if (isWrite) await this.#requireUnshared(cluster, settings, use, token);
@@ -63,7 +63,7 @@ export class CredentialSource {
     if (isWrite) {
       throw new GatewayError(
         'unreadable',
-        `This cluster has no credential to ${use} apps; set one in statefulApps.${use}.clusters.`,
+        `This cluster has no credential to ${WRITE_USES[use].verb} apps; set one in ${WRITE_USES[use].path}.clusters.`,
       );
     }
     const provider = authProviderOf(cluster);
@@ -103,7 +103,7 @@ export class CredentialSource {
     if (shared.token.trim() !== token) return;
     throw new GatewayError(
       'unreadable',
-      `The token to ${use} apps is the one by which plugin-kubernetes reads this cluster, so that users of its proxy could do the same; set that of another ServiceAccount in statefulApps.${use}.clusters.`,
+      `The token to ${WRITE_USES[use].verb} apps is the one by which plugin-kubernetes reads this cluster, so that users of its proxy could do the same; set that of another ServiceAccount in ${WRITE_USES[use].path}.clusters.`,
     );
   }
 }

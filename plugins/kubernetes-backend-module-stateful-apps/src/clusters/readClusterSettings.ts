@@ -15,6 +15,8 @@ export interface ClusterSettings {
   create?: WriteSettings;
   /** Left out where apps are not repaired. */
   repair?: WriteSettings;
+  /** Absent if apps in this cluster are not backed up. */
+  backup?: WriteSettings;
 }
 
 /** Reads `statefulApps.clusters`, beside what may be written there; names are keys. Throws where it contradicts itself. */
@@ -38,7 +40,7 @@ export function readClusterSettings(
       consul: readConsulAccess(cluster, `${path}['${name}']`),
     });
   }
-  for (const use of ['create', 'repair'] as const) {
+  for (const use of ['create', 'repair', 'backup'] as const) {
     for (const [name, value] of writes[use] ?? []) {
       settings.set(name, {
         kubeletStats: false,

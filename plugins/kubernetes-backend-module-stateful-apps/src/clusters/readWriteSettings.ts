@@ -3,7 +3,16 @@ import { readTokenSetting } from './readTokenSetting';
 import { TextSetting } from './TextSetting';
 
 /** What is switched on by a section of its own, and goes with a credential of its own. */
-export type WriteUse = 'create' | 'repair';
+export type WriteUse = 'create' | 'repair' | 'backup';
+
+/** The config section of each use, and the verb that messages use for it. */
+export const WRITE_USES: Readonly<
+  Record<WriteUse, { path: string; verb: string; done: string }>
+> = {
+  create: { path: 'statefulApps.create', verb: 'create', done: 'created' },
+  repair: { path: 'statefulApps.repair', verb: 'repair', done: 'repaired' },
+  backup: { path: 'statefulApps.backups', verb: 'back up', done: 'backed up' },
+};
 
 /** Where apps may be created or repaired in one cluster, and with which credential. */
 export interface WriteSettings {
@@ -12,7 +21,7 @@ export interface WriteSettings {
   createNamespaces: boolean;
 }
 
-/** What `statefulApps.create` or `statefulApps.repair` says, by cluster; or why nothing is written at all. */
+/** The settings of a use by cluster, or why the use is disabled. */
 export interface WriteConfig {
   /** In one sentence that ends with what to change; undefined where it is on. */
   off?: string;
@@ -21,10 +30,9 @@ export interface WriteConfig {
 
 const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
-/** Reads `statefulApps.create` or `statefulApps.repair`. Throws where it is on and contradicts itself. */
+/** Reads the config section of a use. Throws if it is enabled and invalid. */
 export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
-  const path = `statefulApps.${use}`;
-  const done = use === 'create' ? 'created' : 'repaired';
+  const { path, done } = WRITE_USES[use];
   const clusters = new Map<string, WriteSettings>();
   if (!config.getOptionalBoolean(`${path}.enabled`)) {
     return {

@@ -10,7 +10,7 @@ export interface GatewayContext {
   client: ApiServerClient;
   tunnels: MemberTunnels;
   auditor: AuditorService;
-  /** Why apps are not created or repaired from here at all, and what to change. */
+  /** For each use that is disabled, the reason and the fix. */
   off: Partial<Record<WriteUse, string>>;
   /** Aborted when the backend shuts down. */
   shutdown: AbortSignal;

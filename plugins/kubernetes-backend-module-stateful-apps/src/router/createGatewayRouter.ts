@@ -19,9 +19,10 @@ import PromiseRouter from 'express-promise-router';
 import { ClusterDirectory } from '../clusters/ClusterDirectory';
 import { CredentialSource } from '../clusters/CredentialSource';
 import { readClusterSettings } from '../clusters/readClusterSettings';
-import { readWriteSettings } from '../clusters/readWriteSettings';
+import { readWriteSettings, WRITE_USES } from '../clusters/readWriteSettings';
 import { ApiServerClient } from '../upstream/ApiServerClient';
 import { MemberTunnels } from '../upstream/tunnel/MemberTunnels';
+import { serveSnapshot } from './backup/serveSnapshot';
 import { createRoutes } from './create/createRoutes';
 import { GatewayContext } from './GatewayContext';
 import { repairRoutes } from './repair/repairRoutes';
@@ -80,9 +81,15 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   });
   const create = readWriteSettings(config, 'create');
   const repair = readWriteSettings(config, 'repair');
-  for (const [use, { off }] of Object.entries({ create, repair })) {
-    if (off && config.getOptionalBoolean(`statefulApps.${use}.enabled`)) {
-      logger.warn(off);
+  const backup = readWriteSettings(config, 'backup');
+  const off = { create: create.off, repair: repair.off, backup: backup.off };
+  for (const use of ['create', 'repair', 'backup'] as const) {
+    const reason = off[use];
+    if (
+      reason &&
+      config.getOptionalBoolean(`${WRITE_USES[use].path}.enabled`)
+    ) {
+      logger.warn(reason);
     }
   }
   const context: GatewayContext = {
@@ -92,6 +99,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
       settings: readClusterSettings(config, {
         create: create.clusters,
         repair: repair.clusters,
+        backup: backup.clusters,
       }),
       auth,
       logger,
@@ -99,7 +107,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     client,
     tunnels,
     auditor,
-    off: { create: create.off, repair: repair.off },
+    off,
     shutdown: shutdown.signal,
   };
 
@@ -134,6 +142,11 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   route('get', `${pod}/containers/:container/log`, serveLog);
   route('get', '/clusters/:cluster/nodes/:node/lease', serveNodeLease);
   route('get', '/clusters/:cluster/nodes/:node/stats', serveNodeStats);
+  route(
+    'get',
+    '/clusters/:cluster/backup/namespaces/:namespace/pods/:pod/snapshot',
+    serveSnapshot,
+  );
   for (const { method, path, serve } of createRoutes) {
     route(method, `/clusters/:cluster/create${path}`, serve);
   }

@@ -6,6 +6,7 @@ import {
 import { IncomingMessage } from 'node:http';
 import { CredentialUse } from '../clusters/CredentialSource';
 import { authProviderOf } from '../clusters/authProviderOf';
+import { WRITE_USES } from '../clusters/readWriteSettings';
 import { isAbsentObject } from './isAbsentObject';
 import { isOtherObject } from './isOtherObject';
 import { isUntypedObject } from './isUntypedObject';
@@ -93,8 +94,8 @@ function reasonOf(
 }
 
 function sourceOf({ cluster, use }: FailureContext): string {
-  return use === 'create' || use === 'repair'
-    ? `statefulApps.${use}.clusters`
+  return use !== 'read' && use !== 'probe'
+    ? `${WRITE_USES[use].path}.clusters`
     : `auth provider '${authProviderOf(cluster)}'`;
 }
 

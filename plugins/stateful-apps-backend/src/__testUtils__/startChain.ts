@@ -24,6 +24,11 @@ export async function startChain(
     consul?: JsonObject[];
     /** What stands in the place of the plugin's own services. */
     features?: BackendFeature[];
+    /** Enables backups, with these settings of `statefulApps.backups`. */
+    backups?: JsonObject;
+    /** Replace the empty catalog and the policy that allows everything. */
+    catalog?: BackendFeature;
+    permissions?: BackendFeature;
   } = {},
 ) {
   const { read = 'read', probe = 'probe', consul, features = [] } = options;
@@ -33,8 +38,9 @@ export async function startChain(
       gatewayModule,
       statefulAppsPlugin,
       ...features,
-      catalogServiceMock.factory({ entities: [] }),
-      mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
+      options.catalog ?? catalogServiceMock.factory({ entities: [] }),
+      options.permissions ??
+        mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
       // The stock strategies load an ES module when they are first asked, which
       // Jest cannot.
       createBackendModule({
@@ -98,6 +104,19 @@ export async function startChain(
                 },
               ],
             },
+            ...(options.backups && {
+              backups: {
+                enabled: true,
+                clusters: [
+                  {
+                    name: 'practice',
+                    namespaces: ['course', 'lab'],
+                    serviceAccountToken: cluster.tokens.backup,
+                  },
+                ],
+                ...options.backups,
+              },
+            }),
             clusters: [
               {
                 name: 'practice',

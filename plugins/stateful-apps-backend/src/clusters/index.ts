@@ -4,3 +4,4 @@ export { DefaultRepairGateway } from './DefaultRepairGateway';
 export { createGatewayServiceRef } from './createGatewayServiceRef';
 export { gatewayServiceRef } from './gatewayServiceRef';
 export { repairGatewayServiceRef } from './repairGatewayServiceRef';
+export * from './BackupGateway';

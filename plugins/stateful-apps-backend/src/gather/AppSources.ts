@@ -20,10 +20,10 @@ export interface AppSources {
   /** Disk use of the volumes of some pods. */
   usageOf: (podUids: ReadonlySet<string>) => VolumeUsageFacts[];
   usageUnknown?: string;
-  /** What is remembered of its identities, its raft and its repairs. */
+  /** What is remembered of its identities, its Raft log, its repairs and its backups. */
   memory: Pick<
     AppInputs,
-    'history' | 'incarnations' | 'raft' | 'savedAt' | 'leftOut'
+    'history' | 'incarnations' | 'raft' | 'savedAt' | 'leftOut' | 'backups'
   >;
   previous?: AppView;
   /** Entities that the StatefulSet points back at. */

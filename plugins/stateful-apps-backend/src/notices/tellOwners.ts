@@ -13,6 +13,18 @@ import { NotificationService } from './NotificationService';
 const ENABLED_KEY = 'statefulApps.notifications.enabled';
 const DELAY_KEY = 'statefulApps.notifications.delay';
 
+/** How long a problem must last before owners are notified, in milliseconds. `undefined` if notifications are disabled. */
+export function readNotificationDelay(
+  config: RootConfigService,
+): number | undefined {
+  if (config.getOptionalBoolean(ENABLED_KEY) === false) return undefined;
+  return durationToMilliseconds(
+    config.has(DELAY_KEY)
+      ? readDurationFromConfig(config, { key: DELAY_KEY })
+      : { minutes: 1 },
+  );
+}
+
 /** Tells owners what the configuration says, and nothing where it says so; the answer ends it. */
 export async function tellOwners(options: {
   config: RootConfigService;
@@ -22,15 +34,9 @@ export async function tellOwners(options: {
   clock: Clock;
   logger: LoggerService;
 }): Promise<() => void> {
-  const { config } = options;
-  if (config.getOptionalBoolean(ENABLED_KEY) === false) return () => {};
-  const delay = config.has(DELAY_KEY)
-    ? readDurationFromConfig(config, { key: DELAY_KEY })
-    : { minutes: 1 };
-  const keeper = new NoticeKeeper({
-    ...options,
-    delayMs: durationToMilliseconds(delay),
-  });
+  const delayMs = readNotificationDelay(options.config);
+  if (delayMs === undefined) return () => {};
+  const keeper = new NoticeKeeper({ ...options, delayMs });
   await keeper.start();
   return () => keeper.stop();
 }

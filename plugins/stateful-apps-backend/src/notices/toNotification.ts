@@ -15,7 +15,11 @@ const MAX_SCOPE = 255;
 export function toNotification(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
   { title, description, severity }: Notice,
+  topic: 'verdict' | 'backup' = 'verdict',
 ): Notification {
+  const app = stringifyAppRef(ref);
+  // A backup notification must not replace one about the app's status.
+  const scope = topic === 'verdict' ? app : `${app}:${topic}`;
   return {
     recipients: { type: 'entity', entityRef: entityRefs },
     payload: {
@@ -23,8 +27,8 @@ export function toNotification(
       description,
       severity,
       link: entityPaths(parseEntityRef(entityRefs[0])).tabPath,
-      topic: 'verdict',
-      scope: stringifyAppRef(ref).slice(-MAX_SCOPE),
+      topic,
+      scope: scope.slice(-MAX_SCOPE),
     },
   };
 }

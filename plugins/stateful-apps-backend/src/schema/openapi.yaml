@@ -279,6 +279,27 @@ paths:
               - restart
               - scale
               - roll-back
+              - restore
+        - name: backup
+          in: query
+          allowReserved: true
+          description: For restore, the ID of the backup.
+          schema: { type: string, maxLength: 100 }
+        - name: key
+          in: query
+          allowReserved: true
+          description: For restore, a key to restore alone. Repeat it for more keys.
+          schema: { type: array, maxItems: 100, items: { type: string } }
+        - name: prefix
+          in: query
+          allowReserved: true
+          description: For restore, restores only the keys with this prefix.
+          schema: { type: string, minLength: 1, maxLength: 2048 }
+        - name: safetyBackup
+          in: query
+          allowReserved: true
+          description: For restore, `skip` omits the safety backup.
+          schema: { enum: [skip] }
         - name: nodeId
           in: query
           allowReserved: true
@@ -451,6 +472,189 @@ paths:
         '401': { $ref: '#/components/responses/Error' }
         '403': { $ref: '#/components/responses/Error' }
         '404': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    get:
+      operationId: ListBackups
+      summary: The app's backups, recent runs and schedule
+      description: >-
+        Requires stateful-apps.app.read. Lists a foreign backup only to users with stateful-apps.snapshot.download on its source. If backups are disabled for the app, `disabled` gives the reason.
+      responses:
+        '200':
+          description: Verified backups, newest first
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/BackupsView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+    post:
+      operationId: CreateBackup
+      summary: Starts a backup
+      description: >-
+        For users only. Requires stateful-apps.backup.create. A backup that fails is a run with the state `failed`, not an error response.
+      parameters:
+        - name: wait
+          in: query
+          allowReserved: true
+          description: Responds when the run has ended.
+          schema: { enum: ['true', 'false'], default: 'false' }
+      responses:
+        '202':
+          description: The run
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/BackupRun' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+        '429': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups/runs/{runId}:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - name: runId
+        in: path
+        required: true
+        schema: { type: string, format: uuid }
+    get:
+      operationId: GetBackupRun
+      summary: One attempt to take a backup
+      description: >-
+        Requires stateful-apps.app.read.
+      responses:
+        '200':
+          description: The run
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/BackupRun' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups/upload:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    post:
+      operationId: UploadBackup
+      summary: Stores a file from `consul snapshot save` as a backup
+      description: >-
+        For users only. Requires stateful-apps.backup.create. The size limit is `statefulApps.backups.maxSnapshotMiB`.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { $ref: '#/components/schemas/Bytes' }
+      responses:
+        '201':
+          description: The verified backup
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/BackupView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '413': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/download:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/backupId' }
+    get:
+      operationId: DownloadBackup
+      summary: The decrypted snapshot
+      description: >-
+        For users only. Requires stateful-apps.snapshot.download. The file contains every key, value and ACL token. If the stored file turns out to be damaged, the connection closes before Content-Length is reached.
+      responses:
+        '200':
+          description: A file for `consul snapshot restore`
+          content:
+            application/octet-stream:
+              schema: { $ref: '#/components/schemas/Bytes' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/diff:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/backupId' }
+    get:
+      operationId: GetBackupDiff
+      summary: The keys that a restore would add, change or remove
+      description: >-
+        For users only. Requires stateful-apps.app.read, and a leader.
+      parameters:
+        - name: prefix
+          in: query
+          allowReserved: true
+          description: Compares only the keys with this prefix.
+          schema: { type: string, maxLength: 2048 }
+        - name: values
+          in: query
+          allowReserved: true
+          description: Includes values. Requires stateful-apps.snapshot.download.
+          schema: { enum: ['true', 'false'], default: 'false' }
+      responses:
+        '200':
+          description: The differences from the live keys
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/BackupDiff' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+        '429': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/rehearsals:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/backupId' }
+    post:
+      operationId: RehearseBackup
+      summary: Restores a backup into a scratch pod, as a test
+      description: >-
+        For users only. Requires stateful-apps.backup.rehearse, and repairs enabled for the namespace. The list of backups shows the result.
+      responses:
+        '202':
+          description: The rehearsal
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Rehearsal' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
 
   /apps/{cluster}/{namespace}/{name}/forecast:
     parameters:
@@ -731,6 +935,11 @@ components:
       in: path
       required: true
       schema: { type: string, format: uuid }
+    backupId:
+      name: id
+      in: path
+      required: true
+      schema: { type: string, pattern: '^[\w-]{1,64}$' }
     previous:
       name: previous
       in: query
@@ -931,6 +1140,7 @@ components:
           type: array
           minItems: 1
           items: { type: string }
+        backup: { $ref: '#/components/schemas/BackupStatus' }
         changedAt:
           description: When the state last changed, in whole seconds.
           allOf: [{ $ref: '#/components/schemas/Instant' }]
@@ -1279,6 +1489,7 @@ components:
           description: Number of the newest entry of its timeline.
           type: integer
           minimum: 0
+        backup: { $ref: '#/components/schemas/BackupStatus' }
         advice:
           description: How much is advised, by severity.
           type: object
@@ -1612,6 +1823,7 @@ components:
         - GoneForGood
         - OthersHaveData
         - QuorumKept
+        - BackupCompatible
 
     RepairRequest:
       description: What is to be repaired, or changed with the same care.
@@ -1655,6 +1867,24 @@ components:
           properties:
             repair: { const: scale }
             replicas: { type: integer, minimum: 0, maximum: 100 }
+        - type: object
+          description: >-
+            Restores a whole backup, or only `keys`, or only the keys under
+            `prefix`. A selected key that the backup lacks is deleted.
+          additionalProperties: false
+          required: [repair, backup]
+          properties:
+            repair: { const: restore }
+            backup: { type: string, maxLength: 100 }
+            keys:
+              type: array
+              minItems: 1
+              maxItems: 100
+              items: { type: string, minLength: 1, maxLength: 2048 }
+            prefix: { type: string, minLength: 1, maxLength: 2048 }
+            safetyBackup:
+              description: Restores without a safety backup, so the restore cannot be undone.
+              const: skip
 
     RepairPlan:
       type: object
@@ -1707,6 +1937,9 @@ components:
             highest:
               type: object
               required: [lastTerm, lastIndex, nodeId, ordinal, at]
+            isForeignBackup:
+              description: The restore uses a backup of another app or owner.
+              type: boolean
             isSurvivorStale:
               description: A later leader wrote what no server that is left has.
               type: boolean
@@ -1743,6 +1976,10 @@ components:
           description: Ids of the servers that are left out; one that shows up again ends the repair.
           type: array
           items: { type: string }
+        backup:
+          description: For a restore, the main fields of the backup's manifest.
+          type: object
+          required: [id, app, createdAt, consul, trigger]
         madeAt: { $ref: '#/components/schemas/Instant' }
         expiresAt: { $ref: '#/components/schemas/Instant' }
 
@@ -1792,7 +2029,210 @@ components:
             that is left has. Where the plan has loss.isSurvivorStale, nothing
             begins unless they do.
           type: boolean
+        acceptsForeignBackup:
+          description: Confirms a backup of another app or owner. Required if the plan has loss.isForeignBackup.
+          type: boolean
         reason: { type: string, minLength: 1, maxLength: 500 }
+
+    BackupTrigger:
+      enum: [manual, schedule, after-repair, quorum-lost, safety, upload]
+
+    SnapshotCounts:
+      description: Number of records by type, such as keys, tokens and policies.
+      type: object
+      additionalProperties: { $ref: '#/components/schemas/Count' }
+
+    BackupStatus:
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: { enum: [ok, failed, overdue, none] }
+        lastAt:
+          description: When the newest backup of this StatefulSet was taken.
+          allOf: [{ $ref: '#/components/schemas/Instant' }]
+
+    Rehearsal:
+      type: object
+      additionalProperties: false
+      required: [id, backupId, state, startedAt]
+      properties:
+        id: { type: string }
+        backupId: { type: string }
+        state: { enum: [running, passed, failed] }
+        startedAt: { $ref: '#/components/schemas/Instant' }
+        startedBy: { type: string }
+        finishedAt: { $ref: '#/components/schemas/Instant' }
+        restoreMs: { type: number, minimum: 0 }
+        counts: { $ref: '#/components/schemas/SnapshotCounts' }
+        error: { type: string }
+
+    BackupView:
+      type: object
+      additionalProperties: false
+      required:
+        [
+          format,
+          id,
+          app,
+          setUid,
+          owners,
+          trigger,
+          createdAt,
+          verifiedAt,
+          consul,
+          snapshot,
+          file,
+        ]
+      properties:
+        format: { const: 1 }
+        id: { type: string }
+        app: { $ref: '#/components/schemas/AppRef' }
+        setUid: { type: string }
+        owners: { type: array, items: { type: string } }
+        trigger: { $ref: '#/components/schemas/BackupTrigger' }
+        createdBy: { type: string }
+        createdAt: { $ref: '#/components/schemas/Instant' }
+        verifiedAt: { $ref: '#/components/schemas/Instant' }
+        consul:
+          type: object
+          additionalProperties: false
+          required: [index, term]
+          properties:
+            index: { $ref: '#/components/schemas/Count' }
+            term: { $ref: '#/components/schemas/Count' }
+            version: { type: string }
+            edition: { enum: [community, enterprise] }
+            datacenter: { type: string }
+            acl: { type: boolean }
+            nodeIds: { type: array, items: { type: string } }
+        snapshot:
+          type: object
+          additionalProperties: false
+          required: [bytes, sha256]
+          properties:
+            bytes: { $ref: '#/components/schemas/Count' }
+            sha256: { type: string }
+        file:
+          type: object
+          additionalProperties: false
+          required: [bytes, sha256, recipient]
+          properties:
+            bytes: { $ref: '#/components/schemas/Count' }
+            sha256: { type: string }
+            recipient: { type: string }
+        counts: { $ref: '#/components/schemas/SnapshotCounts' }
+        afterLossAt:
+          description: Set if the backup was taken after a data loss and before a restore.
+          allOf: [{ $ref: '#/components/schemas/Instant' }]
+        rehearsal: { $ref: '#/components/schemas/Rehearsal' }
+        isForeign:
+          description: The backup is of another app or owner.
+          type: boolean
+
+    BackupRun:
+      type: object
+      additionalProperties: false
+      required: [id, trigger, state, startedAt]
+      properties:
+        id: { type: string, format: uuid }
+        trigger: { $ref: '#/components/schemas/BackupTrigger' }
+        state: { enum: [running, succeeded, failed] }
+        startedAt: { $ref: '#/components/schemas/Instant' }
+        finishedAt: { $ref: '#/components/schemas/Instant' }
+        backupId: { type: string }
+        bytes: { $ref: '#/components/schemas/Count' }
+        error: { type: string }
+
+    BackupsView:
+      type: object
+      additionalProperties: false
+      required: [items, runs, status, warnings, denied]
+      properties:
+        items:
+          { type: array, items: { $ref: '#/components/schemas/BackupView' } }
+        runs: { type: array, items: { $ref: '#/components/schemas/BackupRun' } }
+        status: { $ref: '#/components/schemas/BackupStatus' }
+        disabled:
+          description: Why backups are disabled for this app.
+          type: string
+        schedule:
+          type: object
+          additionalProperties: false
+          required: [text, source]
+          properties:
+            text: { type: string }
+            source: { enum: [annotation, config] }
+            nextAt: { $ref: '#/components/schemas/Instant' }
+            error:
+              description: Why the schedule is invalid.
+              type: string
+        warnings: { type: array, items: { type: string } }
+        denied:
+          type: object
+          additionalProperties: false
+          properties:
+            create: { type: string }
+            upload: { type: string }
+            download: { type: string }
+            restore: { type: string }
+            rehearse: { type: string }
+        recovery:
+          type: object
+          additionalProperties: false
+          required: [backupId, lostAt, message]
+          properties:
+            backupId: { type: string }
+            lostAt: { $ref: '#/components/schemas/Instant' }
+            message:
+              description: What a restore of that backup does not bring back.
+              type: string
+
+    KeyChange:
+      type: object
+      additionalProperties: false
+      required: [key, change]
+      properties:
+        key: { type: string }
+        change: { enum: [added, changed, removed] }
+        values:
+          type: object
+          additionalProperties: false
+          properties:
+            backup:
+              description: Base64.
+              type: string
+            live:
+              description: Base64.
+              type: string
+            isTruncated: { type: boolean }
+
+    BackupDiff:
+      type: object
+      additionalProperties: false
+      required: [backupId, asOf, totals, items, isTruncated, counts]
+      properties:
+        backupId: { type: string }
+        asOf: { $ref: '#/components/schemas/Instant' }
+        totals:
+          type: object
+          additionalProperties: false
+          required: [added, changed, removed, unchanged]
+          properties:
+            added: { $ref: '#/components/schemas/Count' }
+            changed: { $ref: '#/components/schemas/Count' }
+            removed: { $ref: '#/components/schemas/Count' }
+            unchanged: { $ref: '#/components/schemas/Count' }
+        items:
+          { type: array, items: { $ref: '#/components/schemas/KeyChange' } }
+        isTruncated: { type: boolean }
+        counts:
+          type: object
+          additionalProperties: false
+          required: [backup, live]
+          properties:
+            backup: { $ref: '#/components/schemas/SnapshotCounts' }
+            live: { $ref: '#/components/schemas/SnapshotCounts' }
 
     RepairBackupsView:
       type: object
@@ -1865,6 +2305,12 @@ components:
                     code:
                       description: Set on notes that later decisions depend on, such as `peers-staged`. Unlike the text, a code does not change.
                       type: string
+                    backup:
+                      description: With `safety-backup-taken`, the ID of the backup.
+                      type: string
+                    index:
+                      description: With `restore-sent`, the highest Raft index known before the restore.
+                      type: integer
                     isLoss:
                       description: It tells of data that are lost by the step.
                       const: true
@@ -1873,6 +2319,15 @@ components:
         approvedAt: { $ref: '#/components/schemas/Instant' }
         endedAt: { $ref: '#/components/schemas/Instant' }
         isCancelled: { type: boolean }
+        safetyBackup:
+          description: ID of the backup that a restore took first. To undo the restore, repeat its request with this backup.
+          type: string
+        isSafetyBackupFailed:
+          description: The restore stopped because its safety backup failed.
+          const: true
+        isBackupRefused:
+          description: The restore stopped because the backup failed verification or Consul refused it.
+          const: true
 
     Bytes:
       type: string
@@ -2217,6 +2672,7 @@ components:
         kind: { const: consul }
         preset: { enum: [course, recommended] }
         servers: { enum: [1, 3, 5, 7, 9] }
+        backupSchedule: { type: string, maxLength: 100 }
         image: { type: string, minLength: 1, maxLength: 512 }
         persistence:
           oneOf:

@@ -13,6 +13,7 @@ import {
   RESOURCE_TYPE_STATEFUL_APP,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state';
 import { AppOwners } from './AppOwners';
 import { AppMatcher } from './registerApps';
@@ -21,6 +22,12 @@ import { AppMatcher } from './registerApps';
 export type AppPermission = ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 >;
+
+const VERBS: Readonly<Record<string, string>> = {
+  'stateful-apps.backup.create': 'back up',
+  'stateful-apps.backup.restore': 'restore',
+  'stateful-apps.backup.rehearse': 'rehearse a restore of',
+};
 
 /** What callers may do with the apps that are watched. */
 export class AppRights {
@@ -74,10 +81,21 @@ export class AppRights {
     // answer does not tell whether it exists.
     const owners = isEarlier ? [] : this.#owners.of(record);
     if (this.#matches(decision, { ref, owners })) return undefined;
-    const verb = permission.attributes.action === 'read' ? 'read' : 'repair';
+    const verb =
+      VERBS[permission.name] ??
+      (permission.attributes.action === 'read' ? 'read' : 'repair');
     const name = stringifyAppRef(ref);
     const then = isEarlier ? ' as it was before it was created anew' : '';
     return `You may not ${verb} ${name}${then}: the permission ${permission.name} does not cover it. Ask those who look after this Backstage for it.`;
+  }
+
+  /** Asks the policy once, for apps whose owners the caller of this method knows. */
+  async matcher(
+    permission: AppPermission,
+    credentials: BackstageCredentials,
+  ): Promise<(app: AppResource) => boolean> {
+    const decision = await this.decide(permission, credentials);
+    return app => this.#matches(decision, app);
   }
 
   async decide(

@@ -41,8 +41,35 @@ import { AppOwners } from './AppOwners';
 import { AppRights } from './AppRights';
 import { EntityOwners } from './EntityOwners';
 import { RecordedAppCreator } from './RecordedAppCreator';
-import { registerApps } from './registerApps';
+import { AppMatcher, registerApps } from './registerApps';
 import { StatefulAppsService } from './StatefulAppsService';
+
+/** Who owns each app, and what callers may do with it. */
+export interface AppAccess {
+  owners: AppOwners;
+  matches: AppMatcher;
+  rights: AppRights;
+}
+
+/** Registers the resource type with the permission framework, so call it once. */
+export function createAppAccess(options: {
+  store: AppStore;
+  settings: CreateSettings;
+  auth: AuthService;
+  catalog: CatalogService;
+  clock: Clock;
+  logger: LoggerService;
+  permissions: PermissionsService;
+  permissionsRegistry: PermissionsRegistryService;
+}): AppAccess {
+  const owners = new AppOwners({
+    ...options,
+    entities: new EntityOwners(options),
+  });
+  const matches = registerApps({ ...options, owners });
+  const rights = new AppRights({ ...options, owners, matches });
+  return { owners, matches, rights };
+}
 
 /** What reads and what writes, each with its decorators, from the outside in: audit, permission, answers. What writes is recorded in between. */
 export function createService(options: {
@@ -68,18 +95,13 @@ export function createService(options: {
   permissions: PermissionsService;
   /** Whether a policy is asked at all. */
   isPolicyAsked: boolean;
-  permissionsRegistry: PermissionsRegistryService;
+  access: AppAccess;
 }): {
   service: StatefulAppsService;
   creator: AppCreator;
   repairer: Repairer;
 } {
-  const owners = new AppOwners({
-    ...options,
-    entities: new EntityOwners(options),
-  });
-  const matches = registerApps({ ...options, owners });
-  const rights = new AppRights({ ...options, owners, matches });
+  const { owners, matches, rights } = options.access;
   const apps = new AppLookup(options);
   const service = new AuthorizedStatefulAppsService({
     ...options,

@@ -19,6 +19,7 @@ import { TimelineKeeper } from '../timeline';
 import { ClusterWatcher } from '../watch/types';
 import { AppRecord } from './AppRecord';
 import { AppStore } from './AppStore';
+import { BackupLookup } from './BackupLookup';
 import { hasEssentials } from './clusterStatus';
 import { KeptApp } from './KeptApp';
 import { RepairLookup } from './RepairLookup';
@@ -47,6 +48,7 @@ export class ClusterKeeper {
   readonly #prober: MemberProber;
   readonly #usage: UsageReader;
   readonly #repairs: RepairLookup;
+  readonly #backups?: BackupLookup;
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
   readonly #logger: LoggerService;
@@ -66,6 +68,7 @@ export class ClusterKeeper {
     prober: (onProbe: (ref: AppRef) => void) => MemberProber;
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
     repairs: RepairLookup;
+    backups?: BackupLookup;
     clock: Clock;
     queue: SlicedQueue;
     logger: LoggerService;
@@ -80,6 +83,7 @@ export class ClusterKeeper {
       this.#keptByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
     );
     this.#repairs = options.repairs;
+    this.#backups = options.backups;
     this.#clock = options.clock;
     this.#queue = options.queue;
     this.#logger = options.logger;
@@ -240,6 +244,7 @@ export class ClusterKeeper {
   }
 
   #gather({ ref, uid }: KeptApp, set: StatefulSetFacts): AppInputs {
+    const backups = this.#backups?.of(ref, set);
     return gatherInputs(set, {
       ref,
       store: this.#watcher.store,
@@ -249,7 +254,11 @@ export class ClusterKeeper {
       probingOff: this.#prober.probingOff(ref),
       usageOf: podUids => this.#usage.usageOf(podUids),
       usageUnknown: this.#usage.unknown(ref),
-      memory: { ...this.#history.of(uid), ...this.#repairs(ref) },
+      memory: {
+        ...this.#history.of(uid),
+        ...this.#repairs(ref),
+        ...(backups && { backups }),
+      },
       previous: this.#apps.get(ref)?.view,
       entityRefs: entityRefsOf(set),
     });
@@ -267,6 +276,7 @@ export class ClusterKeeper {
       ...view,
       advice: countAdvice(inputs),
       timeline: this.#timeline.last(app.ref),
+      ...(inputs.backups?.status && { backup: inputs.backups.status }),
     };
   }
 

@@ -12,6 +12,7 @@ import { askMember, Interest, MemberProber, UsageReader } from '../probe';
 import { TimelineKeeper } from '../timeline';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
+import { BackupLookup } from './BackupLookup';
 import { ClusterDirectory } from './ClusterDirectory';
 import { ClusterKeeper } from './ClusterKeeper';
 import { clusterStatus } from './clusterStatus';
@@ -28,6 +29,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
   readonly #timeline: TimelineKeeper;
   readonly #interest: Interest;
   readonly #repairs: RepairLookup;
+  readonly #backups?: BackupLookup;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
@@ -43,6 +45,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     timeline: TimelineKeeper;
     interest: Interest;
     repairs: RepairLookup;
+    backups?: BackupLookup;
     clock: Clock;
     logger: LoggerService;
   }) {
@@ -53,6 +56,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     this.#timeline = options.timeline;
     this.#interest = options.interest;
     this.#repairs = options.repairs;
+    this.#backups = options.backups;
     this.#clock = options.clock;
     this.#logger = options.logger;
     this.#queue = new SlicedQueue(options.clock);
@@ -62,6 +66,9 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
       this.#timeline.subscribe(({ ref }) =>
         this.#keepers.get(ref.cluster)?.again(ref),
       ),
+      this.#backups?.subscribe(ref =>
+        this.#keepers.get(ref.cluster)?.again(ref),
+      ) ?? (() => {}),
     ];
     this.#syncClusters();
   }
@@ -182,6 +189,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
       usage: onUsage =>
         new UsageReader({ gateway, cluster, clock, interest, onUsage }),
       repairs: this.#repairs,
+      backups: this.#backups,
       clock,
       queue: this.#queue,
       logger,

@@ -32,5 +32,6 @@ export function summarizeApp(view: AppView): AppSummary {
     storage: dataSurvival(identities),
     identities: encodeIdentityStates(identities),
     ...(entityRefs.length > 0 && { entityRefs }),
+    ...(view.backup && { backup: view.backup }),
   };
 }

@@ -48,6 +48,8 @@ export interface BackupManifest {
     datacenter?: string;
     /** Whether the cluster had ACLs enabled. Absent if unknown. */
     acl?: boolean;
+    /** Raft node IDs of the servers, which tell a new cluster from the one before it. */
+    nodeIds?: string[];
   };
   /** The snapshot as Consul wrote it. */
   snapshot: { bytes: number; sha256: string };

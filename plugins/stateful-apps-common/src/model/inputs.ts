@@ -1,3 +1,4 @@
+import { BackupStatus } from './backup';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
@@ -128,6 +129,8 @@ export interface AppInputs {
   nodes: NodeFacts[];
   /** Of the nodes in `nodesToHear`; left out unless a lost quorum is about to be repaired. */
   nodeLeases?: readonly NodeLeaseFacts[];
+  /** Whether the gateway has a `snapshotToken` for this app. Set only for repair plans, and absent if unknown. */
+  hasSnapshotToken?: boolean;
   storageClasses: StorageClassFacts[];
   volumeAttachments: VolumeAttachmentFacts[];
   controllerRevisions: ControllerRevisionFacts[];
@@ -157,6 +160,15 @@ export interface AppInputs {
   savedAt?: string | 'never';
   /** Raft's ids of the servers that repairs have left out; their logs and the present one have grown apart. */
   leftOut?: readonly string[];
+  /** Absent unless this plugin's backups are enabled for the app. */
+  backups?: {
+    /** Absent until it has been read from the database. */
+    status?: BackupStatus;
+    /** Whether a valid schedule applies. */
+    isScheduled: boolean;
+    /** When the oldest backup of this StatefulSet was taken. */
+    oldestAt?: string;
+  };
   entityRefs: string[];
   /** The view before this one: tells since when something is as it is. Left out at first. */
   previous?: SeenBefore;

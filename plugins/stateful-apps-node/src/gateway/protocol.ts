@@ -58,6 +58,15 @@ import { GatewayErrorReason } from './GatewayError';
  * - `PUT    pods/:pod/containers/:container/content/:content`, where the body
  *   has the same form: `{}`.
  *
+ * Below `{base}/clusters/:cluster/backup/namespaces/:namespace`, requests use the
+ * credential of `statefulApps.backups.clusters`, in its namespaces only:
+ *
+ * - `GET    pods/:pod/snapshot` with `app`, `uid`, `scheme`, `port`, `tlsPort`,
+ *   `serverName` and `stale`: spaces that keep the connection alive while Consul
+ *   builds the snapshot, then one line of JSON, which is a {@link SnapshotHead}
+ *   or a {@link GatewayErrorBody}. After a head follow the snapshot and its
+ *   SHA-256 digest.
+ *
  * Every failure has the body {@link GatewayErrorBody} and the header
  * {@link GATEWAY_HEADER}, by which a client tells the gateway's own answers
  * from those of a router that does not know it.
@@ -80,4 +89,15 @@ export interface GatewayErrorBody {
     status?: number;
     retryAfterMs?: number;
   };
+}
+
+/** What the Consul server reports about itself and the snapshot that follows. @internal */
+export interface SnapshotHead {
+  /** Raft index of the snapshot. */
+  index?: number;
+  nodeId?: string;
+  version?: string;
+  edition?: 'community' | 'enterprise';
+  datacenter?: string;
+  acl?: boolean;
 }

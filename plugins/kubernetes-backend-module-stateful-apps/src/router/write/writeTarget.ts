@@ -2,7 +2,7 @@ import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf } from '../../clusters/authProviderOf';
 import { ClusterSettings } from '../../clusters/readClusterSettings';
-import { WriteUse } from '../../clusters/readWriteSettings';
+import { WRITE_USES, WriteUse } from '../../clusters/readWriteSettings';
 import { isVerified } from '../../upstream/isVerified';
 import { GatewayContext } from '../GatewayContext';
 
@@ -32,8 +32,8 @@ export async function writeTarget(
 ): Promise<WriteTarget> {
   const why = off[use];
   if (why) throw new GatewayError('forbidden', why);
-  const done = use === 'create' ? 'created' : 'repaired';
-  const path = `statefulApps.${use}.clusters`;
+  const { verb, done } = WRITE_USES[use];
+  const path = `${WRITE_USES[use].path}.clusters`;
   const settings = directory.settingsOf(name);
   const namespaces = settings[use]?.namespaces;
   if (!namespaces) {
@@ -54,7 +54,7 @@ export async function writeTarget(
   if (authProviderOf(cluster) === 'localKubectlProxy') {
     throw new GatewayError(
       'unreadable',
-      `A kubectl proxy puts its own credential before ours; give this cluster the API server's address and another authProvider to ${use} apps in it.`,
+      `A kubectl proxy puts its own credential before ours; give this cluster the API server's address and another authProvider to ${verb} apps in it.`,
     );
   }
   const target = { cluster, settings, use };

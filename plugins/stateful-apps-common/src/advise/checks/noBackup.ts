@@ -1,4 +1,7 @@
-import { ANNOTATION_SNAPSHOTS } from '../../annotations';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_SNAPSHOTS,
+} from '../../annotations';
 import { evidence } from '../../assess/checks';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
@@ -25,6 +28,29 @@ function commandsAfter({ set }: AdviceCase, job: string): string[] {
   ];
 }
 
+/** Backups are enabled for the app, so one annotation fixes it. */
+function noSchedule({
+  set,
+  name,
+}: AdviceCase): ReturnType<AdviceCheck['check']> {
+  return {
+    severity: 'medium',
+    sentence: 'Backups are enabled for this app, but none are scheduled.',
+    risk: 'Data written since the last backup is lost permanently if all servers are lost.',
+    remedy: `Set the annotation ${ANNOTATION_BACKUP_SCHEDULE} on the StatefulSet to an interval or a cron expression.`,
+    evidence: [
+      evidence(
+        name,
+        'metadata.annotations',
+        'no valid backup schedule applies',
+      ),
+    ],
+    commands: [
+      `kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_BACKUP_SCHEDULE}=1h`,
+    ],
+  };
+}
+
 /** Consul of which no snapshots are known to be taken. @internal */
 export const noBackup: AdviceCheck = {
   reason: 'NoBackup',
@@ -32,6 +58,9 @@ export const noBackup: AdviceCheck = {
     const { consul, set, name } = subject;
     if (!consul || consul.snapshotAgent) return undefined;
     if (set.annotations[ANNOTATION_SNAPSHOTS]) return undefined;
+    const { backups } = subject.context.inputs;
+    if (backups?.isScheduled) return undefined;
+    if (backups) return noSchedule(subject);
     const patch = snapshotJob(subject);
     const how = patch
       ? 'This CronJob saves one a day to a claim and keeps the last seven, to be copied from there. Where access control is on, it takes a token that may do everything, in the Secret that the CronJob names.'

@@ -24,6 +24,12 @@ export function backupWords(context: AssessContext): string {
   if (named) {
     sentences.push(`${named} takes snapshots; look where it puts them.`);
   }
+  const oldestAt = inputs.backups?.oldestAt;
+  if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
+    sentences.unshift(
+      'The Backups section of the Stateful tab has a backup from before the loss.',
+    );
+  }
   if (savedAt && savedAt !== 'never') {
     const age = ageOf(timeSince(context, savedAt) ?? 0);
     const at = wholeSeconds(savedAt);
@@ -32,6 +38,9 @@ export function backupWords(context: AssessContext): string {
     );
   }
   if (sentences.length > 0) return sentences.join(' ');
+  if (inputs.backups?.status) {
+    return 'This StatefulSet has no backup from before the loss. The Backups section of the Stateful tab lists earlier backups and accepts uploads.';
+  }
   return savedAt === 'never'
     ? 'None is known here: no repair has saved the data within the last week.'
     : 'Whether there is one is not known here.';

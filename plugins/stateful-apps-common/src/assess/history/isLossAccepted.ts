@@ -4,7 +4,7 @@ import { wholeSeconds } from '../wholeSeconds';
 
 /** Whether somebody has said on the StatefulSet that the loss is known. @internal */
 export function isLossAccepted(
-  { at }: NonNullable<RaftRecord['lost']>,
+  { at }: Pick<NonNullable<RaftRecord['lost']>, 'at'>,
   { statefulSet }: Pick<AppInputs, 'statefulSet'>,
 ): boolean {
   const accepted = statefulSet.annotations[ANNOTATION_ACCEPTED_LOSS];

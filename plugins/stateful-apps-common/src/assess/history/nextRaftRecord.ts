@@ -108,15 +108,25 @@ const SNAPSHOT_THRESHOLD = 16_384;
 function isRestored(
   { servers, highest }: RaftRecord,
   answers: readonly RaftAnswer[],
+  { backups }: AppInputs,
 ): boolean {
-  const [end, ...others] = servers
+  const voters = servers
     .filter(({ voter }) => voter)
-    .map(
-      ({ nodeId }) =>
-        answers.find(({ mark }) => mark.nodeId === nodeId)?.snapshotIndex,
-    );
+    .map(({ nodeId }) => answers.find(({ mark }) => mark.nodeId === nodeId));
+  const followers = voters.filter(answer => !answer?.leads);
+  // A backup after the restore gives the leader a newer snapshot.
+  const [end, ...others] = (followers.length > 1 ? followers : voters).map(
+    answer => answer?.snapshotIndex,
+  );
   if (!end) return false;
-  if (others.length > 0) return others.every(other => other === end);
+  if (others.length > 0) {
+    return (
+      others.every(other => other === end) &&
+      voters.every(answer => answer && answer.snapshotIndex >= end)
+    );
+  }
+  // On a single server, one of this plugin's backups looks like a restore.
+  if (backups) return false;
   const leap = end - highest.lastIndex;
   return leap > 0 && (end < SNAPSHOT_THRESHOLD || leap > SNAPSHOT_THRESHOLD);
 }
@@ -154,6 +164,8 @@ export function nextRaftRecord(
   if (!lost) return next;
   const isOver =
     isLossAccepted(lost, inputs) ||
-    (lost.outdated ? isLeftOut(lost, inputs) : isRestored(before, answers));
+    (lost.outdated
+      ? isLeftOut(lost, inputs)
+      : isRestored(before, answers, inputs));
   return isOver ? rest : next;
 }

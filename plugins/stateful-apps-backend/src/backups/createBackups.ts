@@ -1,0 +1,156 @@
+import {
+  AuditorService,
+  AuthService,
+  LoggerService,
+  RootConfigService,
+  SchedulerService,
+} from '@backstage/backend-plugin-api';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  BackupStore,
+  RepairGateway,
+} from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
+import { Clock } from '../clock';
+import { BackupGateway } from '../clusters';
+import { Memory } from '../history';
+import { NotificationService, readNotificationDelay } from '../notices';
+import { RepairSettings, whyOff } from '../repair/settings';
+import { AppOwners } from '../service/AppOwners';
+import { AppRights } from '../service/AppRights';
+import { AppLookup, AppStore, ClusterDirectory, InputsSource } from '../state';
+import { Rehearsals } from './rehearsal';
+import { createBackupStorage } from './repository';
+import { BackupMonitor } from './runs/BackupMonitor';
+import { BackupRunner } from './runs/BackupRunner';
+import { BackupRuns } from './runs/BackupRuns';
+import { BackupScheduler } from './runs/BackupScheduler';
+import { BackupStates } from './runs/BackupStates';
+import { BackupStatuses } from './runs/BackupStatuses';
+import { LiveSnapshots } from './runs/LiveSnapshots';
+import { RepairActivity } from './runs/RepairActivity';
+import { AuditedBackupService } from './service/AuditedBackupService';
+import { AuthorizedBackupService } from './service/AuthorizedBackupService';
+import { BackupAccess } from './service/BackupAccess';
+import { BackupService } from './service/BackupService';
+import { DefaultBackupService } from './service/DefaultBackupService';
+import { BackupSettings, whyDisabled } from './settings';
+import { RestoreSource } from './types';
+
+interface Options {
+  settings: BackupSettings;
+  statuses: BackupStatuses;
+  repairSettings: RepairSettings;
+  /** From the extension point. */
+  backupStore?: BackupStore;
+  store: AppStore;
+  clusters: ClusterDirectory;
+  inputs: InputsSource;
+  owners: AppOwners;
+  rights: AppRights;
+  backupGateway: BackupGateway;
+  repairGateway: RepairGateway;
+  notifications: NotificationService;
+  knex: Knex;
+  auditor: AuditorService;
+  auth: AuthService;
+  clock: Clock;
+  config: RootConfigService;
+  logger: LoggerService;
+  scheduler: SchedulerService;
+}
+
+export interface Backups {
+  service: BackupService;
+  /** Why backups are disabled for every app. */
+  disabled?: string;
+  /** Absent if backups are disabled for every app. */
+  forRestore?: RestoreSource;
+  memories: Memory[];
+  stop(): Promise<void>;
+}
+
+/** Assembles backups and starts their scheduler. If they are disabled, the service only says why. */
+export async function createBackups(options: Options): Promise<Backups> {
+  const { disabled } = options.settings;
+  const { inner, ...backups } = disabled
+    ? { inner: undefined, memories: [], stop: async () => {} }
+    : await startBackups(options);
+  const authorized = new AuthorizedBackupService({
+    ...options,
+    inner,
+    whyNoRepairs: ref => whyOff(options.repairSettings, ref),
+  });
+  const service = new AuditedBackupService({ ...options, inner: authorized });
+  return { ...backups, service, disabled };
+}
+
+async function startBackups(
+  options: Options,
+): Promise<Omit<Backups, 'service'> & { inner: BackupService }> {
+  const { settings, store, knex, clock, config, logger } = options;
+  const storage = await createBackupStorage({
+    ...options,
+    store: options.backupStore,
+  });
+  const { repository } = storage;
+  const apps = new AppLookup(options);
+  const gateway = options.backupGateway;
+  const parts = {
+    ...options,
+    apps,
+    storage,
+    repository,
+    runs: new BackupRuns(knex),
+    states: new BackupStates(knex, clock),
+    repairs: new RepairActivity(knex),
+    snapshots: new LiveSnapshots({ apps, gateway, clock }),
+    access: new BackupAccess({ ...options, repository }),
+    rehearsals: new Rehearsals({
+      ...options,
+      repository,
+      gateway: options.repairGateway,
+      inputs: ref => options.inputs.inputsOf(ref),
+    }),
+  };
+  const { access, rehearsals, snapshots } = parts;
+  const delayMs = readNotificationDelay(config);
+  const monitor = new BackupMonitor({ ...parts, delayMs });
+  const runner: BackupRunner = new BackupRunner({
+    ...parts,
+    ownersOf: record => access.ownersOf(record),
+    rehearsing: () => rehearsals.inUse(),
+    onFinished: () => scheduler.wake(),
+  });
+  const scheduler = new BackupScheduler({ ...parts, runner, monitor });
+
+  for (const warning of settings.warnings) logger.warn(warning);
+  if (settings.schedule?.parsed.type === 'invalid') {
+    const { error } = settings.schedule.parsed;
+    logger.warn(`statefulApps.backups.schedule is invalid. ${error}`);
+  }
+  await options.scheduler.scheduleTask({
+    id: 'maintain-backup-store',
+    frequency: { minutes: 1 },
+    timeout: { hours: 1 },
+    scope: 'local',
+    fn: () => storage.maintain(),
+  });
+  scheduler.start();
+
+  return {
+    inner: new DefaultBackupService({ ...parts, runner, monitor }),
+    forRestore: {
+      whyDisabled: (ref: AppRef) =>
+        whyDisabled(settings, ref, store.get(ref)?.statefulSet),
+      repository,
+      taker: runner,
+      resolveBackup: (...parameters) => access.resolve(...parameters),
+      liveSnapshot: (...parameters) => snapshots.read(...parameters),
+    },
+    memories: [parts.runs, parts.states],
+    async stop() {
+      await Promise.all([scheduler.stop(), runner.stop(), rehearsals.stop()]);
+    },
+  };
+}

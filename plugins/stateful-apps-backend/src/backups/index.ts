@@ -1,0 +1,4 @@
+export * from './createBackups';
+export { createBackupRouter } from './router';
+export { BackupStatuses } from './runs/BackupStatuses';
+export { readBackupSettings } from './settings';

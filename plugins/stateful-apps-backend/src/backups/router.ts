@@ -1,0 +1,148 @@
+import { HttpAuthService } from '@backstage/backend-plugin-api';
+import { InputError } from '@backstage/errors';
+import { BackupView } from '@stateful-apps/backstage-plugin-common';
+import express, { Request, Response } from 'express';
+import Router from 'express-promise-router';
+import { pipeline } from 'node:stream/promises';
+import { z } from 'zod';
+import { readQuery } from '../router/readQuery';
+import { refOf } from '../router/refOf';
+import { sendFresh } from '../router/sendFresh';
+import { BackupCall, BackupService } from './service/BackupService';
+
+const BACKUPS = '/apps/:cluster/:namespace/:name/backups';
+
+const flag = z
+  .string()
+  .trim()
+  .toLowerCase()
+  .pipe(z.enum(['true', 'false'], 'must be true or false'))
+  .transform(text => text === 'true')
+  .optional();
+
+const backupId = z.object({
+  id: z
+    .string()
+    .trim()
+    .regex(/^[\w-]{1,64}$/, 'must be the ID of a backup'),
+});
+const runId = z.object({ runId: z.guid('must be the ID of a backup run') });
+const createQuery = z.object({ wait: flag });
+const diffQuery = z.object({
+  prefix: z.string().max(2048).optional(),
+  values: flag,
+});
+
+/** The backups API. */
+export function createBackupRouter(options: {
+  httpAuth: HttpAuthService;
+  service: BackupService;
+}): express.Router {
+  const { httpAuth, service } = options;
+  const router = Router();
+
+  async function callOf(
+    request: Request,
+    response: Response,
+    allow: Array<'user' | 'service'> = ['user'],
+  ): Promise<BackupCall> {
+    const closed = new AbortController();
+    response.once('close', () => closed.abort());
+    const credentials = await httpAuth.credentials(request, { allow });
+    return { credentials, request, signal: closed.signal };
+  }
+
+  router.get(BACKUPS, async (request, response) => {
+    const call = await callOf(request, response, ['user', 'service']);
+    sendFresh(response, await service.list(refOf(request), call));
+  });
+
+  router.post(BACKUPS, async (request, response) => {
+    const call = await callOf(request, response);
+    const query = readQuery(createQuery, request.query);
+    const run = await service.create(refOf(request), query, call);
+    sendFresh(response.status(202), run);
+  });
+
+  router.get(`${BACKUPS}/runs/:runId`, async (request, response) => {
+    const call = await callOf(request, response, ['user', 'service']);
+    const id = readQuery(runId, request.params).runId;
+    sendFresh(response, await service.getRun(refOf(request), id, call));
+  });
+
+  router.post(`${BACKUPS}/upload`, async (request, response) => {
+    try {
+      const call = await callOf(request, response);
+      if (request.is('multipart')) {
+        throw new InputError(
+          'Send the snapshot as the request body, not as a form. With curl, use --data-binary @<file>.',
+        );
+      }
+      const file = {
+        // Destroying the request would also drop the error response.
+        bytes: request.iterator({ destroyOnReturn: false }),
+        length: Number(request.headers['content-length'] ?? 0),
+      };
+      const backup = await service.upload(refOf(request), file, call);
+      sendFresh(response.status(201), backup);
+    } finally {
+      // Browsers read a response only after they have sent the whole body.
+      request.resume();
+    }
+  });
+
+  router.get(`${BACKUPS}/:id/download`, async (request, response) => {
+    const call = await callOf(request, response);
+    const { id } = readQuery(backupId, request.params);
+    await service.download(
+      refOf(request),
+      id,
+      (backup, bytes) => sendSnapshot(response, backup, bytes),
+      call,
+    );
+  });
+
+  router.get(`${BACKUPS}/:id/diff`, async (request, response) => {
+    const call = await callOf(request, response);
+    const { id } = readQuery(backupId, request.params);
+    const query = readQuery(diffQuery, request.query);
+    sendFresh(response, await service.diff(refOf(request), id, query, call));
+  });
+
+  router.post(`${BACKUPS}/:id/rehearsals`, async (request, response) => {
+    const call = await callOf(request, response);
+    const { id } = readQuery(backupId, request.params);
+    const rehearsal = await service.rehearse(refOf(request), id, call);
+    sendFresh(response.status(202), rehearsal);
+  });
+
+  return router;
+}
+
+/**
+ * A file that cannot be read at all gives an error response. A failure later
+ * destroys the connection short of `Content-Length`, so no client takes the
+ * partial file for a complete one.
+ */
+async function sendSnapshot(
+  response: Response,
+  { app, id, snapshot }: BackupView,
+  bytes: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const rest = bytes[Symbol.asyncIterator]();
+  const first = await rest.next();
+  response.attachment(`${app.name}-${id}.snap`).set({
+    'Content-Type': 'application/octet-stream',
+    'Content-Length': String(snapshot.bytes),
+    'Cache-Control': 'no-store, no-transform',
+  });
+  try {
+    await pipeline(async function* whole() {
+      if (first.done) return;
+      yield first.value;
+      yield* { [Symbol.asyncIterator]: () => rest };
+    }, response);
+  } finally {
+    await rest.return?.();
+  }
+}

@@ -1,0 +1,103 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import {
+  AppInputs,
+  AppRef,
+  survivingServers,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../../clock';
+import { BackupGateway, OpenSnapshot } from '../../clusters';
+import { probeTargets } from '../../probe';
+import { AppLookup } from '../../state';
+import { sleep } from '../../watch/sleep';
+
+/** Consul refuses snapshots briefly during an election or a Raft configuration change. */
+const RETRY_DELAYS_MS = [500, 1000, 2000, 4000];
+
+/** Failures of one server, after which another server may still answer. */
+const OF_ONE_SERVER: ReadonlySet<string> = new Set([
+  'conflict',
+  'not-found',
+  'server-error',
+  'throttled',
+  'timeout',
+  'unreachable',
+]);
+
+/** Snapshots of running apps. */
+export class LiveSnapshots {
+  constructor(
+    private readonly options: {
+      apps: AppLookup;
+      gateway: BackupGateway;
+      clock: Clock;
+    },
+  ) {}
+
+  /**
+   * Opens a snapshot from the leader, or with `stale` from the most up-to-date
+   * survivor. Abort `signal` when done.
+   */
+  async open(
+    ref: AppRef,
+    options: { stale: boolean; signal: AbortSignal },
+  ): Promise<OpenSnapshot> {
+    const { apps, gateway, clock } = this.options;
+    for (let round = 0; ; round++) {
+      const errors: GatewayError[] = [];
+      for (const server of candidates(apps.inputsOf(ref), options.stale)) {
+        try {
+          return await gateway.openSnapshot(server, options);
+        } catch (error) {
+          options.signal.throwIfAborted();
+          const isOfOne =
+            error instanceof GatewayError && OF_ONE_SERVER.has(error.reason);
+          if (!isOfOne) throw error;
+          errors.push(error);
+        }
+      }
+      const isTransient = errors.some(({ reason }) => reason === 'throttled');
+      if (!isTransient || round === RETRY_DELAYS_MS.length) {
+        throw (
+          errors[0] ??
+          new ServiceUnavailableError(
+            `No Consul server of ${ref.name} is running. Check the app's status.`,
+          )
+        );
+      }
+      await sleep(clock, RETRY_DELAYS_MS[round], options.signal);
+      options.signal.throwIfAborted();
+    }
+  }
+
+  /** The current snapshot as a stream, without storing it. */
+  async *read(
+    ref: AppRef,
+    options: { signal?: AbortSignal } = {},
+  ): AsyncGenerator<Uint8Array> {
+    const done = new AbortController();
+    const signal = AbortSignal.any([done.signal, options.signal ?? []].flat());
+    try {
+      yield* (await this.open(ref, { stale: false, signal })).bytes;
+    } finally {
+      done.abort();
+    }
+  }
+}
+
+/** The servers to try, the best first. Any server forwards a request without `stale` to the leader. */
+function candidates(inputs: AppInputs, stale: boolean) {
+  const { ref, statefulSet, pods, probes } = inputs;
+  const targets = probeTargets(ref, statefulSet, pods);
+  if (stale) {
+    return survivingServers(inputs).flatMap(({ ordinal }) =>
+      targets.filter(({ pod }) => pod === `${ref.name}-${ordinal}`),
+    );
+  }
+  const rank = (podUid: string) => {
+    const probe = probes.get(podUid);
+    if (probe?.kind !== 'consul') return 0;
+    return Number(probe.raft?.state === 'Leader') + Number(!!probe.leader);
+  };
+  return targets.sort((a, b) => rank(b.podUid) - rank(a.podUid));
+}

@@ -1,0 +1,72 @@
+import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import { Knex } from 'knex';
+import { SetKey } from './BackupStates';
+
+/** A repair, without its plan and steps. */
+export interface RepairSummary extends SetKey {
+  id: string;
+  request: RepairRequest;
+  endedAt?: string;
+}
+
+/** Reads from the repair journal what backups depend on. */
+export class RepairActivity {
+  constructor(private readonly knex: Knex) {}
+
+  running(): Promise<RepairSummary[]> {
+    return read(this.knex('repairs').where({ state: 'running' }));
+  }
+
+  /** Repairs that completed after a timestamp, newest first. */
+  doneSince(since: string): Promise<RepairSummary[]> {
+    return read(this.#done().where('ended_at', '>', since));
+  }
+
+  /** The latest completed rebuild or full restore under the app's name. */
+  async lastRestore({
+    cluster,
+    namespace,
+    name,
+  }: AppRef): Promise<RepairSummary | undefined> {
+    const done = await read(this.#done().where({ cluster, namespace, name }));
+    return done.find(
+      ({ request }) =>
+        request.repair === 'quorum' ||
+        (request.repair === 'restore' &&
+          request.keys === undefined &&
+          request.prefix === undefined),
+    );
+  }
+
+  #done(): Knex.QueryBuilder {
+    return this.knex('repairs')
+      .where({ state: 'done' })
+      .orderBy('ended_at', 'desc');
+  }
+}
+
+/** Whether the cluster can be empty or half restored during the repair. */
+export function replacesData({ request }: RepairSummary): boolean {
+  return request.repair === 'quorum' || request.repair === 'restore';
+}
+
+export function isOfSet(repair: SetKey, set: SetKey): boolean {
+  return repair.cluster === set.cluster && repair.setUid === set.setUid;
+}
+
+async function read(query: Knex.QueryBuilder): Promise<RepairSummary[]> {
+  const rows: Array<{
+    id: string;
+    cluster: string;
+    set_uid: string;
+    request: string;
+    ended_at: string | null;
+  }> = await query.select('id', 'cluster', 'set_uid', 'request', 'ended_at');
+  return rows.map(row => ({
+    id: row.id,
+    cluster: row.cluster,
+    setUid: row.set_uid,
+    request: JSON.parse(row.request),
+    endedAt: row.ended_at ?? undefined,
+  }));
+}

@@ -1,0 +1,102 @@
+import {
+  AuthService,
+  BackstageCredentials,
+} from '@backstage/backend-plugin-api';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import {
+  AppRef,
+  BackupManifest,
+  BackupView,
+  isForeignBackup,
+  statefulAppsSnapshotDownloadPermission,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { AppOwners } from '../../service/AppOwners';
+import { AppRights } from '../../service/AppRights';
+import { AppRecord, AppStore } from '../../state';
+import { BackupSettings, whyDisabled } from '../settings';
+import { BackupRepository } from '../types';
+
+const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
+
+/**
+ * Decides which backups a caller can reach through an app. A foreign backup
+ * requires the download permission on its source, judged with the owners in
+ * its manifest: whoever owns that name today has no claim to it.
+ */
+export class BackupAccess {
+  constructor(
+    private readonly options: {
+      settings: BackupSettings;
+      repository: BackupRepository;
+      store: AppStore;
+      owners: AppOwners;
+      rights: AppRights;
+      auth: AuthService;
+    },
+  ) {}
+
+  async ownersOf(record: AppRecord | undefined): Promise<string[]> {
+    const { owners } = this.options;
+    await owners.load([record]);
+    return [...new Set(owners.of(record))];
+  }
+
+  /** The backups under the app's name that the caller may see, newest first. */
+  async list(
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<BackupView[]> {
+    const backups = await this.options.repository.list(ref);
+    return this.#reachable(ref, backups, credentials);
+  }
+
+  /** A backup that the caller may not see gives the same error as one that does not exist. */
+  async resolve(
+    ref: AppRef,
+    id: string,
+    credentials: BackstageCredentials,
+  ): Promise<BackupView> {
+    const { settings, store, repository } = this.options;
+    const disabled = whyDisabled(settings, ref, store.get(ref)?.statefulSet);
+    if (disabled) throw new NotAllowedError(disabled);
+    const found = await repository.find(id);
+    const [backup] = found
+      ? await this.#reachable(ref, [found], credentials)
+      : [];
+    if (backup) return backup;
+    throw new NotFoundError(
+      `Backup ${id} was not found for ${stringifyAppRef(
+        ref,
+      )}. Retention may have deleted it. A backup of another app or owner requires the permission ${
+        DOWNLOAD.name
+      } on its source.`,
+    );
+  }
+
+  async #reachable(
+    ref: AppRef,
+    backups: BackupManifest[],
+    credentials: BackstageCredentials,
+  ): Promise<BackupView[]> {
+    const { store, rights, auth } = this.options;
+    const record = store.get(ref);
+    const setUid = record?.statefulSet.uid;
+    const needsOwners = backups.some(backup => backup.setUid !== setUid);
+    const owners = needsOwners ? await this.ownersOf(record) : [];
+    const views = backups.map<BackupView>(backup =>
+      isForeignBackup(backup, { ref, setUid, owners })
+        ? { ...backup, isForeign: true }
+        : backup,
+    );
+    if (!views.some(view => view.isForeign)) return views;
+    // Policies are never asked about services, so a service would pass.
+    const mayDownload = auth.isPrincipal(credentials, 'user')
+      ? await rights.matcher(DOWNLOAD, credentials)
+      : () => false;
+    return views.filter(
+      view =>
+        !view.isForeign || mayDownload({ ref: view.app, owners: view.owners }),
+    );
+  }
+}

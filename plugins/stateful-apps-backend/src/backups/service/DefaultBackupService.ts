@@ -1,0 +1,237 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  CustomErrorBase,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  AppRef,
+  BackupDiff,
+  BackupRun,
+  BackupsView,
+  BackupView,
+  recoveryOffer,
+  Rehearsal,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Clock, isoTime } from '../../clock';
+import { TooManyOpenError } from '../../errors';
+import { AppLookup, AppRecord, AppStore, InputsSource } from '../../state';
+import { diffSnapshots } from '../diffSnapshots';
+import { Rehearsals } from '../rehearsal';
+import { BackupStorage } from '../repository';
+import { BackupMonitor } from '../runs/BackupMonitor';
+import { BackupRunner } from '../runs/BackupRunner';
+import { BackupRuns, toRunView } from '../runs/BackupRuns';
+import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
+import { LiveSnapshots } from '../runs/LiveSnapshots';
+import { isOfSet, RepairActivity, replacesData } from '../runs/RepairActivity';
+import { BackupSettings, isActive, scheduleOf } from '../settings';
+import { BackupAccess } from './BackupAccess';
+import { BackupCall, BackupService, Upload } from './BackupService';
+
+/** Each of these makes Consul's leader write a whole snapshot. */
+const MAX_MANUAL_RUNS = 3;
+const MAX_DIFFS = 4;
+
+class PayloadTooLargeError extends CustomErrorBase {
+  name = 'PayloadTooLargeError' as const;
+  readonly status = 413;
+}
+
+/** The backups API for apps whose backups are enabled. `AuthorizedBackupService` checks that, and the permissions on the app. */
+export class DefaultBackupService implements BackupService {
+  #diffs = 0;
+
+  constructor(
+    private readonly options: {
+      settings: BackupSettings;
+      store: AppStore;
+      apps: AppLookup;
+      inputs: InputsSource;
+      access: BackupAccess;
+      storage: BackupStorage;
+      runner: BackupRunner;
+      monitor: BackupMonitor;
+      snapshots: LiveSnapshots;
+      runs: BackupRuns;
+      states: BackupStates;
+      repairs: RepairActivity;
+      rehearsals: Pick<Rehearsals, 'start' | 'latest'>;
+      auth: AuthService;
+      clock: Clock;
+    },
+  ) {}
+
+  async list(ref: AppRef, { credentials }: BackupCall): Promise<BackupsView> {
+    const { settings, store, apps, runs, states } = this.options;
+    const { access, storage, rehearsals, monitor } = this.options;
+    const found = store.get(ref);
+    // Runs are read first, so that the backup of a succeeded run is listed.
+    const attempts = found ? await runs.list(setKeyOf(found)) : [];
+    const backups = await access.list(ref, credentials);
+    const rehearsed = await rehearsals.latest(ref);
+    const listed = {
+      items: backups.map(it => ({ ...it, rehearsal: rehearsed.get(it.id) })),
+      runs: attempts.map(toRunView),
+      warnings: [...(await storage.warnings(ref)), ...settings.warnings],
+      denied: {},
+    };
+    // The backups of a deleted StatefulSet can be downloaded, or restored elsewhere.
+    if (!found && backups.length > 0) {
+      return { ...listed, status: { state: 'none' } };
+    }
+    const record = found ?? apps.record(ref);
+    const state = await states.get(setKeyOf(record));
+    const inputs = this.options.inputs.inputsOf(ref);
+    const own = backups.filter(({ isForeign }) => !isForeign);
+    return {
+      ...listed,
+      status: monitor.statusOf(record, state, backups),
+      schedule: this.#scheduleView(record, state),
+      recovery: inputs && recoveryOffer(inputs, record.view.verdict, own),
+    };
+  }
+
+  async create(
+    ref: AppRef,
+    { wait }: { wait?: boolean },
+    call: BackupCall,
+  ): Promise<BackupRun> {
+    const { apps, repairs, runs, runner } = this.options;
+    const set = setKeyOf(apps.record(ref));
+    const repair = (await repairs.running()).find(it => isOfSet(it, set));
+    if (repair && replacesData(repair)) {
+      throw new ConflictError(
+        `${stringifyAppRef(
+          ref,
+        )} is being rebuilt or restored, so its data can be incomplete. A backup is taken automatically when that is done.`,
+      );
+    }
+    const running = (await runs.list(set)).filter(
+      ({ state, trigger }) => state === 'running' && trigger === 'manual',
+    );
+    if (running.length >= MAX_MANUAL_RUNS) {
+      throw new TooManyOpenError(
+        `${running.length} backups of ${stringifyAppRef(
+          ref,
+        )} are already running. Wait until one has finished.`,
+      );
+    }
+    const started = await runner.start(ref, {
+      trigger: 'manual',
+      createdBy: this.#userOf(call),
+    });
+    return toRunView((wait ? await started.outcome : started).run);
+  }
+
+  async getRun(ref: AppRef, id: string): Promise<BackupRun> {
+    const { apps, runs } = this.options;
+    const run = await runs.find(setKeyOf(apps.record(ref)), id);
+    if (run) return toRunView(run);
+    throw new NotFoundError(`${stringifyAppRef(ref)} has no backup run ${id}.`);
+  }
+
+  async upload(
+    ref: AppRef,
+    { bytes, length = 0 }: Upload,
+    call: BackupCall,
+  ): Promise<BackupView> {
+    const { apps, access, storage, runner } = this.options;
+    const record = apps.record(ref);
+    if (length > storage.maxBytes) {
+      throw new PayloadTooLargeError(
+        `The file exceeds ${
+          storage.maxBytes / 2 ** 20
+        } MiB. Raise statefulApps.backups.maxSnapshotMiB.`,
+      );
+    }
+    const backup = await storage.repository.save(
+      {
+        app: ref,
+        setUid: record.statefulSet.uid,
+        owners: await access.ownersOf(record),
+        trigger: 'upload',
+        createdBy: this.#userOf(call),
+        consul: {},
+      },
+      bytes,
+      { signal: call.signal },
+    );
+    await runner.prune(ref);
+    return backup;
+  }
+
+  async download(
+    ...[ref, id, send, call]: Parameters<BackupService['download']>
+  ): Promise<void> {
+    const { access, storage } = this.options;
+    const backup = await access.resolve(ref, id, call.credentials);
+    await send(backup, storage.repository.read(backup, call));
+  }
+
+  async diff(
+    ref: AppRef,
+    id: string,
+    options: { prefix?: string; values?: boolean },
+    call: BackupCall,
+  ): Promise<BackupDiff> {
+    const { access, storage, snapshots, clock } = this.options;
+    const backup = await access.resolve(ref, id, call.credentials);
+    if (this.#diffs >= MAX_DIFFS) {
+      throw new TooManyOpenError(
+        `${MAX_DIFFS} comparisons are already running. Try again when one has finished.`,
+      );
+    }
+    let asOf = isoTime(clock);
+    const sources = {
+      backup: () => storage.repository.read(backup, call),
+      live: () => {
+        asOf = isoTime(clock);
+        return snapshots.read(ref, call);
+      },
+    };
+    this.#diffs++;
+    try {
+      const diff = await diffSnapshots(sources, options);
+      return { backupId: id, asOf, ...diff };
+    } catch (error) {
+      if (!(error instanceof GatewayError)) throw error;
+      throw new ServiceUnavailableError(
+        `The live keys cannot be read. ${error.message}`,
+      );
+    } finally {
+      this.#diffs--;
+    }
+  }
+
+  async rehearse(
+    ref: AppRef,
+    id: string,
+    call: BackupCall,
+  ): Promise<Rehearsal> {
+    const { access, rehearsals } = this.options;
+    const backup = await access.resolve(ref, id, call.credentials);
+    return rehearsals.start(ref, backup, this.#userOf(call));
+  }
+
+  #scheduleView(
+    record: AppRecord,
+    state: BackupState,
+  ): BackupsView['schedule'] {
+    const schedule = scheduleOf(this.options.settings, record.statefulSet);
+    if (!schedule) return undefined;
+    const { text, source, parsed } = schedule;
+    if (parsed.type === 'invalid') return { text, source, error: parsed.error };
+    const dueAt = isActive(schedule) ? state.backup_due_at : null;
+    return { text, source, nextAt: dueAt ?? undefined };
+  }
+
+  #userOf({ credentials }: BackupCall): string | undefined {
+    return this.options.auth.isPrincipal(credentials, 'user')
+      ? credentials.principal.userEntityRef
+      : undefined;
+  }
+}

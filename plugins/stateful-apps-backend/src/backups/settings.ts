@@ -1,0 +1,165 @@
+import { Config } from '@backstage/config';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  AppRef,
+  BackupSchedule,
+  parseBackupSchedule,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common';
+import { CronTime } from 'cron';
+
+const PATH = 'statefulApps.backups';
+
+/** A schedule, and where it is set. */
+export interface Schedule {
+  text: string;
+  source: 'annotation' | 'config';
+  parsed: BackupSchedule;
+}
+
+/** `statefulApps.backups`, without the settings of the store. */
+export interface BackupSettings {
+  /** Why backups are disabled for every app. */
+  disabled?: string;
+  /** Namespaces by cluster. */
+  clusters: ReadonlyMap<string, readonly string[]>;
+  schedule?: Schedule;
+  /** Set only if unattended rehearsals are allowed. */
+  rehearsalSchedule?: Schedule;
+  /** Settings that have no effect, each with its fix. */
+  warnings: string[];
+}
+
+export function readBackupSettings(config: Config): BackupSettings {
+  if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
+    return disabled(
+      `Backups are disabled. Set ${PATH}.enabled to true, and configure ${PATH}.keys and ${PATH}.clusters. See docs/backup-restore.md.`,
+    );
+  }
+  if (config.getOptionalBoolean('permission.enabled') !== true) {
+    return disabled(
+      'Backups are disabled, because every signed-in user could download and restore them. Set permission.enabled to true.',
+    );
+  }
+  const clusters = new Map(
+    config
+      .getConfigArray(`${PATH}.clusters`)
+      .map(it => [it.getString('name'), it.getStringArray('namespaces')]),
+  );
+  const rehearsal = readSchedule(config, `${PATH}.rehearsal.schedule`);
+  const isUnattended = config.getOptionalBoolean(
+    `${PATH}.rehearsal.unattended`,
+  );
+  const warnings: string[] = [];
+  if (rehearsal?.parsed.type === 'invalid') {
+    warnings.push(
+      `No rehearsals are scheduled, because ${PATH}.rehearsal.schedule is invalid. ${rehearsal.parsed.error}`,
+    );
+  } else if (isActive(rehearsal) && !isUnattended) {
+    warnings.push(
+      `No rehearsals are scheduled. They use the repair credential without a user's approval; set ${PATH}.rehearsal.unattended to true to allow that.`,
+    );
+  }
+  return {
+    clusters,
+    schedule: readSchedule(config, `${PATH}.schedule`),
+    rehearsalSchedule: isUnattended ? rehearsal : undefined,
+    warnings,
+  };
+}
+
+function disabled(reason: string): BackupSettings {
+  return { disabled: reason, clusters: new Map(), warnings: [] };
+}
+
+/** Also accepts what Backstage's scheduler does: `{ hours: 6 }` and `{ cron: '…' }`. */
+function readSchedule(config: Config, key: string): Schedule | undefined {
+  const value = config.getOptional(key);
+  if (value === undefined || value === null) return undefined;
+  const text =
+    typeof value === 'object'
+      ? Object.entries(value)
+          .map(([unit, amount]) =>
+            unit === 'cron' ? amount : `${amount} ${unit}`,
+          )
+          .join(' ')
+      : String(value);
+  return toSchedule(text, 'config');
+}
+
+function toSchedule(
+  input: string,
+  source: Schedule['source'],
+): Schedule | undefined {
+  const text = input.trim();
+  if (!text) return undefined;
+  let parsed = parseBackupSchedule(text);
+  if (parsed.type === 'cron') parsed = checkCron(parsed);
+  return { text: text.slice(0, 200), source, parsed };
+}
+
+/** Every assessment looks up its schedule, and cron takes long to give up on a date such as 30 February. */
+const checkedCrons = new Map<string, BackupSchedule>();
+
+function checkCron(
+  schedule: BackupSchedule & { type: 'cron' },
+): BackupSchedule {
+  const { expression } = schedule;
+  let checked = checkedCrons.get(expression);
+  if (checked) return checked;
+  try {
+    nextDueAt(schedule, Date.now());
+    checked = schedule;
+  } catch (error) {
+    const [reason] = (error as Error).message.split(/\.?\s*\n/);
+    checked = {
+      type: 'invalid',
+      error: `"${expression}" is not a valid cron expression (${reason}). Its fields are minute, hour, day of month, month and day of week.`,
+    };
+  }
+  if (checkedCrons.size >= 1000) checkedCrons.clear();
+  checkedCrons.set(expression, checked);
+  return checked;
+}
+
+/** The annotation overrides the config. */
+export function scheduleOf(
+  settings: BackupSettings,
+  set: StatefulSetFacts,
+): Schedule | undefined {
+  const annotation = set.annotations[ANNOTATION_BACKUP_SCHEDULE] ?? '';
+  return toSchedule(annotation, 'annotation') ?? settings.schedule;
+}
+
+export function isActive(schedule: Schedule | undefined): schedule is Schedule {
+  return (
+    schedule?.parsed.type === 'interval' || schedule?.parsed.type === 'cron'
+  );
+}
+
+/** The first due time after `after`, for an interval or a cron expression. */
+export function nextDueAt(schedule: BackupSchedule, after: number): string {
+  if (schedule.type === 'interval') {
+    return new Date(after + schedule.ms).toISOString();
+  }
+  if (schedule.type !== 'cron') throw new Error('The schedule is not active.');
+  return new CronTime(schedule.expression, 'UTC')
+    .getNextDateFrom(new Date(after), 'UTC')
+    .toJSDate()
+    .toISOString();
+}
+
+/** Why an app is not backed up, or `undefined` if it is. */
+export function whyDisabled(
+  { disabled: reason, clusters }: BackupSettings,
+  { cluster, namespace }: AppRef,
+  set?: StatefulSetFacts,
+): string | undefined {
+  if (reason !== undefined) return reason;
+  if (!clusters.get(cluster)?.includes(namespace)) {
+    return `Backups are disabled in namespace ${namespace} of cluster ${cluster}. Add it to ${PATH}.clusters.`;
+  }
+  return set && set.app.kind !== 'consul'
+    ? 'Only Consul servers can be backed up.'
+    : undefined;
+}

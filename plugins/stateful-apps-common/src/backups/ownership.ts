@@ -1,0 +1,22 @@
+import { AppRef, BackupManifest, stringifyAppRef } from '../model';
+
+/**
+ * Whether a backup belongs to another app, or to an earlier StatefulSet with
+ * another owner. Every present owner must have been an owner then: otherwise
+ * anyone could recreate the name and list the former owner beside themselves.
+ * An app without owners has no earlier backups of its own.
+ *
+ * @internal
+ */
+export function isForeignBackup(
+  backup: Pick<BackupManifest, 'app' | 'setUid' | 'owners'>,
+  app: { ref: AppRef; setUid?: string; owners: readonly string[] },
+): boolean {
+  if (stringifyAppRef(backup.app) !== stringifyAppRef(app.ref)) return true;
+  if (backup.setUid === app.setUid) return false;
+  const former = backup.owners.map(owner => owner.toLowerCase());
+  return (
+    app.owners.length === 0 ||
+    app.owners.some(owner => !former.includes(owner.toLowerCase()))
+  );
+}

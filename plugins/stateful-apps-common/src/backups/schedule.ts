@@ -1,0 +1,125 @@
+import { BackupStatus } from '../model';
+
+/** A parsed backup schedule. Cron expressions are in UTC. @public */
+export type BackupSchedule =
+  | { type: 'off' }
+  | { type: 'interval'; ms: number }
+  | { type: 'cron'; expression: string }
+  | { type: 'invalid'; error: string };
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+
+const MAX_LENGTH = 200;
+const MAX_INTERVAL_MS = 366 * DAY_MS;
+
+/** A scheduled backup is overdue this long after its due time. */
+const OVERDUE_MS = 15 * MINUTE_MS;
+const FIRST_RETRY_MS = 30_000;
+const MAX_RETRY_MS = 10 * MINUTE_MS;
+
+const OFF = ['off', 'never', 'none', 'false', 'disabled'];
+
+const PRESETS = new Map([
+  ['hourly', '0 * * * *'],
+  ['daily', '0 0 * * *'],
+  ['midnight', '0 0 * * *'],
+  ['weekly', '0 0 * * 0'],
+  ['monthly', '0 0 1 * *'],
+  ['yearly', '0 0 1 1 *'],
+  ['annually', '0 0 1 1 *'],
+]);
+
+const UNITS: ReadonlyArray<[RegExp, number]> = [
+  [/^(s|secs?|seconds?)$/, 1000],
+  [/^(m|mins?|minutes?)$/, MINUTE_MS],
+  [/^(h|hrs?|hours?)$/, HOUR_MS],
+  [/^(d|days?)$/, DAY_MS],
+  [/^(w|weeks?)$/, 7 * DAY_MS],
+];
+
+const EXAMPLES =
+  'Use an interval such as 6h or 30 min, a cron expression with five fields such as 0 3 * * *, @daily, or off.';
+
+/**
+ * Parses an interval (`6h`, `30 min`, `1h30m`, `PT6H`), a cron expression, a
+ * preset such as `@daily`, or `off`. The fields of a cron expression are left
+ * to the cron library.
+ *
+ * @public
+ */
+export function parseBackupSchedule(input: string): BackupSchedule {
+  if (input.length > MAX_LENGTH) {
+    return invalid(`The schedule is longer than ${MAX_LENGTH} characters.`);
+  }
+  const text = input.trim().toLowerCase().replace(/\s+/g, ' ');
+  if (OFF.includes(text)) return { type: 'off' };
+  const preset = PRESETS.get(text.replace(/^@/, ''));
+  if (preset) return { type: 'cron', expression: preset };
+  const ms = parseInterval(text.replace(/^@?every /, ''));
+  if (ms === undefined) {
+    return text.split(' ').length === 5
+      ? { type: 'cron', expression: text }
+      : invalid(`"${input.trim()}" is not a schedule.`);
+  }
+  if (ms < MINUTE_MS) return invalid('The shortest interval is 1 minute.');
+  if (ms > MAX_INTERVAL_MS) return invalid('The longest interval is 366 days.');
+  return { type: 'interval', ms };
+}
+
+function invalid(problem: string): BackupSchedule {
+  return { type: 'invalid', error: `${problem} ${EXAMPLES}` };
+}
+
+function parseInterval(text: string): number | undefined {
+  // In ISO 8601, M means minutes only after the T.
+  const iso = /^p((?:\d+[wd])*)(?:t((?:\d+[hms])+))?$/.exec(text);
+  const terms = iso ? `${iso[1]}${iso[2] ?? ''}` : text;
+  if (!/^(\d+(\.\d+)? ?[a-z]+ ?)+$/.test(terms)) return undefined;
+  let total = 0;
+  for (const term of terms.match(/[\d.]+ ?[a-z]+/g) ?? []) {
+    const name = term.replace(/^[\d. ]+/, '');
+    const unit = UNITS.find(([pattern]) => pattern.test(name));
+    if (!unit) return undefined;
+    total += parseFloat(term) * unit[1];
+  }
+  return Math.round(total);
+}
+
+/**
+ * The number of the attempt to start now for an automatic backup, or
+ * `undefined` if the last attempt is running, succeeded or failed too recently.
+ *
+ * @internal
+ */
+export function nextBackupAttempt(
+  last: { attempt: number; state: string; finishedAt?: string } | undefined,
+  now: number,
+): number | undefined {
+  if (!last) return 1;
+  if (last.state !== 'failed' || !last.finishedAt) return undefined;
+  const delay = Math.min(
+    FIRST_RETRY_MS * 2 ** (last.attempt - 1),
+    MAX_RETRY_MS,
+  );
+  return now >= Date.parse(last.finishedAt) + delay
+    ? last.attempt + 1
+    : undefined;
+}
+
+/** The state of an app's backups. An invalid schedule counts as overdue, because no backup will come. @internal */
+export function backupStatusOf(facts: {
+  lastAt?: string;
+  hasLastRunFailed: boolean;
+  dueAt?: string;
+  isScheduleInvalid: boolean;
+  now: number;
+}): BackupStatus {
+  const { lastAt, dueAt, now } = facts;
+  const last = lastAt === undefined ? {} : { lastAt };
+  if (facts.hasLastRunFailed) return { state: 'failed', ...last };
+  const isLate = dueAt !== undefined && now > Date.parse(dueAt) + OVERDUE_MS;
+  if (isLate || facts.isScheduleInvalid) return { state: 'overdue', ...last };
+  return { state: lastAt === undefined ? 'none' : 'ok', ...last };
+}
