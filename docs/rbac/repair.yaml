@@ -49,7 +49,8 @@ rules:
   # To take servers that no longer exist out of Consul's catalog, for which its
   # program has no command (deleteCatalogNode), to read our own key with each server
   # and compare the records of all at one index (digestRecords), and to see what a
-  # restore would take away (countKeys).
+  # restore would take away (countKeys). Also to reconnect client agents and to
+  # write restored keys.
   - apiGroups: ['']
     resources: [pods/proxy]
     verbs: [get, update]

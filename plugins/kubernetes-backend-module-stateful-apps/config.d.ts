@@ -127,6 +127,30 @@ export interface Config {
       }>;
     };
 
+    /** Scheduled and on-demand backups of Consul. */
+    backups?: {
+      /** Enables backups. Requires `permission.enabled: true`. Default: `false`. */
+      enabled?: boolean;
+
+      /** Clusters and namespaces whose Consul apps can be backed up. */
+      clusters?: Array<{
+        /** The cluster's name in the Kubernetes plugin. */
+        name: string;
+
+        /** Namespace names; patterns are not supported. */
+        namespaces: string[];
+
+        /**
+         * Token of the ServiceAccount in docs/rbac/backup.yaml.
+         * @visibility secret
+         */
+        serviceAccountToken?: string;
+
+        /** File with that token. It is read again when the token is rejected, and each minute. */
+        serviceAccountTokenFile?: string;
+      }>;
+    };
+
     /** Carrying out repairs. */
     repair?: {
       /** Off unless said otherwise, and wherever permission.enabled is not true. */

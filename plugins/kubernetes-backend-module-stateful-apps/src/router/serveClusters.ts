@@ -7,5 +7,12 @@ export async function serveClusters(
   _request: Request,
   response: Response,
 ): Promise<void> {
-  response.json({ clusters: await directory.list() });
+  const clusters = (await directory.list()).map(cluster => {
+    const apps = directory
+      .settingsOf(cluster.name)
+      .consul.filter(({ snapshotToken }) => snapshotToken)
+      .map(({ namespace, name }) => `${namespace}/${name}`);
+    return apps.length > 0 ? { ...cluster, snapshotTokenApps: apps } : cluster;
+  });
+  response.json({ clusters });
 }

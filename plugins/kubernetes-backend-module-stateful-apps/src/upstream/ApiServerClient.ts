@@ -7,7 +7,7 @@ import { ClusterSettings } from '../clusters/readClusterSettings';
 import { AgentPool } from './AgentPool';
 import { buildUrl } from './buildUrl';
 import { Connection, connectionTo } from './connectionTo';
-import { exchange } from './exchange';
+import { exchange, RequestBody } from './exchange';
 import { failureOf } from './failureOf';
 import { unreachable } from './unreachable';
 
@@ -22,8 +22,8 @@ export interface UpstreamRequest {
   segments: readonly string[];
   query?: Readonly<Record<string, string | undefined>>;
   headers: Readonly<Record<string, string>>;
-  /** JSON text; its type is in the headers. */
-  body?: string;
+  /** Its type is in the headers. */
+  body?: RequestBody;
   /** Of Secrets: the API server's sentences are not passed on. */
   isSecret?: boolean;
   /** Milliseconds until the answer's head must be there. */
@@ -133,9 +133,9 @@ export class ApiServerClient {
 
 /** Node gives a DELETE no length by itself, and the API server then takes it for one without a body. */
 function lengthOf({ body }: UpstreamRequest): Record<string, number> {
-  return body === undefined
-    ? {}
-    : { 'content-length': Buffer.byteLength(body) };
+  return typeof body === 'string' || body instanceof Uint8Array
+    ? { 'content-length': Buffer.byteLength(body) }
+    : {};
 }
 
 function isSuccess({ statusCode = 0 }: IncomingMessage): boolean {

@@ -1,11 +1,15 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ClientRequest, IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+
+/** A request body. An iterable is streamed, and can be sent only once. */
+export type RequestBody = string | Uint8Array | AsyncIterable<Uint8Array>;
 
 /** Sends the request that `open` makes, and resolves with the head of its answer. */
 export function exchange(
   open: () => ClientRequest,
   headTimeoutMs: number,
-  body?: string,
+  body?: RequestBody,
   isRepeat = false,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
@@ -42,6 +46,13 @@ export function exchange(
         reject(error);
       }
     });
-    request.end(body);
+    if (typeof body === 'object' && Symbol.asyncIterator in body) {
+      // A source that fails must not end the request as if it were complete.
+      const source = Readable.from(body, { objectMode: false });
+      source.on('error', error => request.destroy(error)).pipe(request);
+      request.once('close', () => source.destroy());
+    } else {
+      request.end(body);
+    }
   });
 }

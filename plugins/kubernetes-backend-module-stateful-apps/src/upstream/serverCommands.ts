@@ -12,7 +12,11 @@ type RunCommand = Exclude<
       | 'delete-node'
       | 'digest-records'
       | 'count-keys'
-      | 'check-rights';
+      | 'check-rights'
+      | 'read-restore-facts'
+      | 'write-keys'
+      | 'join-agents'
+      | 'read-agents';
   }
 >;
 
@@ -68,6 +72,17 @@ mkdir -p "repair.$2"
 ${FENCE}
 if [ -e peers.json ]; then cat peers.json; fi`;
 
+/** Prints Consul's process IDs. Some images, such as Red Hat's UBI, have no `pidof`. */
+const FIND_CONSUL =
+  'pidof consul 2>/dev/null || grep -lx consul /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3';
+
+const READ_PID = `pids=$(${FIND_CONSUL})
+if [ -z "$pids" ]; then
+  echo "No process named consul is visible in the container, so it cannot be restarted." >&2
+  exit 1
+fi
+echo $pids`;
+
 /**
  * Consul does not leave at this signal, and cannot ignore it, also where it is
  * the first process of its container. Where the file is gone, it has started
@@ -76,10 +91,53 @@ if [ -e peers.json ]; then cat peers.json; fi`;
 const RESTART_SERVER = `cd "$1/raft"
 mkdir -p "repair.$2"
 ${FENCE}
-if [ -e peers.json ]; then kill -QUIT $(pidof consul); fi`;
+if [ -e peers.json ]; then kill -QUIT $(${FIND_CONSUL}); fi`;
 
 const READ_DISK = `df -Pk "$1" | tail -n 1
 du -sk "$1"`;
+
+/** With a configured `node_id`, Consul neither writes nor reads this file. The copy needs it. */
+const SAVE_DATA = `if [ -n "$2" ] && [ ! -e "$1/node-id" ]; then
+  printf %s "$2" > "$1/node-id.new"
+  mv "$1/node-id.new" "$1/node-id"
+fi
+tar -C "$1" -czf - raft node-id`;
+
+/** In Consul's order of precedence. $1 is the configured `license_path`. */
+const SAVE_LICENSE = `file="\${CONSUL_LICENSE_PATH:-$1}"
+if [ -n "\${CONSUL_LICENSE:-}" ]; then printf %s "$CONSUL_LICENSE"
+elif [ -n "$file" ]; then cat "$file"
+fi`;
+
+const CHECK_TEMP = `file=$(mktemp)
+rm "$file"
+df -Pk "\${TMPDIR:-/tmp}" | tail -n 1`;
+
+const CHECK_CLI = `cat > /dev/null
+consul members > /dev/null`;
+
+const READ_ARGUMENTS = `for pid in $(${FIND_CONSUL}); do cat "/proc/$pid/cmdline"; done`;
+
+const READ_CONFIG = `for path in "$@"; do
+  if [ -d "$path" ]; then
+    ls "$path" > /dev/null
+    for file in "$path"/*; do
+      case "$file" in *.json | *.hcl) cat "$file"; echo ;; esac
+    done
+  else
+    cat "$path"
+    echo
+  fi
+done`;
+
+/**
+ * An address that the container sets itself wins. The certificate is not
+ * verified: the connection stays on loopback, and no token of ours uses it.
+ */
+const AT_ADDRESS = `if [ -z "\${CONSUL_HTTP_ADDR:-}" ]; then
+  export CONSUL_HTTP_ADDR="$0" CONSUL_HTTP_SSL_VERIFY=false
+fi
+"$@"`;
 
 /** The file is gone before its content leaves: nobody might be there any more to delete it afterwards. */
 const saveSnapshot = (save: string) => `file=$(mktemp)
@@ -130,6 +188,8 @@ export const serverCommands = {
         return sh(RESTART_SERVER, dataPath, String(command.fence));
       case 'read-disk':
         return sh(READ_DISK, dataPath);
+      case 'read-pid':
+        return sh(READ_PID);
       case 'write-marker':
         return ['consul', 'kv', 'put', markerOf(command), command.value];
       case 'delete-marker':
@@ -151,11 +211,38 @@ export const serverCommands = {
     }
   },
 
+  /** Points the `consul` CLI in a command at the server's API, unless that is at the default address. */
+  atAddress(
+    words: Words,
+    { scheme, port }: { scheme: 'http' | 'https'; port: number },
+  ): Words {
+    if (scheme === 'http' && port === 8500) return words;
+    return [
+      'sh',
+      '-euc',
+      AT_ADDRESS,
+      `${scheme}://127.0.0.1:${port}`,
+      ...words,
+    ];
+  },
+
+  /** Fails unless the temp directory is writable; prints its `df` line. */
+  checkTemp: (): Words => sh(CHECK_TEMP),
+
+  /** Fails unless the CLI reaches its agent. */
+  checkCli: (): Words => sh(CHECK_CLI),
+
+  /** Prints the arguments of Consul's processes, each followed by a NUL. */
+  readArguments: (): Words => sh(READ_ARGUMENTS),
+
+  /** Prints these config files and directories. */
+  readConfig: (paths: readonly string[]): Words => sh(READ_CONFIG, ...paths),
+
   /** They write the content to standard output, and everything else to standard error. */
   save: {
-    data: (dataPath: string): Words => [
-      ...['tar', '-C', dataPath, '-czf', '-', 'raft', 'node-id'],
-    ],
+    data: (dataPath: string, nodeId = ''): Words =>
+      sh(SAVE_DATA, dataPath, nodeId),
+    license: (configuredPath = ''): Words => sh(SAVE_LICENSE, configuredPath),
     snapshot: (): Words => sh(saveSnapshot('consul snapshot save')),
     'stale-snapshot': (): Words =>
       sh(saveSnapshot('consul snapshot save -stale')),
@@ -164,6 +251,8 @@ export const serverCommands = {
   /** They read it from standard input, and fail where it ends too early. */
   load: {
     data: (dataPath: string): Words => sh(LOAD_DATA, dataPath),
+    license: (dataPath: string): Words =>
+      sh('cat > "$1/consul.hclic"', dataPath),
     snapshot: (): Words => sh(LOAD_SNAPSHOT),
   },
 };

@@ -38,6 +38,8 @@ export class FakeRepairGateway implements RepairGateway {
   readonly late = new Set<string>();
   /** What clients have written to a cluster that has just formed. */
   keys = 0;
+  /** The Raft index of the snapshots that servers return. */
+  index = 1_000_000;
   /** Instead of an answer. */
   answer: (
     command: ServerCommand['command'],
@@ -93,6 +95,9 @@ export class FakeRepairGateway implements RepairGateway {
       const stdout = server.restored > 0 ? 'marked' : String(this.keys);
       return { ...OK, stdout };
     }
+    if (command.command === 'read-restore-facts') {
+      return { ...OK, stdout: '{}' };
+    }
     if (command.command === 'read-peers') {
       const stdout = server.staged ? JSON.stringify(server.staged) : '';
       return { ...OK, stdout };
@@ -111,12 +116,14 @@ export class FakeRepairGateway implements RepairGateway {
     content: ServerContent,
   ): AsyncGenerator<Uint8Array> {
     const { nodeId } = this.#serverIn(target);
-    yield await (content === 'data' ? consulData(nodeId) : consulSnapshot());
+    yield await (content === 'data'
+      ? consulData(nodeId)
+      : consulSnapshot({}, this.index));
   }
 
   async load(
     target: RepairTarget,
-    content: 'data' | 'snapshot',
+    content: 'data' | 'snapshot' | 'license',
     bytes: AsyncIterable<Uint8Array>,
   ): Promise<void> {
     const server = this.#serverIn(target);

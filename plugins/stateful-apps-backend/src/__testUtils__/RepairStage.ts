@@ -3,6 +3,7 @@ import {
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
+import { JsonObject } from '@backstage/types';
 import {
   GuardResult,
   RepairRequest,
@@ -37,8 +38,28 @@ export class RepairStage extends PracticeClusterStage {
   #isDead = false;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
-  static async start(data: DataPlace, set?: string): Promise<RepairStage> {
+  #consul?: JsonObject[];
+
+  static async start(
+    data: DataPlace,
+    set?: string,
+    options: {
+      /** Changes the Consul container before the backend first sees it. */
+      container?: object;
+      /** The gateway's `consul` config. */
+      consul?: JsonObject[];
+    } = {},
+  ): Promise<RepairStage> {
     const stage = new RepairStage(1, data, set);
+    stage.#consul = options.consul;
+    if (options.container) {
+      const containers = [{ name: 'consul', ...options.container }];
+      const patch = { spec: { template: { spec: { containers } } } };
+      await stage.act({ kind: 'patch-set', patch });
+      const pods = await stage.names();
+      await stage.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
+      await stage.pass(12 * ROUND_MS);
+    }
     // While nobody has requests on their way it takes next to no time.
     await stage.prepare();
     const { world } = stage;
@@ -57,6 +78,7 @@ export class RepairStage extends PracticeClusterStage {
     const { clock } = this.world;
     const { knex } = this.#database;
     this.#chain = await startChain(this.#cluster, {
+      consul: this.#consul,
       features: [
         mockServices.database.factory({ knex, migrations: { skip: false } }),
         ...this.#told.services(meta => this.#dieAt(meta)),

@@ -26,8 +26,11 @@ export function consulData(nodeId: string, files: Files = {}): Promise<Buffer> {
 }
 
 /** What `consul snapshot save` gives; the sums are those of the files without changes. */
-export function consulSnapshot(changes: Files = {}): Promise<Buffer> {
-  const files = { 'meta.json': '{"Index":40}', 'state.bin': 'records' };
+export function consulSnapshot(
+  changes: Files = {},
+  index = 40,
+): Promise<Buffer> {
+  const files = { 'meta.json': `{"Index":${index}}`, 'state.bin': 'records' };
   const sums = Object.entries(files).map(([name, text]) => {
     const sum = createHash('sha256').update(text).digest('hex');
     return `${sum}  ${name}\n`;

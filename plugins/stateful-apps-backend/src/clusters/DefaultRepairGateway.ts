@@ -89,7 +89,7 @@ export class DefaultRepairGateway implements RepairGateway {
 
   async load(
     target: RepairTarget,
-    content: 'data' | 'snapshot',
+    content: 'data' | 'snapshot' | 'license',
     bytes: AsyncIterable<Uint8Array>,
     options?: Options,
   ): Promise<void> {

@@ -7,3 +7,4 @@ export * from './Repairer';
 export * from './RepairTraces';
 export * from './settings';
 export * from './createRepairs';
+export * from './withSnapshotToken';

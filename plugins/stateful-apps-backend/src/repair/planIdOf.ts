@@ -45,6 +45,9 @@ function normalize(action: RepairAction): unknown {
       return { ...action, services: action.services.toSorted() };
     case 'mend-catalog':
       return { ...action, nodeIds: action.nodeIds.toSorted() };
+    case 'reconnect-clients':
+      // Agents come and go while the plan is read, and joining them loses nothing.
+      return { ...action, agents: undefined };
     default:
       return action;
   }

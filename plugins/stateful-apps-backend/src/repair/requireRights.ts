@@ -4,10 +4,10 @@ import {
   AppRef,
   canGoWithoutToken,
   cleanText,
-  completedSet,
   consulRightsOf,
   RepairPlan,
   stringifyAppRef,
+  usesAcls,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   GatewayError,
@@ -16,7 +16,7 @@ import {
   RepairGateway,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { serversNow } from './actions';
+import { checkRebuildPath, serversNow } from './actions';
 import { clusterRightsOf } from './clusterRightsOf';
 
 const MAX_TOLD = 300;
@@ -110,9 +110,16 @@ async function findMissing(
   plan: RepairPlan,
 ): Promise<string | undefined> {
   const rights = consulRightsOf(plan);
-  const { app } = completedSet(inputs);
-  if (!app.consul?.acl || rights.length === 0) return undefined;
-  const servers = serversNow({ run: { ref }, inputs: () => inputs });
+  if (!usesAcls(inputs) || rights.length === 0) return undefined;
+  const context = { gateway, run: { ref, plan }, inputs: () => inputs };
+  if (plan.strategy === 'save-and-rebuild') {
+    // `prove-copy` checks this again; here the approver gets the answer at once.
+    return checkRebuildPath(context, plan.survivors[0].name).then(
+      () => undefined,
+      (error: Error) => error.message.replace(/[.]$/, ''),
+    );
+  }
+  const servers = serversNow(context);
   // One without data knows no token.
   const best = plan.survivors[0]?.name;
   const server = servers.find(({ pod }) => pod === best) ?? servers[0];

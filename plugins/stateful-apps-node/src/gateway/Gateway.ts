@@ -13,6 +13,8 @@ export interface GatewayCluster {
   probe: 'own-credential' | 'reading-credential';
   /** Whether {@link Gateway.nodeStats} is switched on for it. */
   nodeStats?: boolean;
+  /** The StatefulSets that have a `snapshotToken`, as `namespace/name`. Absent if none has. */
+  snapshotTokenApps?: string[];
 }
 
 /** @public */

@@ -22,6 +22,36 @@ export interface RepairTarget {
   serverName?: string;
   /** Its StatefulSet, by which the configuration has a token for it. */
   app?: string;
+  /** `snapshot`: commands use the app's `snapshotToken`, if it has one, instead of its `repairToken`. */
+  credential?: 'snapshot';
+  /** The server's node ID. Saving `data` writes it to `node-id` if that file is missing. */
+  nodeId?: string;
+}
+
+/** A key to write to Consul's KV store. @public */
+export interface KeyWrite {
+  key: string;
+  /** Base64. */
+  value: string;
+  /** An unsigned 64-bit integer in decimal. */
+  flags: string;
+}
+
+/** What `read-restore-facts` prints, as JSON. @public */
+export interface RestoreFacts {
+  /** Free space in the server's temp directory; absent if `df` does not report it. */
+  tempFreeBytes?: number;
+  /** The app's `snapshotToken`; absent if the running agent has ACLs disabled. */
+  token?: {
+    /** The config entry that holds the token, for messages. */
+    setting: string;
+    /** Whether it is `acl.tokens.initial_management` in the agent's configuration; absent if that cannot be read. */
+    isConfigured?: boolean;
+    /** Whether Consul once created it from `initial_management`. Absent for an empty server. */
+    isInitial?: boolean;
+    /** Absent for an empty server. */
+    accessorId?: string;
+  };
 }
 
 /** How `check-rights` ends where the configuration has no token for a server. @public */
@@ -64,6 +94,17 @@ export const NO_TOKEN = 2;
  * - `check-rights`: fails unless the configuration has a token for this server
  *   that has them, and says what is missing; with exit code {@link NO_TOKEN}
  *   where there is none at all.
+ * - `read-pid`: prints the ID of the process that `restart-server` would end.
+ * - `read-restore-facts`: changes nothing. Fails unless the route that `load`
+ *   takes reaches Consul, the temp directory is writable and, with ACLs, the
+ *   `snapshotToken` is a management token ({@link NO_TOKEN} if there is none).
+ *   Prints {@link RestoreFacts}. `isEmpty` marks a server that knows no token yet.
+ * - `write-keys`: sets and deletes at most 64 keys in one transaction, with the
+ *   `snapshotToken` if there is one. Consul accepts 512 KiB of JSON per
+ *   transaction; send a larger key alone.
+ * - `join-agents`: joins these gossip addresses and prints how many answered.
+ * - `read-agents`: prints a JSON list of the client agents that are alive in
+ *   gossip and have registered themselves in the catalog.
  *
  * Where the configuration has such a token, Consul is asked with it, by verified
  * TLS; so it is without one where the configuration has an authority or a
@@ -78,6 +119,11 @@ export type ServerCommand =
       fence: number;
     }
   | { command: 'read-disk' }
+  | { command: 'read-pid' }
+  | { command: 'read-restore-facts'; isEmpty?: boolean }
+  | { command: 'write-keys'; keys: KeyWrite[]; deletes: string[] }
+  | { command: 'join-agents'; addresses: string[] }
+  | { command: 'read-agents' }
   | { command: 'digest-records' }
   | { command: 'count-keys' }
   | { command: 'delete-marker'; marker?: 'restored' }
@@ -92,10 +138,13 @@ export type ServerCommand =
  * - `data`: `raft` and `node-id`, as a gzipped tar archive.
  * - `snapshot`: Consul's own, consistent where there is a leader.
  * - `stale-snapshot`: what this server alone has applied.
+ * - `license`: the Consul Enterprise license; empty if the server has none.
+ *
+ * Snapshots use the `snapshotToken` of the target's `app`, if it has one.
  *
  * @public
  */
-export type ServerContent = 'data' | 'snapshot' | 'stale-snapshot';
+export type ServerContent = 'data' | 'snapshot' | 'stale-snapshot' | 'license';
 
 /**
  * The resources of which a repair touches single objects: only claims and pods
@@ -153,13 +202,13 @@ export interface RepairGateway {
   ): AsyncIterable<Uint8Array>;
 
   /**
-   * Puts `data` into an empty server that does not run yet, or restores a
+   * Puts `data` or a `license` into an empty server that does not run yet, or restores a
    * `snapshot` through a leader. Nothing is taken of content that breaks off;
    * what the server does not take is `invalid`, in its own words.
    */
   load(
     target: RepairTarget,
-    content: 'data' | 'snapshot',
+    content: 'data' | 'snapshot' | 'license',
     bytes: AsyncIterable<Uint8Array>,
     options?: { signal?: AbortSignal },
   ): Promise<void>;

@@ -302,6 +302,19 @@ export class Shell {
     streams: ShellStreams,
     done: (fields: string[]) => void,
   ) {
+    const pieces = word.filter(it => it.kind !== 'text' || it.text !== '');
+    const [only] = pieces;
+    if (
+      pieces.length === 1 &&
+      'expression' in only &&
+      only.expression === '@'
+    ) {
+      const parameters = [...this.variables].filter(([name]) =>
+        /^[1-9]\d*$/.test(name),
+      );
+      done(parameters.map(([, value]) => value));
+      return;
+    }
     const fields: string[] = [];
     let field: string | undefined;
     const step = (at: number): void => {

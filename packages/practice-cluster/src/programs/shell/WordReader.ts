@@ -64,7 +64,7 @@ export class WordReader {
       const expression = this.until('}', this.at + 2);
       return { kind: 'variable', expression, quoted };
     }
-    const name = /^[A-Za-z_][A-Za-z0-9_]*|^[?$0-9]/.exec(
+    const name = /^[A-Za-z_][A-Za-z0-9_]*|^[?$@0-9]/.exec(
       this.text.slice(this.at + 1),
     )?.[0];
     this.at += 1 + (name?.length ?? 0);

@@ -9,8 +9,8 @@ import { repairSchemas } from './repairSchemas';
 /** A gigabyte at 1 MB/s. To load that much, `backend.server.requestTimeout` has to be as long. */
 const TIMEOUT_MS = 20 * 60_000;
 
-/** Of what a command says beside the content. */
-const MAX_BYTES = 64 * 1024;
+/** Limits a command's output apart from the content; enough for an agent's configuration. */
+const MAX_BYTES = 1024 * 1024;
 
 /** What a request for the content of a server says, and how it is sent on. */
 export function contentRequest<T extends string>(

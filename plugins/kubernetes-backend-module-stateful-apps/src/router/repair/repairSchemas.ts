@@ -14,12 +14,25 @@ const value = z
   .regex(/^[A-Za-z0-9][\w:.-]{0,99}$/, 'is not a plain word');
 const marker = z.literal('restored').optional();
 
-const peer = z.strictObject({
-  id: nodeId,
-  address: z
+const address = z
+  .string()
+  .regex(/^(\d+[.]\d+[.]\d+[.]\d+|\[[\da-f:.]+\]):\d+$/, 'is not ip:port');
+
+const peer = z.strictObject({ id: nodeId, address, non_voter: z.boolean() });
+
+/** Consul's limit for one transaction. */
+const MAX_OPERATIONS = 64;
+
+const key = z.string().min(1);
+const keyWrite = z.strictObject({
+  key,
+  value: z.base64(),
+  flags: z
     .string()
-    .regex(/^(\d+[.]\d+[.]\d+[.]\d+|\[[\da-f:.]+\]):\d+$/, 'is not ip:port'),
-  non_voter: z.boolean(),
+    .refine(
+      text => /^(0|[1-9]\d{0,19})$/.test(text) && BigInt(text) < 2 ** 64,
+      'is not an unsigned 64-bit integer',
+    ),
 });
 
 /** What the routes for repairs are given. */
@@ -47,6 +60,8 @@ export const repairSchemas = {
     app: names.objectName.optional(),
     tlsPort: whole(1, 65_535).optional(),
     serverName: names.objectName.optional(),
+    credential: z.literal('snapshot').optional(),
+    nodeId: nodeId.optional(),
   }),
 
   /** `ServerCommand`, with nothing in its values that a program takes for an option. */
@@ -61,6 +76,26 @@ export const repairSchemas = {
       fence,
     }),
     z.strictObject({ command: z.literal('read-disk') }),
+    z.strictObject({ command: z.literal('read-pid') }),
+    z.strictObject({
+      command: z.literal('read-restore-facts'),
+      isEmpty: z.boolean().optional(),
+    }),
+    z
+      .strictObject({
+        command: z.literal('write-keys'),
+        keys: z.array(keyWrite).max(MAX_OPERATIONS),
+        deletes: z.array(key).max(MAX_OPERATIONS),
+      })
+      .refine(
+        ({ keys, deletes }) => keys.length + deletes.length <= MAX_OPERATIONS,
+        { path: ['keys'], error: `exceeds ${MAX_OPERATIONS} operations` },
+      ),
+    z.strictObject({
+      command: z.literal('join-agents'),
+      addresses: z.array(address).min(1).max(32),
+    }),
+    z.strictObject({ command: z.literal('read-agents') }),
     z.strictObject({ command: z.literal('digest-records') }),
     z.strictObject({ command: z.literal('count-keys') }),
     z.strictObject({ command: z.literal('delete-marker'), marker }),

@@ -2,17 +2,11 @@ import { InputError } from '@backstage/errors';
 import {
   ContainerResult,
   NO_TOKEN,
+  ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { accessTo } from '../../clusters/accessTo';
-import { ConsulAccess } from '../../clusters/ConsulAccess';
-import { UpstreamRequest } from '../../upstream/ApiServerClient';
-import {
-  askConsul,
-  ConsulCommand,
-  isConsulCommand,
-} from '../../upstream/consul/askConsul';
+import { askConsul, isConsulCommand } from '../../upstream/consul/askConsul';
 import { proxiedConsul } from '../../upstream/consul/proxiedConsul';
 import { requirePod } from '../../upstream/requirePod';
 import { runInContainer } from '../../upstream/runInContainer';
@@ -23,6 +17,8 @@ import { parseRequest } from '../parseRequest';
 import { requestSignal } from '../requestSignal';
 import { readJsonBody } from '../write/readJsonBody';
 import { writeTarget } from '../write/writeTarget';
+import { commandTunnel, settingOf, Target, Upstream } from './consulRoute';
+import { readRestoreFacts } from './readRestoreFacts';
 import { repairSchemas } from './repairSchemas';
 
 /** Consul itself gives up after some 15 s where there is no leader; a digest reads all records. */
@@ -30,8 +26,7 @@ const TIMEOUT_MS = 120_000;
 
 const MAX_BYTES = 64 * 1024;
 
-type Target = z.infer<typeof repairSchemas.target>;
-type Upstream = Omit<UpstreamRequest, 'segments' | 'headers'>;
+type Command = z.infer<typeof repairSchemas.command>;
 
 /** Runs one of the known commands in one server's container, or has Consul do it. */
 export async function serveCommand(
@@ -39,7 +34,7 @@ export async function serveCommand(
   request: Request,
   response: Response,
 ): Promise<void> {
-  const { client, shutdown } = context;
+  const { shutdown } = context;
   const target = parseRequest(request, repairSchemas.target);
   const parsed = repairSchemas.command.safeParse(
     await readJsonBody(request, response),
@@ -53,7 +48,7 @@ export async function serveCommand(
   const event = {
     eventId: 'stateful-apps-repair-command',
     severityLevel: 'medium' as const,
-    meta: { ...target, ...command },
+    meta: { ...target, ...auditedFields(command) },
   };
   const result = await audited(context, request, event, async () => {
     const upstream = {
@@ -61,72 +56,81 @@ export async function serveCommand(
       headTimeoutMs: TIMEOUT_MS,
       signal,
     };
-    const access = accessTo(upstream.settings, target);
-    // Without access control there is no token, and a server that proves who it
-    // is wants none.
-    if (
-      isConsulCommand(command) &&
-      access &&
-      (access.repairToken || !access.token)
-    ) {
-      return askByTunnel(context, upstream, target, access, command);
-    }
-    const pod = { ...target, uid: target.podUid };
-    switch (command.command) {
-      case 'read-marker':
-      case 'delete-node':
-      case 'digest-records':
-      case 'count-keys': {
-        await requirePod(client, upstream, pod);
-        return askConsul(proxiedConsul(client, upstream, target), command);
-      }
-      case 'check-rights':
-        return noToken(target, command.rights, access);
-      default:
-        return runInContainer(client, upstream, {
-          ...pod,
-          command: serverCommands.run(command, target.dataPath),
-          maxBytes: MAX_BYTES,
-          isWrite: true,
-        });
-    }
+    return run(context, upstream, target, command);
   });
   response.json(result);
 }
 
-async function askByTunnel(
-  { tunnels }: GatewayContext,
-  { cluster, settings, signal }: Upstream,
+/** Key names and values may be secrets, so the audit log gets only their number. */
+function auditedFields(command: Command) {
+  if (command.command !== 'write-keys') return command;
+  const { keys, deletes } = command;
+  return { ...command, keys: keys.length, deletes: deletes.length };
+}
+
+async function run(
+  context: GatewayContext,
+  upstream: Upstream,
   target: Target,
-  access: ConsulAccess,
-  command: ConsulCommand,
+  command: ServerCommand,
 ): Promise<ContainerResult> {
-  const end = {
-    ...target,
-    ...{ cluster, settings, signal },
-    uid: target.podUid,
-    timeoutMs: TIMEOUT_MS,
-  };
-  const result = await tunnels.repair(end, access, api =>
-    askConsul(api, command),
+  const { client, tunnels } = context;
+  if (command.command === 'read-restore-facts') {
+    return readRestoreFacts(context, upstream, target, command);
+  }
+  const tunnel = commandTunnel(
+    upstream,
+    command.command === 'write-keys'
+      ? { ...target, credential: 'snapshot' }
+      : target,
   );
-  // Consul was asked without a token then, and its access control is on: there
-  // is none for it, which is another thing than one that may do too little.
-  return command.command === 'check-rights' &&
-    !access.repairToken &&
-    result.stderr.startsWith('lacks ')
-    ? noToken(target, command.rights, access)
-    : result;
+  if (tunnel && isConsulCommand(command)) {
+    const { end, access, token } = tunnel;
+    const result = await tunnels.run(end, access, token, api =>
+      askConsul(api, command),
+    );
+    // Without a token, "lacks" means that ACLs are on and no token is
+    // configured, which is not the same as a token that is too weak.
+    return command.command === 'check-rights' &&
+      !token &&
+      result.stderr.startsWith('lacks ')
+      ? noToken(upstream, target, command.rights)
+      : result;
+  }
+  const pod = { ...target, uid: target.podUid };
+  switch (command.command) {
+    case 'read-marker':
+    case 'delete-node':
+    case 'digest-records':
+    case 'count-keys':
+    case 'write-keys':
+    case 'join-agents':
+    case 'read-agents': {
+      await requirePod(client, upstream, pod);
+      return askConsul(proxiedConsul(client, upstream, target), command);
+    }
+    case 'check-rights':
+      return noToken(upstream, target, command.rights);
+    default: {
+      const words = serverCommands.run(command, target.dataPath);
+      return runInContainer(client, upstream, {
+        ...pod,
+        command: isConsulCommand(command)
+          ? serverCommands.atAddress(words, target)
+          : words,
+        maxBytes: MAX_BYTES,
+        isWrite: true,
+      });
+    }
+  }
 }
 
 function noToken(
-  { cluster, namespace, app }: Target,
+  upstream: Upstream,
+  target: Target,
   rights: readonly string[],
-  access?: ConsulAccess,
 ): ContainerResult {
-  const at =
-    access?.at ??
-    `statefulApps.clusters['${cluster}'].consul['${namespace}/${app}']`;
+  const at = settingOf(upstream, target);
   return {
     exitCode: NO_TOKEN,
     stdout: '',

@@ -1,10 +1,13 @@
 import { unsealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
+import { refusalOf } from '../../upstream/consul/refusalOf';
+import { makeChange } from '../../upstream/makeChange';
 import { requireSuccess } from '../../upstream/requireSuccess';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
 import { audited } from '../audited';
 import { GatewayContext } from '../GatewayContext';
+import { snapshotTunnel } from './consulRoute';
 import { contentRequest } from './contentRequest';
 
 /** Gives a server what was saved; its command is never told that a part was the whole. */
@@ -17,7 +20,7 @@ export async function serveLoad(
     context,
     request,
     response,
-    ['data', 'snapshot'],
+    ['data', 'snapshot', 'license'],
   );
   const event = {
     eventId: 'stateful-apps-repair-load',
@@ -26,11 +29,31 @@ export async function serveLoad(
   };
   try {
     await audited(context, request, event, async () => {
+      const { client, tunnels } = context;
+      const route = await upstream();
+      const body = unsealed(request.iterator({ destroyOnReturn: false }));
+      const isSnapshot = content === 'snapshot';
+      const tunnel = isSnapshot && snapshotTunnel(route, target);
+      if (tunnel) {
+        const { end, access, token } = tunnel;
+        const restored = await tunnels.run(end, access, token, api =>
+          makeChange(() =>
+            api({ method: 'PUT', path: ['snapshot'], body }, async answer =>
+              answer.statusCode === 200
+                ? { exitCode: 0, stdout: '', stderr: '' }
+                : refusalOf(answer),
+            ),
+          ),
+        );
+        requireSuccess(restored);
+        return;
+      }
+      const words = serverCommands.load[content](target.dataPath);
       requireSuccess(
-        await runInContainer(context.client, await upstream(), {
+        await runInContainer(client, route, {
           ...container,
-          command: serverCommands.load[content](target.dataPath),
-          stdin: unsealed(request.iterator({ destroyOnReturn: false })),
+          command: isSnapshot ? serverCommands.atAddress(words, target) : words,
+          stdin: body,
           isWrite: true,
         }),
       );

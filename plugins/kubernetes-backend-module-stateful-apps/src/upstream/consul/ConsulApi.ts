@@ -1,5 +1,6 @@
 import { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
+import { RequestBody } from '../exchange';
 
 /** What is asked of Consul's HTTP API. */
 export interface ConsulRequest {
@@ -8,7 +9,7 @@ export interface ConsulRequest {
   /** Below `/v1`, each segment checked by the caller. */
   path: readonly string[];
   query?: Readonly<Record<string, string>>;
-  body?: string;
+  body?: RequestBody;
 }
 
 /** An answer whose body is still to be read. */

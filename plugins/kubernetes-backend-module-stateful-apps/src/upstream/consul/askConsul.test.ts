@@ -32,7 +32,7 @@ describe('askConsul', () => {
       stdout: '',
       stderr: 'lacks operator:write, node:write',
     });
-    expect(JSON.parse(asked[0].body!)).toEqual([
+    expect(JSON.parse(asked[0].body as string)).toEqual([
       { Resource: 'operator', Access: 'write', Segment: '' },
       { Resource: 'key', Access: 'write', Segment: 'stateful-apps/repair' },
       { Resource: 'node', Access: 'write', Segment: '' },

@@ -6,29 +6,37 @@ import { makeChange } from '../makeChange';
 import { readBody } from '../readBody';
 import { markerOf } from '../serverCommands';
 import { checkRights } from './checkRights';
+import { joinAgents, readAgents } from './clientAgents';
 import { ConsulApi, ConsulRequest } from './ConsulApi';
 import { countKeys } from './countKeys';
 import { deleteCatalogNode } from './deleteCatalogNode';
 import { digestRecords } from './digestRecords';
 import { refusalOf } from './refusalOf';
+import { writeKeys } from './writeKeys';
 
 const MAX_BYTES = 64 * 1024;
 
-/** Those that touch files or the process, and need no token. */
-type FileCommand =
-  | 'stage-peers'
-  | 'unstage-peers'
-  | 'read-peers'
-  | 'restart-server'
-  | 'read-disk';
+/** Commands that need the container's files or processes. */
+const CONTAINER_COMMANDS = [
+  'stage-peers',
+  'unstage-peers',
+  'read-peers',
+  'restart-server',
+  'read-disk',
+  'read-pid',
+  'read-restore-facts',
+] as const;
 
 /** What Consul itself is asked to do or to tell. */
-export type ConsulCommand = Exclude<ServerCommand, { command: FileCommand }>;
+type ConsulCommand = Exclude<
+  ServerCommand,
+  { command: (typeof CONTAINER_COMMANDS)[number] }
+>;
 
 export function isConsulCommand(
   command: ServerCommand,
 ): command is ConsulCommand {
-  return !('fence' in command) && command.command !== 'read-disk';
+  return !CONTAINER_COMMANDS.some(name => name === command.command);
 }
 
 /** First as a leader has it that a quorum still follows, then as the server itself does. */
@@ -86,6 +94,12 @@ export async function askConsul(
       return digestRecords(api);
     case 'count-keys':
       return countKeys(api);
+    case 'write-keys':
+      return writeKeys(api, command);
+    case 'join-agents':
+      return joinAgents(api, command.addresses);
+    case 'read-agents':
+      return readAgents(api);
     case 'check-rights':
       return checkRights(api, command.rights);
     default:

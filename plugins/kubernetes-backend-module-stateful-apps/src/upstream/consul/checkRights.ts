@@ -1,4 +1,3 @@
-import { ConsulRight } from '@stateful-apps/backstage-plugin-common';
 import {
   ContainerResult,
   GatewayError,
@@ -17,7 +16,7 @@ const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 /** Asks Consul which of these rights the token lacks. A server tells it without a leader, too. */
 export async function checkRights(
   api: ConsulApi,
-  rights: readonly ConsulRight[],
+  rights: readonly string[],
 ): Promise<ContainerResult> {
   const questions = rights.map(right => {
     const [Resource, Access] = right.split(':');

@@ -7,7 +7,9 @@ import http, { IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
 import { ConsulAccess } from '../../clusters/ConsulAccess';
+import { CredentialUse } from '../../clusters/CredentialSource';
 import { textOf } from '../../clusters/textOf';
+import { TextSetting } from '../../clusters/TextSetting';
 import { ApiServerClient } from '../ApiServerClient';
 import { MemberAnswer, MemberQuestion } from '../askMember';
 import { buildUrl } from '../buildUrl';
@@ -32,7 +34,11 @@ const HIDDEN = '<hidden>';
 const SERVER_NAME = 'server.dc1.consul';
 
 /** A server, by its API. */
-type TunnelEnd = Omit<MemberQuestion, 'app' | 'operation' | 'maxBytes'>;
+export interface TunnelEnd
+  extends Omit<MemberQuestion, 'app' | 'operation' | 'maxBytes'> {
+  /** The Kubernetes credential that opens the port-forward. Default: `probe`. */
+  use?: CredentialUse;
+}
 
 interface Way extends TunnelEnds {
   /** Left out where the server has no TLS. */
@@ -50,12 +56,28 @@ export class MemberTunnels {
 
   constructor(private readonly client: ApiServerClient) {}
 
-  /** Throws nothing but {@link GatewayError}. */
+  /**
+   * Asks with the read token. A cluster that was recreated empty does not know
+   * that token until a restore, so the `snapshotToken` stands in for it.
+   * Throws nothing but {@link GatewayError}.
+   */
   async ask(
     question: MemberQuestion,
     access: ConsulAccess,
   ): Promise<MemberAnswer> {
-    const token = access.token && (await textOf(access.token));
+    const { token, snapshotToken } = access;
+    const answer = await this.#ask(question, access, token ?? snapshotToken);
+    if (!token || !snapshotToken || !isUnknownToken(answer)) return answer;
+    const retried = await this.#ask(question, access, snapshotToken);
+    return isUnknownToken(retried) ? answer : retried;
+  }
+
+  async #ask(
+    question: MemberQuestion,
+    access: ConsulAccess,
+    tokenSetting: TextSetting | undefined,
+  ): Promise<MemberAnswer> {
+    const token = tokenSetting && (await textOf(tokenSetting));
     const { segments: path, query } = memberPaths[question.operation];
     const as = { access, token, agent: this.#agent };
     return this.#exchange(question, as, { path, query }, async response => {
@@ -69,29 +91,51 @@ export class MemberTunnels {
   }
 
   /**
-   * What `use` does with Consul's API by the token that may repair, if any. It has
-   * connections of its own: an idle one may be closed just as it is used again,
-   * and then nobody knows whether a change was made.
+   * Runs `use` against Consul's API with the given token, on connections of its
+   * own: a pooled one may close just as it is reused, which would leave the
+   * outcome of a write unknown. The token is masked in errors.
    */
-  async repair(
+  async use<T>(
     end: TunnelEnd,
     access: ConsulAccess,
-    use: (api: ConsulApi) => Promise<ContainerResult>,
-  ): Promise<ContainerResult> {
-    const token = access.repairToken && (await textOf(access.repairToken));
+    tokenSetting: TextSetting | undefined,
+    use: (api: ConsulApi, token: string | undefined) => Promise<T>,
+  ): Promise<T> {
+    const token = tokenSetting && (await textOf(tokenSetting));
     const agent = new TunnelAgent();
     const as = { access, token, agent };
     try {
-      const { exitCode, stdout, stderr } = await use(
+      return await use(
         ({ path, ...request }, take) =>
           this.#exchange(end, as, { ...request, path: ['v1', ...path] }, take),
+        token,
       );
-      const hide = (text: string) =>
-        token ? text.replaceAll(token, HIDDEN) : text;
-      return { exitCode, stdout: hide(stdout), stderr: hide(stderr) };
+    } catch (error) {
+      if (token && error instanceof GatewayError) {
+        const message = error.message.replaceAll(token, HIDDEN);
+        if (message !== error.message) {
+          throw new GatewayError(error.reason, message);
+        }
+      }
+      throw error;
     } finally {
       agent.destroy();
     }
+  }
+
+  /** Like `use`, for a command: the token is masked in its output too. */
+  run(
+    end: TunnelEnd,
+    access: ConsulAccess,
+    tokenSetting: TextSetting | undefined,
+    command: (api: ConsulApi, token?: string) => Promise<ContainerResult>,
+  ): Promise<ContainerResult> {
+    return this.use(end, access, tokenSetting, async (api, token) => {
+      const { exitCode, stdout, stderr } = await command(api, token);
+      const hide = (text: string) =>
+        token ? text.replaceAll(token, HIDDEN) : text;
+      return { exitCode, stdout: hide(stdout), stderr: hide(stderr) };
+    });
   }
 
   async #exchange<T>(
@@ -108,7 +152,7 @@ export class MemberTunnels {
         accept: '*/*',
         'accept-encoding': 'identity',
         ...(as.token && { 'x-consul-token': as.token }),
-        ...(body !== undefined && {
+        ...((typeof body === 'string' || body instanceof Uint8Array) && {
           'content-length': Buffer.byteLength(body),
         }),
       },
@@ -141,13 +185,13 @@ export class MemberTunnels {
   }
 
   #open(question: TunnelEnd, way: Way): Promise<Duplex> {
-    const { cluster, settings, namespace, pod } = question;
-    const target = { cluster, settings, use: 'probe' as const };
+    const { cluster, settings, namespace, pod, use = 'probe' } = question;
+    const target = { cluster, settings, use };
     return this.client.connected(target, async connection => {
       if (!way.identity) requireSafe(connection, way);
       const stream = await openPodStream(
         connection,
-        { cluster, namespace, pod, port: way.port },
+        { cluster, namespace, pod, port: way.port, use },
         OPEN_TIMEOUT_MS,
       );
       const timer = setTimeout(
@@ -208,6 +252,12 @@ async function wayTo(question: TunnelEnd, access: ConsulAccess): Promise<Way> {
       key: clientCertificate && (await textOf(clientCertificate.key)),
     },
   };
+}
+
+function isUnknownToken({ status, body }: MemberAnswer): boolean {
+  return (
+    status >= 400 && /ACL not found|token does not exist/.test(body.toString())
+  );
 }
 
 function keyOf({ cluster, uid }: TunnelEnd, way: Way): string {

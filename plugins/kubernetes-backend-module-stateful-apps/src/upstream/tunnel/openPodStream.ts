@@ -1,5 +1,6 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { WebSocket } from 'ws';
+import { CredentialUse } from '../../clusters/CredentialSource';
 import { Connection } from '../connectionTo';
 import { failureOf } from '../failureOf';
 import { unreachable } from '../unreachable';
@@ -16,6 +17,8 @@ export interface PodPort {
   namespace: string;
   pod: string;
   port: number;
+  /** The credential to name in errors. Default: `probe`. */
+  use?: CredentialUse;
 }
 
 /**
@@ -25,7 +28,7 @@ export interface PodPort {
  */
 export function openPodStream(
   connection: Connection,
-  { cluster, namespace, pod, port }: PodPort,
+  { cluster, namespace, pod, port, use = 'probe' }: PodPort,
   timeoutMs: number,
 ): Promise<PodStream> {
   const path = ['api', 'v1', 'namespaces', namespace, 'pods', pod];
@@ -45,7 +48,7 @@ export function openPodStream(
       socket.terminate();
     };
     socket.on('unexpected-response', (_request, response) => {
-      failureOf(response, { cluster, use: 'probe' }).then(fail, fail);
+      failureOf(response, { cluster, use }).then(fail, fail);
     });
     socket.on('error', fail);
     socket.once('open', () => {

@@ -1,20 +1,22 @@
-import { cleanText } from '@stateful-apps/backstage-plugin-common';
+import { cleanText, ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import { readArchive } from '../backup/readArchive';
 import { Act, ActionContext } from './ActionContext';
 import { backupNames } from './backupNames';
 import { keep } from './keep';
 import { objectRef } from './objectRef';
 import { PodObject, readPod } from './readPod';
 import { removeRescue } from './removeRescue';
-import { rescuePod } from './rescuePod';
+import { RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
+import { checkRestorePath } from './restorePath';
 import { diskOf, requireRoom } from './room';
 import { runIn } from './runIn';
+import { serversNow } from './serverNow';
 import { targetOf } from './targetOf';
 import { tryFor } from './tryFor';
 
 const START_MS = 120_000;
 const LEAD_MS = 60_000;
-const RAFT_PORT = 8300;
 const MAX_TOLD = 300;
 
 /** What the copy is worth is known once a server has led on it. */
@@ -49,33 +51,94 @@ export const proveCopy: Act<'prove-copy'> = async (action, context) => {
     free: (await diskOf(context, target)).free,
   });
   await gateway.load(target, 'data', data, { signal });
-  const address = `${pod.ip}:${RAFT_PORT}`;
+  if (isEnterprise(action, context)) {
+    const from = targetOf(run.ref, server);
+    const license = gateway.save(from, 'license', { signal });
+    await gateway.load(target, 'license', license, { signal });
+  }
   await runIn(context, target, {
     command: 'stage-peers',
-    peers: [{ id: nodeId, address, non_voter: false }],
+    peers: [{ id: nodeId, address: RESCUE_RAFT_ADDRESS, non_voter: false }],
     fence: hold.fence,
   });
   await context.note(`${name} starts on the copy of ${server.pod}.`);
-  await tryFor(context, LEAD_MS, async () => {
+  const { bytes } = await tryFor(context, LEAD_MS, async () => {
     // By this key a cluster is known that the snapshot was restored into.
     await runIn(context, target, {
       command: 'write-marker',
       marker: 'restored',
       value: run.id,
     });
-    await keep(
+    return keep(
       context,
       { target, content: 'snapshot' },
       { name: backupNames.snapshot(server), expected: 'snapshot' },
     );
   });
+  const meta = await readMeta(context, server);
+  requireLastIndex(context, server, meta.Index);
+  await checkRebuildPath(context, server.pod, bytes + (meta.Size ?? 0));
   return `A server led alone on the copy of ${server.pod}, and gave a consistent snapshot of it.`;
 };
+
+async function readMeta(
+  { backups, hold }: ActionContext,
+  server: ServerPin,
+): Promise<{ Index?: number; Size?: number }> {
+  const name = backupNames.snapshot(server);
+  const snapshot = await backups.read(hold.id, name);
+  if (!snapshot) throw new Error(`${name} was not saved.`);
+  const files = await readArchive(snapshot);
+  return JSON.parse(files.get('meta.json')?.text ?? '{}');
+}
+
+/** A rescue server that ignores the Raft log still starts, from the last snapshot on disk. */
+function requireLastIndex(
+  { run }: ActionContext,
+  { pod, nodeId }: ServerPin,
+  index = 0,
+): void {
+  const { survivors } = run.plan;
+  const { lastIndex } =
+    survivors.find(it => it.nodeId === nodeId) ?? survivors[0];
+  if (index >= lastIndex) return;
+  throw new Error(
+    `The snapshot ends at Raft index ${index}, but ${pod} has entries up to ${lastIndex}. Restoring it would lose them, so no pod was deleted. Recover from the saved copy manually, with the server's own raft_logstore settings.`,
+  );
+}
+
+/** Also checks the empty servers, because they run with the configuration that the new cluster gets. */
+export async function checkRebuildPath(
+  context: Parameters<typeof serversNow>[0] &
+    Parameters<typeof checkRestorePath>[0] & {
+      run: Pick<ActionContext['run'], 'plan'>;
+    },
+  pod: string,
+  snapshotBytes?: number,
+): Promise<void> {
+  const servers = serversNow(context);
+  const target = servers.find(it => it.pod === pod);
+  if (!target) throw new Error(`${pod} does not run at the moment.`);
+  const survivors = new Set(context.run.plan.survivors.map(it => it.name));
+  const successors = servers.filter(
+    it => it !== target && !survivors.has(it.pod),
+  );
+  await checkRestorePath(context, target, { snapshotBytes, successors });
+}
+
+function isEnterprise(
+  { server, image }: Parameters<typeof proveCopy>[0],
+  { inputs }: ActionContext,
+): boolean {
+  const probe = inputs()?.probes.get(server.podUid);
+  const build = probe?.kind === 'consul' ? probe.build : undefined;
+  return /enterprise|[-+]ent\b/.test(`${image} ${build}`);
+}
 
 async function startPod(
   { server, image, rescuePod: name }: Parameters<typeof proveCopy>[0],
   context: ActionContext,
-): Promise<{ uid: string; ip: string }> {
+): Promise<{ uid: string }> {
   const { run, gateway, signal } = context;
   const like = await readPod(context, server.pod);
   if (!like) throw new Error(`${server.pod} was replaced.`);
@@ -89,8 +152,7 @@ async function startPod(
   await gateway.createObject(objectRef(context, 'pods', name), pod, { signal });
   return tryFor(context, START_MS, async () => {
     const now = await readPod(context, name);
-    const ip = now?.status?.podIP;
-    if (now && ip && isRunning(now)) return { uid: now.metadata.uid, ip };
+    if (now && isRunning(now)) return { uid: now.metadata.uid };
     const [container] = now?.status?.containerStatuses ?? [];
     const why = cleanText(container?.state?.waiting?.message ?? '', MAX_TOLD);
     throw new Error(

@@ -7,12 +7,19 @@ export const LABEL_RESCUE = 'stateful-apps.io/rescue';
 const VOLUME = 'data';
 
 /**
- * It waits until its data are there and say that it is alone. Its API listens on
- * loopback only, as Consul's does unless it is told otherwise, and it knows
- * nobody to join. Alone, it has no reason to wait long before it elects itself.
+ * Waits for the data and its `peers.json`, then runs a lone server. It has no
+ * ACLs and no TLS, so every port is on loopback. Connect is off, so that it
+ * does not use the cluster's external CA. Consul 1.15 to 1.19 would open
+ * an empty BoltDB beside a WAL unless they are told to use the WAL.
  */
 const START = `until [ -f "$1/raft/peers.json" ]; do sleep 1; done
-exec consul agent -server -data-dir="$1" -node="$2" -datacenter="$3" -bind="$(hostname -i)" -hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }'`;
+store='disable_update_check = true'
+if [ -d "$1/raft/wal" ] && [ ! -e "$1/raft/raft.db" ]; then store='raft_logstore { backend = "wal" }'; fi
+if [ -f "$1/consul.hclic" ]; then export CONSUL_LICENSE_PATH="$1/consul.hclic"; fi
+exec consul agent -server -data-dir="$1" -node="$2" -datacenter="$3" -bind=127.0.0.1 -hcl="$store" -hcl='connect { enabled = false }' -hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }'`;
+
+/** Where the rescue server's Raft listens. */
+export const RESCUE_RAFT_ADDRESS = '127.0.0.1:8300';
 
 /** A pod that runs as the server's does, on an empty directory, and that no Service and no set takes for one of its own. */
 export function rescuePod(
@@ -21,14 +28,16 @@ export function rescuePod(
     name: string;
     repairId: string;
     image: string;
-    server: ServerPin;
+    server: Pick<ServerPin, 'container' | 'dataPath'>;
     /** The pod of that server. */
     like: PodObject;
     nodeName: string;
     datacenter: string;
+    /** Replaces the start script. Gets the data path, node name and datacenter as $1 to $3. */
+    start?: string;
   },
 ): object {
-  const { server, like, nodeName, datacenter } = options;
+  const { server, like, nodeName, datacenter, start = START } = options;
   const { container, dataPath } = server;
   const its = like.spec.containers.find(({ name }) => name === container);
   return {
@@ -54,13 +63,22 @@ export function rescuePod(
           image: options.image,
           // The next pods of the set have to get it, too.
           imagePullPolicy: its?.imagePullPolicy,
-          command: ['sh', '-c', START, 'sh', dataPath, nodeName, datacenter],
+          command: ['sh', '-c', start, 'sh', dataPath, nodeName, datacenter],
           resources: its?.resources,
           securityContext: its?.securityContext,
-          volumeMounts: [{ name: VOLUME, mountPath: dataPath }],
+          volumeMounts: [
+            { name: VOLUME, mountPath: dataPath },
+            // Consul builds a snapshot in /tmp, which `readOnlyRootFilesystem` would forbid.
+            ...(/^\/tmp\/?$/.test(dataPath)
+              ? []
+              : [{ name: 'tmp', mountPath: '/tmp' }]),
+          ],
         },
       ],
-      volumes: [{ name: VOLUME, emptyDir: {} }],
+      volumes: [
+        { name: VOLUME, emptyDir: {} },
+        { name: 'tmp', emptyDir: {} },
+      ],
     },
   };
 }

@@ -1,8 +1,8 @@
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { Act, ActionContext } from './ActionContext';
 import { backupNames } from './backupNames';
+import { restoreTarget, restoreThrough } from './restorePath';
 import { runIn } from './runIn';
-import { serverNow } from './serverNow';
 import { tryFor } from './tryFor';
 
 /** The cluster is empty until then: a new one may change its leader or restart a server meanwhile. */
@@ -13,14 +13,14 @@ export const restoreSnapshot: Act<'restore-snapshot'> = async (
   { pod },
   context,
 ) => {
-  const { backups, hold, gateway, signal } = context;
+  const { backups, hold } = context;
   const name = provenSnapshot(context);
   await tryFor(context, RESTORE_MS, async () => {
-    const target = serverNow(context, pod);
+    const target = restoreTarget(context, pod);
     if (await isRestored(context, target)) return;
     const snapshot = await backups.read(hold.id, name);
     if (!snapshot) throw new Error(`${name} was not saved.`);
-    await gateway.load(target, 'snapshot', snapshot, { signal });
+    await restoreThrough(context, target, snapshot);
   });
   return `${name} was restored.`;
 };

@@ -3,10 +3,12 @@ import {
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
 import { Act, ActionContext } from './ActionContext';
+import { apiOf } from './apiOf';
 import { atOnce } from './atOnce';
 import { backupNames } from './backupNames';
 import { keep } from './keep';
 import { diskOf, requireRoom, requireRoomToSave } from './room';
+import { runIn } from './runIn';
 import { targetOf } from './targetOf';
 
 /** Copies of the data, and what each server has applied, as far as it gives it. */
@@ -25,6 +27,11 @@ export const saveData: Act<'save-data'> = async ({ servers }, context) => {
     ({ action }) => action?.type === 'recover-peers',
   );
   await atOnce(found, async ({ server, disk }) => {
+    if (isRestarted) {
+      // Fails now, instead of after `peers.json` is in place.
+      const target = targetOf(context.run.ref, server);
+      await runIn(context, target, { command: 'read-pid' });
+    }
     const { bytes } = await saveCopy(server, context);
     requireRoom({
       what: `A snapshot of ${server.pod} may take`,
@@ -43,7 +50,8 @@ export function saveCopy(
   server: ServerPin,
   context: ActionContext,
 ): Promise<RepairBackup> {
-  const target = targetOf(context.run.ref, server);
+  const { nodeId } = server;
+  const target = { ...targetOf(context.run.ref, server), nodeId };
   return keep(
     context,
     { target, content: 'data' },
@@ -58,7 +66,8 @@ async function saveApplied(
   server: ServerPin,
   context: ActionContext,
 ): Promise<void> {
-  const target = targetOf(context.run.ref, server);
+  const { ref } = context.run;
+  const target = { ...targetOf(ref, server), ...apiOf(ref, context.inputs()) };
   try {
     await keep(
       context,

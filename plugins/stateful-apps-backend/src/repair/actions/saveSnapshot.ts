@@ -1,5 +1,6 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Act } from './ActionContext';
+import { apiOf } from './apiOf';
 import { backupNames } from './backupNames';
 import { keep } from './keep';
 import { diskOf, requireRoomToSave } from './room';
@@ -11,7 +12,8 @@ export const saveSnapshot: Act<'save-snapshot'> = async (
   { server },
   context,
 ) => {
-  const target = targetOf(context.run.ref, server);
+  const { ref } = context.run;
+  const target = { ...targetOf(ref, server), ...apiOf(ref, context.inputs()) };
   const name = backupNames.snapshot(server);
   await requireRoomToSave(context, server.pod, await diskOf(context, target));
   try {

@@ -1,14 +1,31 @@
-import { completedSet, PodFacts } from '@stateful-apps/backstage-plugin-common';
+import {
+  completedSet,
+  PodFacts,
+  RepairAction,
+  RepairPlan,
+} from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 import { apiOf } from './apiOf';
+
+/** A plan with one of these actions uses the `snapshotToken` for all of its commands. */
+const RESTORING_ACTIONS: ReadonlyArray<RepairAction['type'] | undefined> = [
+  'restore-snapshot',
+  'restore-backup',
+  'restore-keys',
+];
+
+/** Whether a plan restores data into the cluster. */
+export function isRestoring({ steps }: Pick<RepairPlan, 'steps'>): boolean {
+  return steps.some(({ action }) => RESTORING_ACTIONS.includes(action?.type));
+}
 
 /** The servers that run now, whichever pods they are in; after a rebuild no pin means them. */
 export function serversNow({
   inputs,
   run,
 }: Pick<ActionContext, 'inputs'> & {
-  run: Pick<ActionContext['run'], 'ref'>;
+  run: Pick<ActionContext['run'], 'ref'> & { plan?: RepairPlan };
 }): RepairTarget[] {
   const now = inputs();
   const { data } = (now && completedSet(now))?.app ?? {};
@@ -21,6 +38,7 @@ export function serversNow({
     container: data?.container ?? pod.containers[0].name,
     dataPath: data?.path ?? '/consul/data',
     ...apiOf(run.ref, now),
+    ...(run.plan && isRestoring(run.plan) && { credential: 'snapshot' }),
   }));
 }
 

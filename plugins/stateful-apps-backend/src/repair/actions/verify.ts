@@ -1,3 +1,4 @@
+import { usesAcls } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { Act, ActionContext } from './ActionContext';
@@ -7,7 +8,6 @@ import { lacksAccess } from './lacksAccess';
 import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
 import { runIn } from './runIn';
 import { serversNow } from './serverNow';
-import { setNow } from './setNow';
 import { stillRunning } from './stillRunning';
 import { tryFor } from './tryFor';
 import { UnfinishedError } from './UnfinishedError';
@@ -123,7 +123,8 @@ async function whyUnasked(
   context: ActionContext,
   server: RepairTarget,
 ): Promise<string | undefined> {
-  const hasAcl = setNow(context)?.app.consul?.acl;
+  const inputs = context.inputs();
+  const hasAcl = inputs && usesAcls(inputs);
   if (!hasAcl && server.scheme !== 'https') return undefined;
   if (!(await lacksAccess(context, server))) return undefined;
   return hasAcl ? 'no repairToken is set' : 'no ca is set for Consul’s API';

@@ -40,7 +40,7 @@ export class HeldGateway implements ActingGateway {
 
   async load(
     target: RepairTarget,
-    content: 'data' | 'snapshot',
+    content: 'data' | 'snapshot' | 'license',
     bytes: AsyncIterable<Uint8Array>,
     options?: CallOptions,
   ): Promise<void> {

@@ -35,6 +35,12 @@ function halfWithAcl(): AppInputs {
   return [1, 2].reduce(hideServer, lost);
 }
 
+/** The manifest shows no ACLs; only the running server reports them. */
+function withAclsByEnvFrom(): AppInputs {
+  const app = withApp({ consul: { ...TRAITS, acl: false } });
+  return withProbe(app, 0, probe => ({ ...probe, config: { acl: true } }));
+}
+
 /** The pods take a changed template when they are deleted; those with these ordinals have it. */
 function changedOnDelete(...ordinals: number[]): AppInputs {
   const revision = 'consul-next';
@@ -66,11 +72,9 @@ describe('canFormAgain', () => {
       /No new pod may start on node-1/,
     ],
     [
-      'is behind TLS',
-      withApp({
-        endpoint: { container: 'consul', scheme: 'https', port: 8501 },
-      }),
-      /served by TLS alone/,
+      'has ACLs and no snapshotToken',
+      { ...withAclsByEnvFrom(), hasSnapshotToken: false },
+      /^ACLs are enabled.* Set that token as snapshotToken/,
     ],
     [
       'is one of several datacenters',
@@ -108,6 +112,32 @@ describe('canFormAgain', () => {
       expect(planRepair(onEmptyDir(lost))!.refusedBy).toBeUndefined();
     },
   );
+
+  it('rebuilds behind TLS alone, through the HTTPS port', () => {
+    const { refusedBy, steps } = planRepair(
+      withApp({
+        endpoint: { container: 'consul', scheme: 'https', port: 8501 },
+      }),
+    )!;
+    expect(refusedBy).toBeUndefined();
+    const restore = steps.find(it => it.action?.type === 'restore-snapshot')!;
+    expect(restore.commands[0]).toContain('https://127.0.0.1:8501');
+  });
+
+  it('rebuilds with ACLs and a snapshotToken, and waits while that is unknown', () => {
+    const acls = withAclsByEnvFrom();
+    const { refusedBy, steps } = planRepair({
+      ...acls,
+      hasSnapshotToken: true,
+    })!;
+    expect(refusedBy).toBeUndefined();
+    const restore = steps.find(it => it.action?.type === 'restore-snapshot')!;
+    expect(restore.commands[0]).toMatch(/^{ echo "\$CONSUL_HTTP_TOKEN"; cat /);
+    expect(planRepair(acls)!.guards.at(-1)).toMatchObject({
+      guard: 'CanFormAgain',
+      outcome: 'unknown',
+    });
+  });
 
   it('shows what Kubernetes says of a pod that cannot be made', () => {
     const message =

@@ -1,20 +1,10 @@
 import { evidence } from '../../assess/checks';
 import { execIn } from '../../shell';
-import { RepairFacts } from '../facts';
+import { usesAcls } from '../facts/usesAcls';
 import { changedTemplate } from './changedTemplate';
 import { Guard } from './Guard';
 import { showSet } from './showSet';
 import { whyAway } from './whyAway';
-
-/** Servers that have started since access control was switched on want a token; the one that is left knows nothing of it. */
-function hasAccessControl({ context, consul }: RepairFacts): boolean {
-  return (
-    context.set.app.consul?.acl === true ||
-    consul.views.some(({ probe }) =>
-      probe.errors.some(({ kind }) => kind === 'acl'),
-    )
-  );
-}
 
 /** Asked only where the survivors' data go with their containers. @internal */
 export const canFormAgain: Guard = {
@@ -39,13 +29,24 @@ export const canFormAgain: Guard = {
       command,
     });
     const members = execIn(context.set, survivors[0].name, 'consul members');
-    if (hasAccessControl(found)) {
+    const { inputs } = context;
+    const hasAcls = usesAcls(inputs);
+    const best = inputs.probes.get(survivors[0].pin.podUid);
+    if (hasAcls && best?.kind === 'consul' && best.config?.acl === false) {
       return refuse(
-        'Access control is on: the new cluster would not know the tokens until the data are restored, and restoring needs one. Follow Consul’s guide for a cluster with ACLs.',
+        `Access control is on for new pods, but ${survivors[0].name} runs without ACLs, so its data has no tokens. Disable ACLs in the pod template, recreate the empty pods, and enable ACLs after the repair.`,
       );
     }
+    if (hasAcls && !inputs.hasSnapshotToken) {
+      return {
+        ...refuse(
+          'ACLs are enabled, and a new cluster accepts only its acl.tokens.initial_management token until the restore. Set that token as snapshotToken in statefulApps.clusters[].consul; see docs/consul-access.md.',
+        ),
+        outcome: inputs.hasSnapshotToken === false ? 'fail' : 'unknown',
+      };
+    }
     const { acl, unread = [], readyBy } = app.consul ?? {};
-    if (acl === undefined && unread.length > 0) {
+    if (!hasAcls && acl === undefined && unread.length > 0) {
       return {
         ...refuse(
           `Whether access control is on stands in ${unread.join(
@@ -54,11 +55,6 @@ export const canFormAgain: Guard = {
         ),
         outcome: 'unknown',
       };
-    }
-    if (app.endpoint?.scheme === 'https') {
-      return refuse(
-        'Consul’s API is served by TLS alone, and whether data can be restored through it could only be tried once the old ones are gone. Follow Consul’s guide for a lost quorum.',
-      );
     }
     if (readyBy && podManagementPolicy === 'OrderedReady') {
       return refuse(

@@ -1,6 +1,7 @@
 import { RepairStep } from '../../model';
 import { quote, serverPath } from '../../shell';
 import { RepairFacts } from '../facts';
+import { usesAcls } from '../facts/usesAcls';
 
 /**
  * Every server that may be in the catalog and runs no more, by raft's id, with
@@ -39,10 +40,10 @@ export function mendCatalog(
   endAll: boolean,
 ): RepairStep {
   const servers = formerServers(facts, endAll);
-  const { set } = facts.context;
+  const { set, inputs } = facts.context;
   const path = quote(serverPath(set, pod, 'txn'));
   // The API server's proxy passes on no token.
-  const isOpen = !set.app.consul?.acl;
+  const isOpen = !usesAcls(inputs);
   return {
     sentence: `Take the servers of before out of the catalog${
       isOpen ? '' : ', with a token that has node:write'

@@ -9,7 +9,8 @@ const STAGE =
   'test -f raft/peers.info && cat > raft/peers.new && mv raft/peers.new raft/peers.json && cat raft/peers.json';
 
 /** Consul neither leaves nor can ignore it, also where it is the first process of its container. */
-const END = "sh -c 'kill -QUIT $(pidof consul)'";
+const END =
+  "sh -c 'kill -QUIT $(pidof consul || grep -lx consul /proc/[0-9]*/comm | cut -d/ -f3)'";
 
 /**
  * The lines by which servers are told that they are all there is, and start

@@ -1,12 +1,13 @@
 import { RepairStep } from '../../model';
-import { execIn, quote } from '../../shell';
 import { RepairFacts } from '../facts';
 import { awaitLeader } from './awaitLeader';
 import { awaitVoters } from './awaitVoters';
 import { clients } from './clients';
+import { consulCli, execWithToken } from './consulCli';
 import { snapshotFile } from './fileName';
 import { mendCatalog } from './mendCatalog';
 import { proveCopy, rescuePodOf } from './proveCopy';
+import { clientAgentsOf, reconnectClients } from './reconnectClients';
 import { saveData } from './saveData';
 import { verify } from './verify';
 
@@ -61,9 +62,11 @@ function removeRescue(facts: RepairFacts): RepairStep {
 
 /** The survivor's data are saved and proven, a new cluster forms, and they are restored into it. @internal */
 export function saveAndRebuild(facts: RepairFacts): RepairStep[] {
-  const { set } = facts.context;
+  const { set, inputs } = facts.context;
   const [{ name }] = facts.survivors;
-  const restore = `cat > ${IN_POD} && consul snapshot restore ${IN_POD}`;
+  const restore = `cat > ${IN_POD} && ${consulCli(
+    set,
+  )} snapshot restore ${IN_POD}`;
   return [
     saveData(facts),
     proveCopy(facts),
@@ -72,17 +75,14 @@ export function saveAndRebuild(facts: RepairFacts): RepairStep[] {
     awaitLeader(facts, name, 'A cluster that is empty has a leader.'),
     {
       sentence: 'Restore the snapshot.',
-      commands: [
-        `${execIn(set, name, `sh -c ${quote(restore)}`, true)} < ${snapshotFile(
-          facts,
-        )}`,
-      ],
+      commands: [execWithToken(facts, name, restore, snapshotFile(facts))],
       expects: '“Restored snapshot”, and the keys of before.',
       action: { type: 'restore-snapshot', pod: name },
     },
     mendCatalog(facts, name, true),
     ...clients(facts, 'release-clients'),
     removeRescue(facts),
+    ...reconnectClients(facts, name, clientAgentsOf(inputs)),
     awaitVoters(facts, name),
     verify(facts),
   ];

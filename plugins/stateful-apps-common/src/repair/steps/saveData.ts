@@ -12,11 +12,19 @@ export function saveData(facts: RepairFacts): RepairStep {
     sentence: `Save the data of ${survivors
       .map(({ name }) => name)
       .join(' and ')} outside of the cluster.`,
-    commands: survivors.flatMap(({ name }) => {
+    commands: survivors.flatMap(({ name, nodeId }) => {
       const file = dataFile(facts, name);
       const save = `tar -C ${folder} -czf - raft node-id`;
+      // With a configured `node_id`, Consul writes no such file.
+      const writeId = `cd ${folder} && { test -e node-id || printf %s ${quote(
+        nodeId,
+      )} > node-id; }`;
       return [
-        `${execIn(set, name, save)} > ${file}`,
+        `${execIn(set, name, `sh -c ${quote(writeId)}`)} && ${execIn(
+          set,
+          name,
+          save,
+        )} > ${file}`,
         `tar -tzf ${file} | grep node-id`,
       ];
     }),

@@ -1,6 +1,8 @@
 import { RepairStep } from '../../model';
 import { execIn } from '../../shell';
 import { RepairFacts } from '../facts';
+import { usesAcls } from '../facts/usesAcls';
+import { consulCli } from './consulCli';
 
 const KEY = 'stateful-apps/repaired';
 
@@ -16,7 +18,7 @@ export function verify({ context, survivors }: RepairFacts): RepairStep {
     role === 'replica' ? [name] : [],
   );
   const kv = (pod: string, words: string) =>
-    execIn(set, pod, `consul kv ${words}`);
+    execIn(set, pod, `${consulCli(set)} kv ${words}`);
   const onEach = (command: string) =>
     `for pod in ${pods.join(' ')}; do ${command}; done`;
   const [{ name }] = survivors;
@@ -24,7 +26,7 @@ export function verify({ context, survivors }: RepairFacts): RepairStep {
   const read = kv('$pod', `get -stale ${KEY}`);
   return {
     sentence: `Write and read with every server, and compare their records.${whoDoes(
-      set.app.consul?.acl === true,
+      usesAcls(inputs),
       set.app.endpoint?.scheme === 'https',
     )}`,
     commands: [

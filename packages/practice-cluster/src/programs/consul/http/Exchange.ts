@@ -164,7 +164,8 @@ export class Exchange {
     return false;
   }
 
-  private token(): string {
+  /** The secret that the request carries; empty if none. */
+  token(): string {
     const headers = new Map(
       Object.entries(this.request.headers).map(([name, value]) => [
         name.toLowerCase(),

@@ -29,6 +29,22 @@ export function aclList(exchange: Exchange): void {
   });
 }
 
+/** `GET /v1/acl/token/self`. @public */
+export function aclTokenSelf(exchange: Exchange): void {
+  if (!exchange.agent.config.acl.enabled) {
+    exchange.text(401, 'ACL support disabled');
+    return;
+  }
+  exchange.withReader(({ raft }) => {
+    if (!raft) return;
+    const own = listOf('tokens', raft.data).find(
+      token => 'SecretID' in token && token.SecretID === exchange.token(),
+    );
+    if (own) exchange.json(own);
+    else exchange.text(403, 'ACL not found');
+  });
+}
+
 function listOf(path: string, { managementTokens, aclIndex }: StateData) {
   const indexes = { CreateIndex: aclIndex, ModifyIndex: aclIndex };
   if (path.endsWith('roles')) return [];

@@ -1,8 +1,9 @@
 import { ProxyRequest, ProxyResponse } from '../../../types';
 import type { Agent } from '../Agent';
 import { aclAuthorize } from './aclAuthorize';
-import { aclList } from './aclList';
+import { aclList, aclTokenSelf } from './aclList';
 import { agentForceLeave } from './agentForceLeave';
+import { agentJoin } from './agentJoin';
 import { agentLeave } from './agentLeave';
 import { agentMembers } from './agentMembers';
 import { agentSelf } from './agentSelf';
@@ -77,6 +78,8 @@ const ROUTES: readonly Route[] = [
     pattern: /^\/v1\/catalog\/deregister$/,
     methods: { PUT: catalogDeregister },
   },
+  { pattern: /^\/v1\/agent\/join\/[^/]+$/, methods: { PUT: agentJoin } },
+  { pattern: /^\/v1\/acl\/token\/self$/, methods: { GET: aclTokenSelf } },
   { pattern: /^\/v1\/txn$/, methods: { PUT: txn } },
   {
     pattern: /^\/v1\/acl\/(tokens|policies|roles)$/,

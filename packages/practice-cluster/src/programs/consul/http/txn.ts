@@ -1,4 +1,5 @@
 import { CatalogNode, StateCommand, StateData } from '../raft/StateData';
+import { ServerPeer } from '../ServerPeer';
 import { Exchange } from './Exchange';
 import { nodeJson } from './nodeJson';
 import { readJson } from './readJson';
@@ -8,20 +9,37 @@ interface NodeOperation {
   Node: { ID?: string; Node?: string; ModifyIndex?: number };
 }
 
+interface KeyOperation {
+  Verb: 'set' | 'delete';
+  Key: string;
+  Value?: string | null;
+  Flags?: number;
+}
+
+const MAX_OPERATIONS = 64;
+const MAX_BYTES = 512 * 1024;
+
 /**
  * `PUT /v1/txn` with operations on nodes: `get`, `delete` and `delete-cas`, all
  * of them or none. What is deleted is meant by its name, whoever has it; only
- * `get` looks at the id.
+ * `get` looks at the id. On keys it supports `set` and `delete`.
  *
  * @public
  */
 export function txn(exchange: Exchange): void {
   const body = readJson(exchange);
   if (body === undefined) return;
+  if (Array.isArray(body) && body.every(isKeyOperation)) {
+    changeKeys(
+      exchange,
+      body.map(({ KV }) => KV),
+    );
+    return;
+  }
   if (!Array.isArray(body) || body.some(({ Node }) => !Node?.Node)) {
     exchange.text(
       400,
-      'Failed to parse body: here a transaction is a list of operations on nodes',
+      'Failed to parse body: here a transaction is a list of operations on nodes, or of set and delete on keys',
     );
     return;
   }
@@ -50,18 +68,51 @@ export function txn(exchange: Exchange): void {
       .map(({ Node }): StateCommand => {
         return { kind: 'deregister', name: Node.Node! };
       });
-    const next = () => {
-      const command = commands.shift();
-      if (!command) {
-        exchange.json({ Results: results, Errors: null });
-        return;
-      }
-      raft.apply(command, outcome => {
-        if (outcome !== 'no-leader') next();
-        else exchange.text(500, 'leadership lost while committing log');
-      });
-    };
-    next();
+    applyAll(exchange, raft, commands, results);
+  });
+}
+
+function isKeyOperation(operation: any): operation is { KV: KeyOperation } {
+  return ['set', 'delete'].includes(operation?.KV?.Verb) && !!operation.KV.Key;
+}
+
+function changeKeys(exchange: Exchange, operations: KeyOperation[]): void {
+  const { length } = exchange.request.body;
+  if (length > MAX_BYTES || operations.length > MAX_OPERATIONS) {
+    exchange.text(
+      413,
+      length > MAX_BYTES
+        ? `Request body(${length} bytes) too large, max size: ${MAX_BYTES} bytes.`
+        : `Transaction contains too many operations (${operations.length} > ${MAX_OPERATIONS})`,
+    );
+    return;
+  }
+  const commands = operations.map(
+    ({ Verb, Key: key, Value, Flags: flags = 0 }): StateCommand =>
+      Verb === 'set'
+        ? { kind: 'kv-set', key, value: Value ?? '', flags }
+        : { kind: 'kv-delete', key, recurse: false },
+  );
+  exchange.withLeader(({ raft }) => {
+    if (!exchange.mayOrRefuse('key:write') || !raft) return;
+    applyAll(exchange, raft, commands, []);
+  });
+}
+
+/** Each command is a log entry of its own here; Consul writes one entry for all. */
+function applyAll(
+  exchange: Exchange,
+  raft: NonNullable<ServerPeer['raft']>,
+  [command, ...rest]: StateCommand[],
+  results: object[],
+): void {
+  if (!command) {
+    exchange.json({ Results: results, Errors: null });
+    return;
+  }
+  raft.apply(command, outcome => {
+    if (outcome !== 'no-leader') applyAll(exchange, raft, rest, results);
+    else exchange.text(500, 'leadership lost while committing log');
   });
 }
 

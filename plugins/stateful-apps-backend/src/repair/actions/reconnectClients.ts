@@ -1,0 +1,82 @@
+import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
+import { OvertakenError } from '../journal';
+import { Act, ActionContext } from './ActionContext';
+import { restoreTarget } from './restorePath';
+import { runIn } from './runIn';
+import { tryFor } from './tryFor';
+import { UnfinishedError } from './UnfinishedError';
+
+/**
+ * An agent accepts a server's name at a new address 30 s after it saw the old
+ * one fail, and syncs its services at least once a minute in small clusters.
+ */
+const RECONNECT_MS = 150_000;
+
+/** Joins per attempt. Gossip spreads from these agents to the others. */
+const BATCH = 16;
+
+const MAX_NAMED = 10;
+
+export const reconnectClients: Act<'reconnect-clients'> = (
+  { pod, agents },
+  context,
+) => reconnectAgents(context, pod, agents);
+
+/**
+ * Has the server in `pod` join these client agents, and waits until each has
+ * registered itself in the catalog.
+ *
+ * @returns a sentence with their number.
+ * @throws UnfinishedError that names the agents that are not connected.
+ */
+export async function reconnectAgents(
+  context: ActionContext,
+  pod: string,
+  agents: readonly ClientAgent[],
+): Promise<string> {
+  let missing = [...agents];
+  let problem = '';
+  const attempt = async () => {
+    const target = restoreTarget(context, pod);
+    const listed = await runIn(context, target, { command: 'read-agents' });
+    const connected = new Set<string>(JSON.parse(listed));
+    missing = missing.filter(({ name }) => !connected.has(name));
+    if (missing.length === 0) return true;
+    // Rotate, so that unreachable agents do not keep the others waiting.
+    const batch = missing.slice(0, BATCH);
+    missing = [...missing.slice(BATCH), ...batch];
+    const addresses = batch.map(({ address }) => address);
+    await runIn(context, target, { command: 'join-agents', addresses });
+    return false;
+  };
+  try {
+    await tryFor(context, RECONNECT_MS, async () => {
+      const isDone = await attempt().catch((error: Error) => {
+        problem = ` Last error: ${error.message}`;
+        throw error;
+      });
+      if (isDone) return;
+      problem = '';
+      throw new Error('Client agents are still missing.');
+    });
+  } catch (error) {
+    context.signal.throwIfAborted();
+    if (error instanceof OvertakenError) throw error;
+  }
+  const count = `Client agents reconnected: ${
+    agents.length - missing.length
+  } of ${agents.length}.`;
+  if (missing.length === 0) return count;
+  throw new UnfinishedError(
+    `${count} Not registered in the catalog: ${namesOf(
+      missing,
+    )}. Restart each of these agents that still runs.${problem}`,
+  );
+}
+
+function namesOf(agents: readonly ClientAgent[]): string {
+  const names = agents.map(({ name }) => cleanText(name, 100)).sort();
+  const more = names.length - MAX_NAMED;
+  const named = names.slice(0, MAX_NAMED).join(', ');
+  return more > 0 ? `${named} and ${more} more` : named;
+}

@@ -1,0 +1,102 @@
+import { cleanText } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairTarget,
+  RestoreFacts,
+} from '@stateful-apps/backstage-plugin-node';
+import { ActionContext } from './ActionContext';
+import { requireRoom } from './room';
+import { serverNow } from './serverNow';
+
+const MAX_MESSAGE_LENGTH = 600;
+
+type Caller = {
+  gateway: Pick<ActionContext['gateway'], 'run'>;
+  signal?: AbortSignal;
+};
+
+/**
+ * The server that runs in `pod` now, addressed with the `snapshotToken`: a new
+ * cluster knows no other token until the restore.
+ *
+ * @throws Error if the pod does not run.
+ */
+export function restoreTarget(
+  context: ActionContext,
+  pod: string,
+): RepairTarget {
+  return { ...serverNow(context, pod), credential: 'snapshot' };
+}
+
+/**
+ * Proves that a snapshot can be restored through this server: address, port,
+ * TLS, token, tools and temp space. Changes nothing, and needs no leader.
+ *
+ * @throws Error that names the cause and the fix.
+ */
+export async function checkRestorePath(
+  context: Caller,
+  target: RepairTarget,
+  options: {
+    /** The temp space that the restore needs: the archive plus its `state.bin`. */
+    snapshotBytes?: number;
+    /** Whether the token with this AccessorID is in the snapshot, and so survives the restore. */
+    snapshotHasToken?: (accessorId: string) => boolean | Promise<boolean>;
+    /** Empty servers that started after `target`. Their configuration is the one that a new cluster gets. */
+    successors?: readonly RepairTarget[];
+  } = {},
+): Promise<void> {
+  const { snapshotBytes, snapshotHasToken, successors = [] } = options;
+  const servers = [target, ...successors];
+  const facts = await Promise.all(
+    servers.map(server => readFacts(context, server, server !== target)),
+  );
+  for (const [index, { tempFreeBytes }] of facts.entries()) {
+    requireRoom({
+      what: 'Restoring the snapshot takes',
+      wanted: snapshotBytes,
+      where: `in the temp directory of ${servers[index].pod}`,
+      free: tempFreeBytes,
+    });
+  }
+  const [{ token }, ...others] = facts;
+  if (!token) return;
+  const newer = others.flatMap(it => it.token?.isConfigured ?? []);
+  const isRecreated =
+    newer.length > 0
+      ? newer.every(Boolean)
+      : token.isConfigured ?? token.isInitial;
+  if (isRecreated) return;
+  if (token.accessorId && (await snapshotHasToken?.(token.accessorId))) return;
+  throw new Error(
+    `snapshotToken of ${token.setting} is not the servers' acl.tokens.initial_management token, so Consul would stop accepting it halfway. Set snapshotToken to that token, or configure this one as initial_management; see docs/consul-access.md.`,
+  );
+}
+
+/**
+ * Replaces all of the cluster's data with a snapshot, in one attempt. An error
+ * can arrive after the data was replaced: check before trying again.
+ */
+export function restoreThrough(
+  { gateway, signal }: ActionContext,
+  target: RepairTarget,
+  snapshot: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  return gateway.load(target, 'snapshot', snapshot, { signal });
+}
+
+async function readFacts(
+  { gateway, signal }: Caller,
+  server: RepairTarget,
+  isEmpty: boolean,
+): Promise<RestoreFacts> {
+  const { exitCode, stdout, stderr } = await gateway.run(
+    server,
+    { command: 'read-restore-facts', isEmpty },
+    { signal },
+  );
+  if (exitCode === 0) return JSON.parse(stdout);
+  const reason = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
+  throw new Error(
+    `A snapshot cannot be restored through ${server.pod}. ${reason}`,
+  );
+}
