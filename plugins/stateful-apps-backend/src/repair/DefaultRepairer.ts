@@ -6,8 +6,10 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
+  BackupView,
   describeRepair,
   planRepair,
+  planRestore,
   RepairApproval,
   RepairBackupsView,
   RepairPlan,
@@ -15,10 +17,12 @@ import {
   RepairRequest,
   RepairRun,
   RepairsView,
+  RestoreRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
+import { RestoreSource } from '../backups/types';
 import { Clock, isoTime } from '../clock';
 import { Interest } from '../probe';
 import { AppLookup, ClusterDirectory } from '../state';
@@ -49,6 +53,7 @@ export class DefaultRepairer implements Repairer {
   readonly #interest: Interest;
   readonly #journal: RepairJournal;
   readonly #backups: RepairBackups;
+  readonly #restoreSource?: RestoreSource;
   readonly #gateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
   readonly #executor: Pick<RepairExecutor, 'wake'>;
   readonly #timeline: Pick<TimelineKeeper, 'record'>;
@@ -62,6 +67,7 @@ export class DefaultRepairer implements Repairer {
     interest: Interest;
     journal: RepairJournal;
     backups: RepairBackups;
+    restoreSource?: RestoreSource;
     repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
     executor: Pick<RepairExecutor, 'wake'>;
     timeline: Pick<TimelineKeeper, 'record'>;
@@ -74,6 +80,7 @@ export class DefaultRepairer implements Repairer {
     this.#interest = options.interest;
     this.#journal = options.journal;
     this.#backups = options.backups;
+    this.#restoreSource = options.restoreSource;
     this.#gateway = options.repairGateway;
     this.#executor = options.executor;
     this.#timeline = options.timeline;
@@ -81,8 +88,12 @@ export class DefaultRepairer implements Repairer {
     this.#clock = options.clock;
   }
 
-  async plan(ref: AppRef, request: RepairRequest): Promise<RepairPlanView> {
-    const plan = await this.#planNow(ref, request);
+  async plan(
+    ref: AppRef,
+    request: RepairRequest,
+    call: RepairCall,
+  ): Promise<RepairPlanView> {
+    const plan = await this.#planNow(ref, request, call);
     return {
       ...plan,
       id: planIdOf(plan),
@@ -101,7 +112,7 @@ export class DefaultRepairer implements Repairer {
     // Its plan is another one as soon as it has changed something itself.
     const before = await this.#journal.find(ref, id);
     if (before) return requireSameApproval(before, approved);
-    const plan = await this.#approvedPlan(ref, approval);
+    const plan = await this.#approvedPlan(ref, approval, call);
     const run: RepairRun = {
       id,
       ref,
@@ -170,8 +181,9 @@ export class DefaultRepairer implements Repairer {
   async #approvedPlan(
     ref: AppRef,
     approval: RepairApproval,
+    call: RepairCall,
   ): Promise<RepairPlan> {
-    const plan = await this.#planNow(ref, approval.request);
+    const plan = await this.#planNow(ref, approval.request, call);
     const name = stringifyAppRef(ref);
     const refusal = refusalOf(plan);
     requireFresh(ref, plan, approval, this.#clock.now());
@@ -190,11 +202,18 @@ export class DefaultRepairer implements Repairer {
     return plan;
   }
 
-  async #planNow(ref: AppRef, request: RepairRequest): Promise<RepairPlan> {
+  async #planNow(
+    ref: AppRef,
+    request: RepairRequest,
+    call: RepairCall,
+  ): Promise<RepairPlan> {
     const inputs = this.#apps.inputsOf(ref);
     // Servers that somebody looks at are asked more often.
     this.#interest.touch(ref);
-    const plan = planRepair(await this.#leases.addTo(inputs, request), request);
+    const plan =
+      request.repair === 'restore'
+        ? planRestore(inputs, request, await this.#backupOf(ref, request, call))
+        : planRepair(await this.#leases.addTo(inputs, request), request);
     if (plan) return plan;
     throw new NotFoundError(
       request.repair === 'quorum'
@@ -205,6 +224,20 @@ export class DefaultRepairer implements Repairer {
             ref,
           )}: it makes no sense for this app.`,
     );
+  }
+
+  /** Checks the caller's access to the backup for the plan, and again for the approval. */
+  #backupOf(
+    ref: AppRef,
+    { backup }: RestoreRequest,
+    { credentials }: RepairCall,
+  ): Promise<BackupView> {
+    if (!this.#restoreSource) {
+      throw new NotAllowedError(
+        'Backups are disabled, so there is nothing to restore. Set `statefulApps.backups.enabled` and `permission.enabled` to `true`.',
+      );
+    }
+    return this.#restoreSource.resolveBackup(ref, backup, credentials);
   }
 
   #userOf({ credentials }: RepairCall): string {

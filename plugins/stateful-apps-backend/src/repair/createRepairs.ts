@@ -28,5 +28,6 @@ export function createRepairs(options: Given) {
   const tools = { ...options, journal, backups, decide };
   const executor = new RepairExecutor(tools);
   const memories: Memory[] = [journal, { prune: () => backups.prune() }];
-  return { journal, backups, executor, leases, memories };
+  const { restoreSource } = options;
+  return { journal, backups, restoreSource, executor, leases, memories };
 }

@@ -21,6 +21,38 @@ const member = z
     'must be the name of a member, as "consul members" tells them',
   );
 
+/** The keys of a restore travel in the URL of its plan. */
+const MAX_KEYS = 100;
+
+/** Not trimmed: a restore must change exactly the keys that the comparison showed. */
+const key = z.string().min(1, 'must not be empty').max(2048);
+
+const restore = z
+  .object({
+    repair: z.literal('restore'),
+    backup: z
+      .string('must be the ID of a backup')
+      .trim()
+      .regex(/^\w[\w.-]{0,99}$/, 'must be the ID of a backup'),
+    keys: z
+      .array(key)
+      .min(1, 'must name a key; omit it to restore all data')
+      .max(
+        MAX_KEYS,
+        `must have at most ${MAX_KEYS} keys; use a prefix for more`,
+      )
+      // The plan's ID must not depend on the order of the selection.
+      .transform(keys => [...new Set(keys)].sort())
+      .optional(),
+    prefix: key.optional(),
+    safetyBackup: z.literal('skip').optional(),
+  })
+  .strict()
+  .refine(({ keys, prefix }) => !keys || prefix === undefined, {
+    path: ['prefix'],
+    message: 'cannot be combined with keys',
+  });
+
 /** @param count - how a number is written. */
 function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
   const ordinal = count.refine(it => it <= 2_147_483_647, 'is no ordinal');
@@ -47,6 +79,7 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
       .object({ repair: z.enum(['free-rollout', 'restart', 'roll-back']) })
       .strict(),
     z.object({ repair: z.literal('scale'), replicas }).strict(),
+    restore,
   ]);
 }
 

@@ -9,6 +9,7 @@ import {
   RepairRun,
   RepairsView,
   statefulAppsAppReadPermission,
+  statefulAppsBackupRestorePermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
@@ -58,6 +59,9 @@ export class AuthorizedRepairer implements Repairer {
     call: RepairCall,
   ): Promise<RepairRun> {
     await this.#requireMay(EXECUTE, ref, call);
+    if (approval.request.repair === 'restore') {
+      await this.#requireMay(statefulAppsBackupRestorePermission, ref, call);
+    }
     return this.#inner.start(ref, approval, call);
   }
 

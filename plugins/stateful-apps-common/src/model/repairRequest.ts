@@ -11,6 +11,7 @@
  * - `recreate-claim`: a claim that is gone or lost is made anew.
  * - `free-rollout`: a roll-out that a broken pod holds up goes on.
  * - `restart`, `scale`, `roll-back`: what kubectl does, through the forecast.
+ * - `restore`: restores a backup. It waits for a leader.
  *
  * @public
  */
@@ -27,7 +28,21 @@ export type RepairRequest =
       ordinal: number;
     }
   | { repair: 'free-rollout' | 'restart' | 'roll-back' }
-  | { repair: 'scale'; replicas: number };
+  | { repair: 'scale'; replicas: number }
+  | RestoreRequest;
+
+/** Restores a whole backup, or only `keys` or the keys under `prefix`. @public */
+export interface RestoreRequest {
+  repair: 'restore';
+  /** ID of the backup. */
+  backup: string;
+  /** A selected key that the backup lacks is deleted. */
+  keys?: string[];
+  /** Keys under the prefix that the backup lacks are deleted. */
+  prefix?: string;
+  /** Restores without a safety backup, so the restore cannot be undone. */
+  safetyBackup?: 'skip';
+}
 
 /** @public */
 export type RepairKind = RepairRequest['repair'];

@@ -26,10 +26,27 @@ export interface RepairNote {
    * - `peers-unstaged`: no server read its `peers.json`, and removal has begun.
    * - `restore-verified`: every server has the restored data.
    * - `interrupted`: the backend crashed or lost its lock during the step.
+   * - `safety-backup-taken`, `safety-backup-failed`: the result of the backup before a restore.
+   * - `restore-sent`: a backup is about to be sent to Consul.
+   * - `restore-abandoned`: the restore did not take effect and is not retried.
+   * - `backup-refused`: the backup failed verification, or Consul refused it.
    */
-  code?: 'peers-staged' | 'peers-unstaged' | 'restore-verified' | 'interrupted';
+  code?:
+    | 'peers-staged'
+    | 'peers-unstaged'
+    | 'restore-verified'
+    | 'interrupted'
+    | 'safety-backup-taken'
+    | 'safety-backup-failed'
+    | 'restore-sent'
+    | 'restore-abandoned'
+    | 'backup-refused';
   /** It tells of data that are lost by the step. */
   isLoss?: true;
+  /** With `safety-backup-taken`: the ID of the backup. */
+  backup?: string;
+  /** With `restore-sent`: the highest Raft index that the cluster was known to have committed. */
+  index?: number;
 }
 
 /** What became of one step so far. @public */
@@ -64,6 +81,12 @@ export interface RepairRun {
   endedAt?: string;
   /** Whether it is to end before its next step. */
   isCancelled: boolean;
+  /** ID of the backup that a restore took first. To undo the restore, repeat its request with this backup. */
+  safetyBackup?: string;
+  /** Set if a restore stopped because its safety backup failed. */
+  isSafetyBackupFailed?: true;
+  /** Set if a restore stopped because the backup failed verification or Consul refused it. */
+  isBackupRefused?: true;
 }
 
 /** Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`. @public */
@@ -81,6 +104,8 @@ export interface RepairApproval {
   acceptsLoss: boolean;
   /** Whether that person accepts a survivor that is stale; asked for only where the plan's loss says that it is. */
   acceptsStaleSurvivor?: boolean;
+  /** Confirms the restore of a backup of another app or owner. Required if the plan has `loss.isForeignBackup`. */
+  acceptsForeignBackup?: boolean;
   reason: string;
 }
 

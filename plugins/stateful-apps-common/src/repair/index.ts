@@ -1,5 +1,6 @@
 export * from './consulRightsOf';
 export * from './describeRun';
+export * from './facts/usesAcls';
 export * from './lossOfRun';
 export * from './moves/isForwardOnly';
 export * from './nameRepair';
@@ -7,4 +8,5 @@ export * from './nextMove';
 export * from './nodesToHear';
 export * from './offerRepairs';
 export * from './planRepair';
+export * from './restore/planRestore';
 export * from './whyNoConsent';

@@ -19,6 +19,8 @@ export function lossOfRun(run: RepairRun): string {
       ? 'Nothing is lost so far: no step that could lose data has begun.'
       : 'The repair lost nothing: it ended before any step that could lose data.';
   }
+  // A restore discards data by design, and the Raft log does not count it.
+  if (run.request.repair === 'restore') return loss.sentence;
   const known = [
     ...(loss.atLeast > 0 ? [`At least ${count(loss.atLeast)} lost.`] : []),
     ...seenLost(run),

@@ -1,4 +1,5 @@
 import { AppRef, RepairRequest } from '../model';
+import { describeSelection } from './restore/selection';
 
 /**
  * What was asked for, in a few words that can follow "Repair:" and begin no
@@ -33,6 +34,10 @@ export function nameRepair(
       return `change the size to ${request.replicas}`;
     case 'roll-back':
       return 'go back to the revision before';
+    case 'restore':
+      return `restore ${describeSelection(request)} from backup ${
+        request.backup
+      }`;
     default:
       return (request satisfies never as RepairRequest).repair;
   }

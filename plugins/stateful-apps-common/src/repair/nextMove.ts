@@ -15,6 +15,7 @@ import {
   unfinishedWork,
   whoReturned,
 } from './moves';
+import { nextRestoreMove } from './restore/nextRestoreMove';
 
 /** No action takes longer; one without an outcome by then will not have one. */
 const ACTION_MS = 10 * 60_000;
@@ -47,6 +48,9 @@ export function nextMove(
   inputs: AppInputs | undefined,
   workedMs = Infinity,
 ): RepairMove {
+  if (run.request.repair === 'restore') {
+    return nextRestoreMove(run, run.request, inputs, workedMs);
+  }
   const step = run.steps.findIndex(
     it => !it.outcome || it.outcome === 'failed',
   );

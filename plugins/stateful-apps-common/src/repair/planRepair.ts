@@ -8,13 +8,15 @@ import { planSmall } from './small';
  *
  * Pure; does not throw.
  *
- * @returns `undefined` where the request makes no sense for this app.
+ * @returns `undefined` where the request makes no sense for this app, and for a
+ * restore, which `planRestore` plans from its backup.
  * @public
  */
 export function planRepair(
   inputs: AppInputs,
   request: RepairRequest = { repair: 'quorum' },
 ): RepairPlan | undefined {
+  if (request.repair === 'restore') return undefined;
   return request.repair === 'quorum'
     ? planQuorum(inputs)
     : planSmall(inputs, request);

@@ -13,7 +13,7 @@ export function whyNoConsent(
   { loss }: Pick<RepairPlan, 'loss'>,
   approval: Pick<
     RepairApproval,
-    'name' | 'acceptsLoss' | 'acceptsStaleSurvivor'
+    'name' | 'acceptsLoss' | 'acceptsStaleSurvivor' | 'acceptsForeignBackup'
   >,
 ): string | undefined {
   if (approval.name !== name) {
@@ -21,6 +21,9 @@ export function whyNoConsent(
   }
   if (!approval.acceptsLoss) {
     return 'A repair begins once what the plan says is lost has been accepted.';
+  }
+  if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {
+    return 'The backup belongs to another app or owner. Confirm that with `acceptsForeignBackup`.';
   }
   return loss?.isSurvivorStale && !approval.acceptsStaleSurvivor
     ? 'A later leader wrote what no server that is left has: the repair begins once that has been accepted, too, by acceptsStaleSurvivor.'

@@ -5,6 +5,7 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { RestoreSource } from '../../backups/types';
 import { Clock } from '../../clock';
 import { RepairBackups } from '../backup';
 import { RepairHold } from '../journal';
@@ -20,6 +21,8 @@ export interface ActionContext {
   hold: RepairHold;
   gateway: ActingGateway;
   backups: RepairBackups;
+  /** The stored backups that a restore reads. Absent if backups are disabled. */
+  restoreSource?: RestoreSource;
   /** The app as it is seen at this moment. */
   inputs: () => AppInputs | undefined;
   clock: Clock;
@@ -28,7 +31,7 @@ export interface ActionContext {
   /** Tells what was done or seen in between. */
   note: (
     text: string,
-    about?: Pick<RepairNote, 'code' | 'isLoss'>,
+    about?: Omit<RepairNote, 'at' | 'text'>,
   ) => Promise<void>;
 }
 

@@ -1,4 +1,9 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { checkRestore, takeSafetyBackup } from '../restore/prepare';
+import { reconcileNodes } from '../restore/reconcileNodes';
+import { restoreBackup } from '../restore/restoreBackup';
+import { restoreKeys } from '../restore/restoreKeys';
+import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
 import { Act, ActionContext } from './ActionContext';
 import { forceLeave, removePeer, transferLeader } from './askOperator';
 import { changeSet } from './changeSet';
@@ -6,6 +11,7 @@ import { deleteClaim } from './deleteClaim';
 import { deletePods } from './deletePods';
 import { mendCatalog } from './mendCatalog';
 import { proveCopy } from './proveCopy';
+import { reconnectClients } from './reconnectClients';
 import { recoverPeers } from './recoverPeers';
 import { removeRescue } from './removeRescue';
 import { restoreSnapshot } from './restoreSnapshot';
@@ -24,12 +30,20 @@ const ACTIONS: { [T in RepairAction['type']]: Act<T> } = {
   'delete-pods': deletePods,
   'restore-snapshot': restoreSnapshot,
   'mend-catalog': mendCatalog,
+  'reconnect-clients': reconnectClients,
   'remove-rescue': removeRescue,
   'remove-peer': removePeer,
   'force-leave': forceLeave,
   'transfer-leader': transferLeader,
   'delete-claim': deleteClaim,
   'change-set': changeSet,
+  'check-restore': checkRestore,
+  'safety-backup': takeSafetyBackup,
+  'restore-backup': restoreBackup,
+  'restore-keys': restoreKeys,
+  'verify-restore': verifyRestore,
+  'accept-loss': acceptLoss,
+  'reconcile-nodes': reconcileNodes,
   await: async () => 'Nothing was to be done.',
   verify,
 };

@@ -36,6 +36,7 @@ export interface RepairTools {
   journal: RepairJournal;
   gateway: RepairGateway;
   backups: RepairBackups;
+  restoreSource?: ActionContext['restoreSource'];
   inputs: InputsSource;
   leases: Pick<NodeLeases, 'addTo'>;
   interest: Interest;
@@ -269,7 +270,7 @@ export class RepairRunner {
     step: number,
     note: ActionContext['note'],
   ): ActionContext {
-    const { gateway, backups, inputs, clock } = this.#tools;
+    const { gateway, backups, restoreSource, inputs, clock } = this.#tools;
     return {
       run,
       isRepeated: run.steps[step].startedAt !== undefined,
@@ -278,6 +279,7 @@ export class RepairRunner {
         this.#inJournal(this.#lock.confirm()),
       ),
       backups,
+      restoreSource,
       inputs: () => inputs.inputsOf(this.#ref),
       clock,
       signal: this.#signal,

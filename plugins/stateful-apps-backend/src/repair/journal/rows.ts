@@ -67,6 +67,9 @@ export function toRow(run: RepairRun): Partial<RepairRow> {
 
 export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
   const plan: RepairPlan = JSON.parse(row.plan);
+  const stepRuns = plan.steps.map((_, index) =>
+    toStepRun(steps.find(({ step }) => step === index)),
+  );
   return {
     id: row.id,
     ref: appColumns(row),
@@ -75,14 +78,29 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
     plan,
     state: row.state,
     ...(row.why && { why: row.why }),
-    steps: plan.steps.map((_, index) =>
-      toStepRun(steps.find(({ step }) => step === index)),
-    ),
+    steps: stepRuns,
     approvedBy: row.approved_by,
     reason: row.reason,
     approvedAt: row.approved_at,
     ...(row.ended_at && { endedAt: row.ended_at }),
     isCancelled: Boolean(row.is_cancelled),
+    ...restoreResults(stepRuns),
+  };
+}
+
+/** Lifts the notes that clients of a restore act on into fields of the run. */
+function restoreResults(steps: RepairStepRun[]): Partial<RepairRun> {
+  const safety = steps
+    .flatMap(({ notes }) => notes)
+    .findLast(({ code }) => code === 'safety-backup-taken');
+  const failure = steps.find(({ outcome }) => outcome === 'failed');
+  const codes = failure?.notes.map(({ code }) => code) ?? [];
+  return {
+    ...(safety && { safetyBackup: safety.backup }),
+    ...(codes.includes('safety-backup-failed') && {
+      isSafetyBackupFailed: true,
+    }),
+    ...(codes.includes('backup-refused') && { isBackupRefused: true }),
   };
 }
 

@@ -2,6 +2,8 @@ import { RepairAction, RepairRun } from '../../model';
 
 const CHANGES_NOTHING = new Set<RepairAction['type'] | undefined>([
   'save-snapshot',
+  'check-restore',
+  'safety-backup',
   'await',
 ]);
 

@@ -17,7 +17,10 @@ import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
 
 /** All that touches one server, one claim or the set itself. @internal */
-export type SmallRequest = Exclude<RepairRequest, { repair: 'quorum' }>;
+export type SmallRequest = Exclude<
+  RepairRequest,
+  { repair: 'quorum' | 'restore' }
+>;
 
 /** What only Consul has, or can give back. */
 const OF_CONSUL: ReadonlySet<SmallRequest['repair']> = new Set([

@@ -1,0 +1,86 @@
+import { toError } from '@backstage/errors';
+import {
+  BackupManifest,
+  KeySelection,
+  RepairNote,
+  SnapshotDigest,
+} from '@stateful-apps/backstage-plugin-common';
+import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import { digestSnapshot } from '../../backups/snapshot';
+import { RestoreSource } from '../../backups/types';
+import { ActionContext } from '../actions/ActionContext';
+import { serversNow } from '../actions/serverNow';
+import { tryFor } from '../actions/tryFor';
+
+/** Long enough for an election, or for Consul to finish a change of its Raft configuration. */
+export const LEADER_RETRY_MS = 30_000;
+
+/** A stored backup that a restore reads. */
+export interface OpenBackup {
+  manifest: BackupManifest;
+  read(): AsyncIterable<Uint8Array>;
+  digest(selection?: KeySelection): Promise<SnapshotDigest>;
+}
+
+/** Throws if this backend replica runs without backups, as after a change of the config. */
+export function requireSource({ restoreSource }: ActionContext): RestoreSource {
+  if (restoreSource) return restoreSource;
+  throw new Error(
+    'Backups are disabled on this backend. Set `statefulApps.backups.enabled` to `true`.',
+  );
+}
+
+export async function openBackup(
+  context: ActionContext,
+  id: string,
+): Promise<OpenBackup> {
+  const { repository } = requireSource(context);
+  const manifest = await repository.find(id);
+  if (!manifest) throw new Error(`The backup ${id} no longer exists.`);
+  const read = () => repository.read(manifest, { signal: context.signal });
+  return {
+    manifest,
+    read,
+    digest: selection => digestSnapshot(read(), selection),
+  };
+}
+
+/** The server to send requests to: the leader if it is known, else any running server. */
+export function pickServer(context: ActionContext): RepairTarget {
+  const probes = context.inputs()?.probes;
+  const servers = serversNow(context);
+  const leader = servers.find(({ podUid }) => {
+    const probe = probes?.get(podUid);
+    return probe?.kind === 'consul' && probe.raft?.state === 'Leader';
+  });
+  const server = leader ?? servers[0];
+  if (!server) throw new Error('No Consul server is running.');
+  return server;
+}
+
+/** Digests a consistent snapshot of the running cluster, without storing it. */
+export function digestLive(
+  context: ActionContext,
+  selection?: KeySelection,
+): Promise<SnapshotDigest> {
+  const { gateway, signal } = context;
+  return tryFor(context, LEADER_RETRY_MS, () =>
+    digestSnapshot(
+      gateway.save(pickServer(context), 'snapshot', { signal }),
+      selection,
+    ),
+  );
+}
+
+/** The message of an error as a complete sentence. */
+export function sentenceOf(error: unknown): string {
+  return toError(error).message.trim().replace(/\.?$/, '.');
+}
+
+/** Notes that the journal held when this attempt of the step began. */
+export function notesWithCode(
+  { run }: ActionContext,
+  code: RepairNote['code'],
+): RepairNote[] {
+  return run.steps.flatMap(({ notes }) => notes).filter(it => it.code === code);
+}

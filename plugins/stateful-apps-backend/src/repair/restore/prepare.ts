@@ -1,0 +1,81 @@
+import { diffKeys } from '@stateful-apps/backstage-plugin-common';
+import { Act } from '../actions/ActionContext';
+import { checkRestorePath } from '../actions/restorePath';
+import { tryFor } from '../actions/tryFor';
+import { OvertakenError } from '../journal';
+import {
+  digestLive,
+  openBackup,
+  pickServer,
+  requireSource,
+  sentenceOf,
+} from './backupSource';
+
+/** Covers a server that restarts during the check, without delaying a refusal for long. */
+const CHECK_RETRY_MS = 5_000;
+
+/** Proves, without changing anything, that the file is intact and that Consul can take it. */
+export const checkRestore: Act<'check-restore'> = async (
+  { backup: id, keys, prefix },
+  context,
+) => {
+  const { signal } = context;
+  const backup = await openBackup(context, id);
+  const summary = await requireSource(context)
+    .repository.verify(backup.manifest, { signal })
+    .catch(async error => {
+      signal.throwIfAborted();
+      await context.note('The backup failed verification.', {
+        code: 'backup-refused',
+      });
+      throw new Error(sentenceOf(error));
+    });
+
+  if (keys !== undefined || prefix !== undefined) {
+    const selection = { keys, prefix };
+    const { totals } = diffKeys(
+      await backup.digest(selection),
+      await digestLive(context, selection),
+      0,
+    );
+    return `The backup is intact. Keys to add: ${totals.added}, to change: ${totals.changed}, to delete: ${totals.removed}.`;
+  }
+  await tryFor(context, CHECK_RETRY_MS, () =>
+    checkRestorePath(context, pickServer(context), {
+      // Consul holds the archive and the unpacked state in temporary files.
+      snapshotBytes: summary.bytes + (summary.stateBytes ?? 0),
+      snapshotHasToken: async accessorId =>
+        (await backup.digest()).records.tokens.has(accessorId),
+    }),
+  );
+  return 'The backup is intact, and Consul can accept it.';
+};
+
+/** Backs up the current data, so that the restore can be undone. */
+export const takeSafetyBackup: Act<'safety-backup'> = async (_, context) => {
+  const { run, signal } = context;
+  try {
+    const { id } = await requireSource(context).taker.take(run.ref, {
+      trigger: 'safety',
+      createdBy: run.approvedBy,
+      signal,
+    });
+    await context.note(`The safety backup is ${id}.`, {
+      code: 'safety-backup-taken',
+      backup: id,
+    });
+    return 'The safety backup was stored and verified.';
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof OvertakenError) throw error;
+    await context.note('The safety backup failed.', {
+      code: 'safety-backup-failed',
+    });
+    // A plain error ends the run, so that the user decides whether to go on.
+    throw new Error(
+      `The safety backup failed: ${sentenceOf(
+        error,
+      )} Fix the cause, or restore without a safety backup.`,
+    );
+  }
+};

@@ -1,0 +1,303 @@
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { BackupStage } from '../../__testUtils__/BackupStage';
+import { expectDescribed } from '../../__testUtils__/openApi';
+import { DefaultRepairGateway, repairGatewayServiceRef } from '../../clusters';
+
+jest.setTimeout(300_000);
+
+const APP = '/apps/{cluster}/{namespace}/{name}';
+
+describe('restoring a backup', () => {
+  let stage: BackupStage;
+  /** Wraps each upload of a snapshot to Consul. */
+  let aroundLoad;
+  let loads = 0;
+
+  const gatewayWithFaults = createServiceFactory({
+    service: repairGatewayServiceRef,
+    deps: { auth: coreServices.auth, discovery: coreServices.discovery },
+    factory(deps) {
+      const gateway = DefaultRepairGateway.create(deps);
+      const load = gateway.load.bind(gateway);
+      gateway.load = (...parameters) => {
+        loads += 1;
+        return aroundLoad(() => load(...parameters));
+      };
+      return gateway;
+    },
+  });
+
+  beforeAll(async () => {
+    stage = await BackupStage.start({ features: [gatewayWithFaults] });
+  });
+  beforeEach(() => {
+    aroundLoad = load => load();
+    loads = 0;
+    stage.onSnapshot = undefined;
+    stage.policy = () => ({ result: AuthorizeResult.ALLOW });
+  });
+  afterAll(() => stage.stop());
+
+  async function read(prefix = '') {
+    const answer = await stage.ask('consul-0', `/v1/kv/${prefix}?recurse`);
+    const entries = answer?.status === 200 ? JSON.parse(answer.text) : [];
+    return Object.fromEntries(
+      entries.map(({ Key, Value }) => [
+        Key,
+        Buffer.from(Value ?? '', 'base64').toString(),
+      ]),
+    );
+  }
+
+  /** An automatic backup after the previous restore may still be running. */
+  const backUp = () =>
+    stage.until(async () => {
+      const { status, body } = await stage.api('/backups?wait=true', {});
+      return status === 202 && body.backupId;
+    });
+
+  const restore = (backup, more = {}) =>
+    stage.repair({ repair: 'restore', backup, ...more });
+
+  async function approve(request, query) {
+    const { body: plan } = await stage.api(`/repair-plan?${query}`);
+    return stage.api('/repairs', {
+      request,
+      planId: plan.id,
+      expiresAt: plan.expiresAt,
+      name: 'consul',
+      acceptsLoss: true,
+      reason: 'A test.',
+    });
+  }
+
+  const ended = id =>
+    stage.until(async () => {
+      if (stage.backends.length === 0) await stage.addBackend();
+      const { body } = await stage.api(`/repairs/${id}`);
+      return body.endedAt && body;
+    }, 3_600_000);
+
+  it('brings every key back after the loss of all three servers', async () => {
+    await stage.put('kept', 'before the loss');
+    const backup = await backUp();
+    await stage.killPods(0, 1, 2);
+    await stage.verdict('RecreatedEmpty');
+    const recovery = await stage.until(
+      async () => (await stage.list()).recovery,
+    );
+    expect(recovery.backupId).toBe(backup);
+
+    const run = await restore(backup);
+    expect(run).toMatchObject({
+      state: 'done',
+      why: 'The backup was restored and verified.',
+    });
+    expectDescribed(`${APP}/repairs/{id}`, 200, run);
+    expect(await read()).toEqual({ kept: 'before the loss' });
+    expect(JSON.stringify(run.steps)).toContain('deregistered: 3');
+    await stage.verdict('Healthy');
+  });
+
+  it('is undone with its safety backup', async () => {
+    const backup = await backUp();
+    await stage.put('undo/newer', 'written later');
+    const { safetyBackup } = await restore(backup);
+    expect(await read('undo/')).toEqual({});
+    expect((await restore(safetyBackup)).state).toBe('done');
+    expect(await read('undo/')).toEqual({ 'undo/newer': 'written later' });
+  });
+
+  it('restores a prefix, and the undo touches only that prefix', async () => {
+    await stage.put('app/changed', 'old');
+    await stage.put('other', 'old');
+    const backup = await backUp();
+    await stage.put('app/changed', 'new');
+    await stage.put('app/extra', 'new');
+    await stage.put('other', 'new');
+
+    const run = await restore(backup, { prefix: 'app/' });
+    expect(run.state).toBe('done');
+    expect(await read('app/')).toEqual({ 'app/changed': 'old' });
+    expect(await read('other')).toEqual({ other: 'new' });
+
+    await stage.put('other', 'newest');
+    await restore(run.safetyBackup, { prefix: 'app/' });
+    expect(await read('app/')).toEqual({
+      'app/changed': 'new',
+      'app/extra': 'new',
+    });
+    expect(await read('other')).toEqual({ other: 'newest' });
+    expect(loads).toBe(0);
+  });
+
+  it('restores selected keys, in whatever order they are named', async () => {
+    await stage.put('pick/a', 'old');
+    await stage.put('pick/ab', 'old');
+    const backup = await backUp();
+    await stage.put('pick/a', 'new');
+    await stage.put('pick/ab', 'new');
+    const absent = Array.from({ length: 30 }, (_, n) => `absent/${n}`);
+    const query = ['pick/a', ...absent].map(key => `&key=${key}`).join('');
+    const { body } = await approve(
+      { repair: 'restore', backup, keys: [...absent, 'pick/a'] },
+      `repair=restore&backup=${backup}${query}`,
+    );
+    expect((await ended(body.id)).state).toBe('done');
+    expect(await read('pick/')).toEqual({ 'pick/a': 'old', 'pick/ab': 'new' });
+  });
+
+  it('refuses an altered file before it changes anything', async () => {
+    const backup = await backUp();
+    await stage.put('altered', 'still here');
+    const files = await readdir(stage.directory, { recursive: true });
+    const name = files.find(it => it.includes(backup) && it.endsWith('.age'));
+    const file = join(stage.directory, name!);
+    const bytes = await readFile(file);
+    bytes[bytes.length - 20] ^= 1;
+    await writeFile(file, bytes);
+
+    const run = await restore(backup);
+    expect(run).toMatchObject({ state: 'stopped', isBackupRefused: true });
+    expect(loads).toBe(0);
+    expect(await read('altered')).toEqual({ altered: 'still here' });
+  });
+
+  it("shows Consul's reason if Consul refuses the snapshot", async () => {
+    const backup = await backUp();
+    const before = await read();
+    aroundLoad = async () => {
+      throw new GatewayError('invalid', 'unsupported snapshot version 7');
+    };
+    const run = await restore(backup);
+    expect(run).toMatchObject({
+      state: 'stopped',
+      why: 'unsupported snapshot version 7. Nothing was restored.',
+      isBackupRefused: true,
+    });
+    expect(await read()).toEqual(before);
+  });
+
+  it('stops if the safety backup fails, and can go on without it', async () => {
+    const backup = await backUp();
+    await stage.put('unsafe', 'written later');
+    // Only the safety backup fails: the verification reads a snapshot too.
+    stage.onSnapshot = answer =>
+      loads > 0
+        ? answer
+        : { status: 403, headers: {}, body: Buffer.from('Permission denied') };
+    const stopped = await restore(backup);
+    expect(stopped).toMatchObject({
+      state: 'stopped',
+      isSafetyBackupFailed: true,
+    });
+    expect(await read('unsafe')).toEqual({ unsafe: 'written later' });
+
+    const run = await restore(backup, { safetyBackup: 'skip' });
+    expect(run.state).toBe('done');
+    expect(run.safetyBackup).toBeUndefined();
+    expect(await read('unsafe')).toEqual({});
+  });
+
+  it.each(['timeout', 'invalid'] as const)(
+    'does not restore twice if an error (%s) arrives after the restore',
+    async reason => {
+      const backup = await backUp();
+      aroundLoad = async load => {
+        await load();
+        await stage.ask('consul-0', `/v1/kv/after/${reason}`, 'kept');
+        throw new GatewayError(reason, 'The answer was lost.');
+      };
+      expect((await restore(backup)).state).toBe('done');
+      expect(loads).toBe(1);
+      expect(await read('after/')).toHaveProperty([`after/${reason}`], 'kept');
+    },
+  );
+
+  it('gives up after three requests that never reach Consul', async () => {
+    const backup = await backUp();
+    const before = await read();
+    aroundLoad = async () => {
+      throw new GatewayError('unreachable', 'No route.');
+    };
+    const run = await restore(backup);
+    expect(run.state).toBe('stopped');
+    expect(run.why).toContain('did not answer 3 attempts');
+    expect(loads).toBe(3);
+    expect(await read()).toEqual(before);
+  });
+
+  it('fails the verification if Consul only claims to have restored', async () => {
+    const backup = await backUp();
+    await stage.put('stray', 'not in the backup');
+    await stage.pass(30_000);
+    aroundLoad = async () => {};
+    const run = await restore(backup);
+    expect(run.state).toBe('needs-person');
+    expect(run.why).toContain('"stray"');
+  });
+
+  it('survives a backend that is killed in every step, and restores once', async () => {
+    await stage.put('crash', 'old');
+    const backup = await backUp();
+    await stage.put('crash', 'new');
+    const killedIn = new Set();
+    const killed = [];
+    // A step is audited after its work and before its result is journaled.
+    const spy = jest.spyOn(stage.audited, 'push').mockImplementation(event => {
+      if (event.step && !killedIn.has(event.actionType)) {
+        killedIn.add(event.actionType);
+        killed.push(stage.backends[0]);
+        stage.backends[0].kill();
+      }
+      return 0;
+    });
+    const { body } = await approve(
+      { repair: 'restore', backup },
+      `repair=restore&backup=${backup}`,
+    );
+    const run = await ended(body.id);
+    spy.mockRestore();
+    for (const backend of killed) await backend.stop();
+
+    expect(run.state).toBe('done');
+    expect(killedIn.size).toBe(run.steps.length - 1);
+    expect(loads).toBe(1);
+    expect(await read('crash')).toEqual({ crash: 'old' });
+  });
+
+  it.each(['stateful-apps.backup.restore', 'stateful-apps.repair.execute'])(
+    'requires the permission %s',
+    async denied => {
+      const backup = await backUp();
+      stage.policy = name => ({
+        result: name === denied ? AuthorizeResult.DENY : AuthorizeResult.ALLOW,
+      });
+      const { status, body } = await approve(
+        { repair: 'restore', backup },
+        `repair=restore&backup=${backup}`,
+      );
+      expect(status).toBe(403);
+      expect(body.error.message).toContain(denied);
+    },
+  );
+
+  it.each([
+    ['', 400, 'backup: must be the ID of a backup'],
+    ['&backup=x&prefix=', 400, 'prefix: must not be empty'],
+    ['&backup=x&prefix=a&key=b', 400, 'cannot be combined with keys'],
+    [`&backup=x${'&key=k'.repeat(101)}`, 400, 'at most 100 keys'],
+    ['&backup=unknown', 404, 'unknown'],
+  ])('explains a bad request (%#)', async (query, status, message) => {
+    const answer = await stage.api(`/repair-plan?repair=restore${query}`);
+    expect(answer.status).toBe(status);
+    expect(answer.body.error.message).toContain(message);
+  });
+});

@@ -1,0 +1,97 @@
+import { assessConsul } from '../../assess/consul';
+import { createContext } from '../../assess/context';
+import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
+import { awaitNext } from '../moves/awaitNext';
+import { hasWaited } from '../moves/hasWaited';
+import { isForwardOnly } from '../moves/isForwardOnly';
+import { unfinishedWork } from '../moves/unfinishedWork';
+import { planRestore } from './planRestore';
+
+/** How long a restore waits for an app that is not visible, or for an unknown precheck. */
+const WAIT_MS = 10 * 60_000;
+/** How long a step without an outcome is retried. A running transfer is never cut short. */
+const RETRY_MS = 30 * 60_000;
+
+/**
+ * The next move of a restore; see `nextMove`. The prechecks run again before
+ * each step up to the point of no return. After it, the restore only goes forward.
+ *
+ * @internal
+ */
+export function nextRestoreMove(
+  run: RepairRun,
+  request: RestoreRequest,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): RepairMove {
+  const step = run.steps.findIndex(
+    ({ outcome }) => !outcome || outcome === 'failed',
+  );
+  if (step < 0) {
+    const why = unfinishedWork(run) || 'The backup was restored and verified.';
+    return { move: 'end', state: 'done', why };
+  }
+  const { startedAt, outcome, notes } = run.steps[step];
+  const lastNote = notes.at(-1)?.text ?? '';
+  const hasBegun = isForwardOnly(run);
+  const fail = (why: string): RepairMove =>
+    hasBegun
+      ? { move: 'end', state: 'needs-person', why: `${why} ${wayOut(run)}` }
+      : { move: 'end', state: 'stopped', why: `${why} Nothing was restored.` };
+
+  if (outcome === 'failed') return fail(lastNote || 'A step failed.');
+  if (run.isCancelled && !hasBegun) return fail('The restore was cancelled.');
+  if (!inputs) {
+    return workedMs <= WAIT_MS
+      ? { move: 'wait', step, why: 'The app is not visible at the moment.' }
+      : fail(
+          'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.',
+        );
+  }
+  if (inputs.statefulSet.uid !== run.setUid) {
+    return fail('The StatefulSet was deleted and recreated.');
+  }
+  if (run.plan.steps[step].action?.type === 'await') {
+    const isExpired = Date.parse(inputs.now) > Date.parse(run.plan.expiresAt);
+    if (isExpired && !startedAt) return fail('The plan has expired.');
+    const next = awaitNext(run, step, inputs, workedMs);
+    return typeof next === 'string' ? fail(next) : next;
+  }
+  if (!hasBegun) {
+    const blocker = findBlocker(run, request, inputs);
+    if (blocker) {
+      return blocker.isFinal || hasWaited(run, step, inputs, WAIT_MS, workedMs)
+        ? fail(blocker.why)
+        : { move: 'wait', step, why: blocker.why };
+    }
+  }
+  const ageMs = Date.parse(inputs.now) - Date.parse(startedAt ?? inputs.now);
+  return Math.min(ageMs, workedMs) <= RETRY_MS
+    ? { move: 'do', step }
+    : fail(`The outcome of step ${step + 1} is unknown. ${lastNote}`.trim());
+}
+
+function findBlocker(
+  { plan: { backup } }: RepairRun,
+  request: RestoreRequest,
+  inputs: AppInputs,
+): { why: string; isFinal: boolean } | undefined {
+  const plan = backup && planRestore(inputs, request, backup);
+  if (!plan) {
+    return { why: 'The app is no longer a Consul cluster.', isFinal: true };
+  }
+  const refusal = plan.guards.find(({ outcome }) => outcome !== 'pass');
+  if (refusal) {
+    return { why: refusal.sentence, isFinal: refusal.outcome === 'fail' };
+  }
+  return assessConsul(createContext(inputs)).quorum.leader
+    ? undefined
+    : { why: 'There is no leader.', isFinal: false };
+}
+
+function wayOut({ safetyBackup }: RepairRun): string {
+  const undo = safetyBackup
+    ? `, or undo it with the safety backup ${safetyBackup}`
+    : '';
+  return `The data may be restored in part or in full. Compare the backup with the live keys, then run the restore again${undo}.`;
+}

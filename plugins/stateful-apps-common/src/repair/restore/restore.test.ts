@@ -1,0 +1,222 @@
+import { loadFixture } from '../../__fixtures__';
+import { AppInputs, RepairRun, RestoreRequest } from '../../model';
+import { approvedRun, quorumLostInputs, withProbe } from '../__testUtils__';
+import { describeRun } from '../describeRun';
+import { nextMove } from '../nextMove';
+import { whyNoConsent } from '../whyNoConsent';
+import { planRestore } from './planRestore';
+
+const healthy = loadFixture('consul-healthy');
+const request: RestoreRequest = { repair: 'restore', backup: 'b1' };
+
+function backup(consul = {}, more = {}) {
+  return {
+    id: 'b1',
+    app: healthy.ref,
+    createdAt: '2026-11-22T10:00:00Z',
+    trigger: 'schedule' as const,
+    consul: { index: 40, term: 2, version: '1.22.5', ...consul },
+    ...more,
+  };
+}
+
+function running(build: string | undefined, ordinal = 1) {
+  return withProbe(healthy, ordinal, probe => ({ ...probe, build }));
+}
+
+const actionsOf = (plan: ReturnType<typeof planRestore>) =>
+  plan!.steps.map(({ action }) => action!.type);
+
+describe('planRestore', () => {
+  it('verifies and takes a safety backup before the point of no return', () => {
+    const plan = planRestore(healthy, request, backup())!;
+    expect(actionsOf(plan)).toEqual([
+      'await',
+      'check-restore',
+      'safety-backup',
+      'restore-backup',
+      'verify-restore',
+      'accept-loss',
+      'reconcile-nodes',
+    ]);
+    expect(plan.steps.findIndex(it => it.isPointOfNoReturn)).toBe(3);
+  });
+
+  it('warns that a restore without a safety backup cannot be undone', () => {
+    const skipping = { ...request, safetyBackup: 'skip' as const };
+    const plan = planRestore(healthy, skipping, backup());
+    expect(actionsOf(plan)).not.toContain('safety-backup');
+    expect(plan!.loss!.sentence).toContain('cannot undo');
+  });
+
+  it('keeps the data loss status for a backup from after the loss', () => {
+    const empty = backup({}, { afterLossAt: '2026-11-22T09:00:00Z' });
+    const plan = planRestore(healthy, request, empty);
+    expect(actionsOf(plan)).not.toContain('accept-loss');
+    expect(plan!.loss!.sentence).toContain('lacks the lost data');
+  });
+
+  it.each([
+    ['a newer patch version', healthy, { version: '1.22.10' }, 'fail'],
+    ['one server that is older', running('1.9.17'), {}, 'fail'],
+    ['Enterprise on Community', healthy, { edition: 'enterprise' }, 'fail'],
+    ['a backup of unknown version', healthy, { version: undefined }, 'fail'],
+    ['a server of unknown version', running(undefined), {}, 'unknown'],
+  ])('refuses %s, but not its single keys', (_, inputs, consul, outcome) => {
+    const plan = planRestore(inputs, request, backup(consul))!;
+    expect(plan).toMatchObject({ refusedBy: 'BackupCompatible', steps: [] });
+    expect(plan.guards[1].outcome).toBe(outcome);
+
+    const partial = { ...request, prefix: 'app/' };
+    expect(actionsOf(planRestore(inputs, partial, backup(consul)))).toEqual([
+      'await',
+      'check-restore',
+      'safety-backup',
+      'restore-keys',
+      'verify-restore',
+    ]);
+  });
+
+  it('warns of an older backup and of another datacenter', () => {
+    const older = backup({ version: '1.9.17', datacenter: 'west' });
+    const plan = planRestore(healthy, request, older)!;
+    expect(plan.refusedBy).toBeUndefined();
+    expect(plan.guards[1].sentence).toContain('only into the same version');
+    expect(plan.loss!.sentence).toContain('datacenter west');
+  });
+
+  it('refuses while a survivor of a lost quorum has the data', () => {
+    const plan = planRestore(quorumLostInputs(), request, backup())!;
+    expect(plan.refusedBy).toBe('Applies');
+    expect(plan.guards[0].sentence).toContain('Repair the quorum first');
+  });
+
+  it.each(['consul-all-lost', 'consul-recreated-empty'] as const)(
+    'can be approved for %s',
+    fixture => {
+      const plan = planRestore(loadFixture(fixture), request, backup())!;
+      expect(plan.guards.filter(it => it.outcome !== 'pass')).toEqual([]);
+    },
+  );
+
+  it('has no plan for a web server', () => {
+    const web = loadFixture('web-two-identities');
+    expect(planRestore(web, request, backup())).toBeUndefined();
+  });
+
+  it('requires a separate confirmation for a foreign backup', () => {
+    const plan = planRestore(
+      healthy,
+      request,
+      backup({}, { isForeign: true }),
+    )!;
+    const approval = { name: 'consul', acceptsLoss: true };
+    expect(whyNoConsent('consul', plan, approval)).toContain('another app');
+    expect(
+      whyNoConsent('consul', plan, { ...approval, acceptsForeignBackup: true }),
+    ).toBeUndefined();
+  });
+});
+
+describe('nextMove of a restore', () => {
+  const RESTORE = 3;
+
+  function runAt(step: number, current = {}, more = {}): RepairRun {
+    const plan = planRestore(healthy, request, backup())!;
+    const at = healthy.now;
+    const done = { startedAt: at, endedAt: at, outcome: 'done' as const };
+    return approvedRun(plan, {
+      request,
+      setUid: healthy.statefulSet.uid,
+      steps: plan.steps.map((_, index) => ({
+        notes: [],
+        ...(index < step && done),
+        ...(index === step && current),
+      })),
+      ...more,
+    });
+  }
+
+  const started = { startedAt: healthy.now };
+  const failed = {
+    outcome: 'failed',
+    notes: [{ at: healthy.now, text: 'It broke.' }],
+  };
+  const leaderless = [0, 1, 2].reduce<AppInputs>(
+    (inputs, ordinal) =>
+      withProbe(inputs, ordinal, probe => ({
+        ...probe,
+        leader: '',
+        autopilot: undefined,
+        raft: { ...probe.raft!, state: 'Candidate' },
+        raftServers: probe.raftServers!.map(it => ({ ...it, leader: false })),
+      })),
+    healthy,
+  );
+
+  it('waits for a leader before each step that precedes the restore', () => {
+    for (let step = 0; step <= RESTORE; step++) {
+      expect(nextMove(runAt(step), leaderless)).toMatchObject({
+        move: 'wait',
+        step,
+      });
+    }
+    expect(nextMove(runAt(RESTORE), healthy)).toEqual({
+      move: 'do',
+      step: RESTORE,
+    });
+  });
+
+  it('stops if a server was downgraded after the approval', () => {
+    expect(nextMove(runAt(RESTORE), running('1.14.11'))).toMatchObject({
+      state: 'stopped',
+      why: expect.stringContaining('runs the older 1.14.11'),
+    });
+  });
+
+  it('never restores into a recreated StatefulSet', () => {
+    const run = runAt(RESTORE, {}, { setUid: 'earlier' });
+    expect(nextMove(run, healthy)).toMatchObject({ state: 'stopped' });
+  });
+
+  it('can be cancelled only before the point of no return', () => {
+    const cancelled = { isCancelled: true };
+    expect(nextMove(runAt(RESTORE, {}, cancelled), healthy)).toMatchObject({
+      state: 'stopped',
+    });
+    expect(nextMove(runAt(RESTORE, started, cancelled), healthy)).toEqual({
+      move: 'do',
+      step: RESTORE,
+    });
+  });
+
+  it('says that nothing was restored only if the restore did not begin', () => {
+    const early = runAt(RESTORE - 1, { ...started, ...failed });
+    expect(nextMove(early, healthy)).toMatchObject({
+      state: 'stopped',
+      why: 'It broke. Nothing was restored.',
+    });
+    expect(describeRun({ ...early, state: 'stopped' })).toContain(
+      'nothing is left half done',
+    );
+    const late = runAt(
+      RESTORE,
+      { ...started, ...failed },
+      { safetyBackup: 's1' },
+    );
+    expect(nextMove(late, healthy)).toMatchObject({
+      state: 'needs-person',
+      why: expect.stringContaining('undo it with the safety backup s1'),
+    });
+  });
+
+  it('reports an unknown outcome after half an hour of retries', () => {
+    const startedAt = new Date(Date.parse(healthy.now) - 31 * 60_000);
+    const run = runAt(RESTORE, { startedAt: startedAt.toISOString() });
+    expect(nextMove(run, healthy)).toMatchObject({
+      state: 'needs-person',
+      why: expect.stringContaining('is unknown'),
+    });
+    expect(nextMove(run, healthy, 1_000)).toMatchObject({ move: 'do' });
+  });
+});

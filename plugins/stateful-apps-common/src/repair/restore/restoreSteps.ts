@@ -1,0 +1,124 @@
+import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
+import { AssessContext } from '../../assess/context';
+import { RepairPlan, RepairStep, RestoreRequest } from '../../model';
+import { askServer, quote } from '../../shell';
+import { consulCli, execWithToken } from '../steps/consulCli';
+import { describeSelection, isPartial } from './selection';
+
+const IN_POD = '/tmp/consul.snap';
+
+/**
+ * The steps of a restore. Their actions name no pod: any server forwards to the
+ * leader, so the plan stays valid while a new cluster forms.
+ *
+ * @internal
+ */
+export function restoreSteps(
+  context: AssessContext,
+  request: RestoreRequest,
+  source: NonNullable<RepairPlan['backup']>,
+): RepairStep[] {
+  const { set } = context;
+  const { backup, keys, prefix } = request;
+  const selection = {
+    ...(keys && { keys }),
+    ...(prefix !== undefined && { prefix }),
+  };
+  const pod = `${set.name}-${set.startOrdinal}`;
+  const consul = consulCli(set);
+  const run = (script: string, input?: string) =>
+    execWithToken({ context }, pod, script, input);
+  const file = quote(`${backup}.snap`);
+
+  const preparation: RepairStep[] = [
+    {
+      sentence: 'Wait for a leader.',
+      commands: [
+        `until ${askServer(
+          set,
+          pod,
+          'status/leader',
+        )} | grep :; do sleep 2; done`,
+      ],
+      expects: 'The address of the leader.',
+      action: { type: 'await', until: 'leader' },
+    },
+    {
+      sentence: 'Verify the backup, and check that Consul can accept it.',
+      commands: [`tar -tzf ${file}`],
+      expects:
+        'meta.json, state.bin and SHA256SUMS. To run the commands yourself, download the backup first.',
+      action: { type: 'check-restore', backup, ...selection },
+    },
+  ];
+  if (request.safetyBackup !== 'skip') {
+    preparation.push({
+      sentence: 'Take a safety backup of the current data.',
+      commands: [
+        `${run(
+          `${consul} snapshot save ${IN_POD} >&2 && cat ${IN_POD} && rm ${IN_POD}`,
+        )} > before-restore.snap`,
+      ],
+      expects: 'A verified backup that undoes the restore.',
+      action: { type: 'safety-backup' },
+    });
+  }
+  const verification: RepairStep = {
+    sentence: 'Compare the cluster with the backup.',
+    commands: [],
+    expects: isPartial(request)
+      ? 'The selected keys match the backup.'
+      : 'Keys, tokens, policies and config entries match the backup.',
+    action: { type: 'verify-restore', backup, ...selection },
+  };
+
+  if (isPartial(request)) {
+    return [
+      ...preparation,
+      {
+        sentence: `Overwrite or delete ${describeSelection(
+          request,
+        )} to match the backup.`,
+        commands: [],
+        expects: 'Only keys that differ from the backup are written.',
+        isPointOfNoReturn: true,
+        action: { type: 'restore-keys', backup, ...selection },
+      },
+      verification,
+    ];
+  }
+  const acceptLoss: RepairStep = {
+    sentence: 'Clear the data loss status, if the app has one.',
+    commands: [
+      `kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+    ],
+    expects: 'The status is no longer RecreatedEmpty.',
+    action: { type: 'accept-loss', setUid: set.uid },
+  };
+  return [
+    ...preparation,
+    {
+      sentence: 'Replace all data in Consul with the backup.',
+      commands: [
+        run(
+          `cat > ${IN_POD} && ${consul} snapshot restore ${IN_POD} && rm ${IN_POD}`,
+          file,
+        ),
+      ],
+      expects: '“Restored snapshot”.',
+      isPointOfNoReturn: true,
+      action: { type: 'restore-backup', backup },
+    },
+    verification,
+    // A backup of the empty cluster does not bring the lost data back.
+    ...(source.afterLossAt === undefined ? [acceptLoss] : []),
+    {
+      sentence:
+        'Deregister the former servers from the catalog, and reconnect the client agents.',
+      commands: [run(`${consul} catalog nodes`), run(`${consul} members`)],
+      expects:
+        'Every client agent is listed as alive. Restart any agent that is missing.',
+      action: { type: 'reconcile-nodes', backup },
+    },
+  ];
+}
