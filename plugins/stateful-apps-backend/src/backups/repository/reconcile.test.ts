@@ -4,6 +4,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
@@ -147,6 +148,22 @@ describe.each(databases.eachSupportedId())('backup store scan, %p', id => {
     expect(harness.files()).toEqual(files);
   });
 
+  it('follows a symbolic link to a folder on another volume', async () => {
+    symlinkSync(StorageHarness.newDirectory(), join(harness.directory, 'prod'));
+    const { save, ids } = await harness.start();
+    const backup = await save();
+    expect(await ids()).toEqual([backup.id]);
+  });
+
+  it('stops reporting a missing backup after a week', async () => {
+    const { save, maintain, warnings } = await harness.start();
+    Object.values(harness.pathsOf(await save())).forEach(path => rmSync(path));
+    expect(await warnings(APP)).toEqual(containing('missing from the store'));
+    await harness.clock.advance(8 * 24 * HOUR_MS);
+    await maintain();
+    expect(await warnings(APP)).toEqual([]);
+  });
+
   it('stops listing backups while the directory is gone', async () => {
     const { save, ids, maintain, warnings } = await harness.start();
     const backup = await save();
@@ -189,8 +206,9 @@ describe.each(databases.eachSupportedId())('backup store scan, %p', id => {
     async function killAt(step: string, operation) {
       let kill;
       const killed = new Promise(resolve => (kill = resolve));
+      let stopped;
       const at = async (name: string) => {
-        if (name === step) await new Promise(resume => kill(resume));
+        if (name === step) await (stopped ??= new Promise(kill));
       };
       const kind = path => (path.endsWith('.json') ? 'manifest' : 'file');
       async function* halfway(name, chunks) {

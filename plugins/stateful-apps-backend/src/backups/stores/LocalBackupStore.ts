@@ -16,6 +16,8 @@ import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 
 const PARTIAL = '.stateful-apps-partial';
 const ID_FILE = '.directory-id';
+/** Cluster, namespace and name. */
+const FOLDER_DEPTH = 3;
 
 /** Stores backups in a directory. A file gets its final name only after it was flushed to disk. */
 export class LocalBackupStore implements BackupStore {
@@ -65,8 +67,8 @@ export class LocalBackupStore implements BackupStore {
   }
 
   async *list(): AsyncGenerator<string> {
-    for await (const path of this.#walk('')) {
-      if (path !== ID_FILE && !path.endsWith(PARTIAL)) yield path;
+    for await (const path of this.#walk()) {
+      if (!path.endsWith(PARTIAL)) yield path;
     }
   }
 
@@ -75,7 +77,7 @@ export class LocalBackupStore implements BackupStore {
   }
 
   async deleteIncomplete(before: Date): Promise<void> {
-    for await (const path of this.#walk('')) {
+    for await (const path of this.#walk()) {
       if (!path.endsWith(PARTIAL)) continue;
       // A running write can rename the file at any moment.
       const stats = await stat(this.#resolve(path)).catch(() => undefined);
@@ -101,18 +103,22 @@ export class LocalBackupStore implements BackupStore {
     return read();
   }
 
-  async *#walk(folder: string): AsyncGenerator<string> {
-    const entries = await readdir(join(this.location, folder), {
-      withFileTypes: true,
-    }).catch(error => {
-      if (hasCode(error, 'ENOENT')) return [];
-      throw error;
-    });
+  /** The files in the apps' folders. Follows symbolic links, as reads and writes do. */
+  async *#walk(segments: string[] = []): AsyncGenerator<string> {
+    const folder = join(this.location, ...segments);
+    const entries = await readdir(folder, { withFileTypes: true }).catch(
+      error => {
+        if (hasCode(error, 'ENOENT')) return [];
+        if (hasCode(error, 'ENOTDIR') && segments.length > 0) return [];
+        throw error;
+      },
+    );
     for (const entry of entries) {
-      const path = folder ? `${folder}/${entry.name}` : entry.name;
-      if (entry.isFile()) yield path;
-      // Only root can read lost+found, which is at the top of most volumes.
-      if (entry.isDirectory() && path !== 'lost+found') yield* this.#walk(path);
+      // Volumes have folders such as lost+found and .snapshot, often unreadable.
+      if (entry.name.startsWith('.') || entry.name === 'lost+found') continue;
+      const path = [...segments, entry.name];
+      if (segments.length < FOLDER_DEPTH) yield* this.#walk(path);
+      else if (!entry.isDirectory()) yield path.join('/');
     }
   }
 

@@ -18,6 +18,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { streamOf } from '../../__testUtils__/snapshots';
+import { isoTime } from '../../clock';
 import {
   APP,
   filesOf,
@@ -26,6 +27,7 @@ import {
   randomSnapshot,
   StorageHarness,
 } from '../repository/__testUtils__/StorageHarness';
+import { newBackupId } from '../repository/manifest';
 
 jest.setTimeout(120_000);
 
@@ -162,6 +164,27 @@ async function freePorts(count: number): Promise<number[]> {
       expect(await next.warnings(APP)).toEqual([]);
     });
 
+    it("uses an account of Backstage's aws config", async () => {
+      const accountId = '111111111111';
+      const store = {
+        type: 'awsS3',
+        bucketName: Bucket,
+        bucketRootPath: root(),
+        s3ForcePathStyle: true,
+        endpoint,
+        accountId,
+      };
+      // The main account is set too, so that the default chain is never used.
+      const aws = {
+        mainAccount: { accessKeyId: 'other', secretAccessKey: 'other' },
+        accounts: [{ accountId, ...credentials }],
+      };
+      const backup = await (
+        await harness.start({ store }, undefined, { aws })
+      ).save();
+      expect(await objects()).toEqual(filesOf(backup));
+    });
+
     it('leaves no object and no parts of a stream that breaks', async () => {
       const { repository } = await start();
       async function* broken() {
@@ -185,7 +208,9 @@ async function freePorts(count: number): Promise<number[]> {
     });
 
     it('aborts the upload of a killed backend after a day, and no other', async () => {
-      const own = 'prod/shop/consul/20260301T120000Z-000000000000.snap.age';
+      const own = `prod/shop/consul/${newBackupId(
+        isoTime(harness.clock),
+      )}.snap.age`;
       for (const path of [own, 'other.bin']) {
         const Key = root() + path;
         await s3.send(new CreateMultipartUploadCommand({ Bucket, Key }));

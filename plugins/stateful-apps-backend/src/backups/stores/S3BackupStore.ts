@@ -15,6 +15,8 @@ import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 /** S3 allows 10,000 parts, so this size limits a file to 78 GiB. */
 const PART_BYTES = 8 * 1024 * 1024;
 
+const SNAPSHOT_KEY = /\/(\d{8}T\d{6}Z)-[0-9a-f]+\.snap\.age$/;
+
 export interface S3StoreOptions {
   bucketName: string;
   /** Without slashes at its ends. */
@@ -109,9 +111,12 @@ export class S3BackupStore implements BackupStore {
     const { Uploads = [] } = await this.#client.send(
       new ListMultipartUploadsCommand({ Bucket, Prefix: this.#prefix }),
     );
-    for (const { Key, UploadId, Initiated } of Uploads) {
+    // Not every service reports when an upload began, but a backup's ID has that time.
+    const cutoff = before.toISOString().replace(/[-:]|\.\d+/g, '');
+    for (const { Key = '', UploadId } of Uploads) {
       // Other programs can use the same bucket.
-      if (Key?.endsWith('.snap.age') && Initiated && Initiated < before) {
+      const [, startedAt] = SNAPSHOT_KEY.exec(Key) ?? [];
+      if (startedAt && startedAt < cutoff) {
         await this.#client.send(
           new AbortMultipartUploadCommand({ Bucket, Key, UploadId }),
         );

@@ -68,14 +68,17 @@ export class StorageHarness {
   private constructor(readonly knex: Knex) {}
 
   /** Starts a backend. `settings` are those below `statefulApps.backups`. */
-  async start(settings = {}, store = undefined) {
+  async start(settings = {}, store = undefined, otherConfig = {}) {
     const backups = {
       keys: [testKey(1)],
       store: { type: 'local', directory: this.directory },
       ...settings,
     };
     const { knex, clock, logger } = this;
-    const config = new ConfigReader({ statefulApps: { backups } });
+    const config = new ConfigReader({
+      ...otherConfig,
+      statefulApps: { backups },
+    });
     const storage = await createBackupStorage({
       ...{ config, knex, clock, logger, store },
     });
