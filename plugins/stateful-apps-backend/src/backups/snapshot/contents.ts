@@ -5,7 +5,7 @@ import {
   SnapshotDigest,
 } from '@stateful-apps/backstage-plugin-common';
 import { isUtf8 } from 'node:buffer';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readState } from './archive';
 import {
   bytesOf,
@@ -76,7 +76,7 @@ export async function digestSnapshot(
       const fields = fieldsOf(decode(buffer, at));
       const key = keyOf(fields);
       if (!isSelected(key.key)) return;
-      const digest = sha256(`${key.flags}:`, key.value);
+      const digest = sha256(key.value) + (key.flags || '');
       onKey?.(key, digest);
       keep(records.keys, key.key, {
         digest,
@@ -241,8 +241,6 @@ function modifyIndexOf(fields: Fields): number {
   return Number(fields.get('ModifyIndex') ?? 0);
 }
 
-function sha256(...parts: Array<string | Uint8Array>): string {
-  const hash = createHash('sha256');
-  for (const part of parts) hash.update(part);
-  return hash.digest('base64');
+function sha256(data: string | Uint8Array): string {
+  return hash('sha256', data, 'base64');
 }

@@ -78,7 +78,7 @@ export function decode(buffer: Buffer, start = 0): MsgpackValue {
     if (kind === 'map') {
       const map = new Map<string, MsgpackValue>();
       for (let entry = 0; entry < length; entry++) {
-        map.set(String(next(depth + 1)), next(depth + 1));
+        map.set(nextName(depth + 1), next(depth + 1));
       }
       return map;
     }
@@ -86,6 +86,13 @@ export function decode(buffer: Buffer, start = 0): MsgpackValue {
     return kind === 'scalar'
       ? scalar(byte, buffer, at - length, length)
       : buffer.subarray(at - length, at);
+  };
+  // Field names are most of a record, so short strings skip the view.
+  const nextName = (depth: number): string => {
+    const length = buffer[at] - 0xa0;
+    if (length < 0 || length > 31) return String(next(depth));
+    at += 1 + length;
+    return buffer.toString('utf8', at - length, at);
   };
   return next(0);
 }
@@ -124,5 +131,5 @@ export function bytesOf(fields: Fields, name: string): Buffer {
 }
 
 export function text(fields: Fields, name: string): string {
-  return bytesOf(fields, name).toString();
+  return fields.has(name) ? bytesOf(fields, name).toString() : '';
 }
