@@ -11,6 +11,8 @@ nav:
   - What if: forecast.md
   - Logs: logs.md
   - To repair a lost quorum: repair.md
+  - Backup and restore: backup-restore.md
+  - Backup reference: backup-reference.md
   - Track record of repairs: track-record.md
   - Advice: advice.md
   - Timeline: timeline.md
@@ -51,5 +53,6 @@ nav:
       - adr/0026-the-drawer-of-an-identity-is-our-own.md
       - adr/0027-of-env-and-arguments-a-fixed-list-is-shown.md
       - adr/0028-kinds-of-apps-are-not-added-from-outside.md
+      - adr/0029-backups-are-age-encrypted-consul-snapshots.md
 plugins:
   - techdocs-core
