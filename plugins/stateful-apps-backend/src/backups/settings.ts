@@ -105,11 +105,11 @@ function checkCron(
   schedule: BackupSchedule & { type: 'cron' },
 ): BackupSchedule {
   const { expression } = schedule;
-  let checked = checkedCrons.get(expression);
-  if (checked) return checked;
+  const known = checkedCrons.get(expression);
+  if (known) return known;
+  let checked: BackupSchedule = schedule;
   try {
     nextDueAt(schedule, Date.now());
-    checked = schedule;
   } catch (error) {
     const [reason] = (error as Error).message.split(/\.?\s*\n/);
     checked = {

@@ -22,7 +22,7 @@ import {
 export function lossBeforeBackup(facts: {
   inputs: AppInputs;
   /** As reported by the server that took the snapshot. */
-  snapshot: { index?: number; nodeId?: string };
+  snapshot: { index?: number; nodeId?: string; isStale?: boolean };
   /** Backups of this name, newest first. */
   backups: readonly BackupManifest[];
   /** The latest completed rebuild or full restore, and the `afterLossAt` of the backup that it restored. */
@@ -43,17 +43,20 @@ export function lossBeforeBackup(facts: {
   }
   const known = raft?.servers.map(server => server.nodeId) ?? [];
   const isStranger = nodeId !== undefined && !known.includes(nodeId);
-  if (raft && isStranger && index < raft.highest.lastIndex) return now;
+  const isShorter = !snapshot.isStale && index < (raft?.highest.lastIndex ?? 0);
+  if (isStranger && isShorter) return now;
   if (!previous) return undefined;
   if (isRestoredSince(previous.createdAt)) return restored?.afterLossAt;
 
+  // A survivor can lag behind the previous backup without any loss.
+  if (!snapshot.isStale && index < previous.consul.index) return now;
+  // All servers can be replaced one by one, but not across two StatefulSets.
   const servers = isStranger ? [nodeId] : known;
-  if (!sharesServer(previous, servers)) {
-    if (index < previous.consul.index) return now;
-    // All servers can be replaced one by one, but not across two StatefulSets.
-    const canCompare = previous.consul.nodeIds?.length && servers.length > 0;
-    if (canCompare && previous.setUid !== inputs.statefulSet.uid) return now;
-  }
+  const isOtherCluster =
+    previous.setUid !== inputs.statefulSet.uid &&
+    Boolean(previous.consul.nodeIds?.length && servers.length) &&
+    !sharesServer(previous, servers);
+  if (isOtherCluster) return now;
   return isRestoredByHand(inputs, previous) ? undefined : previous.afterLossAt;
 }
 

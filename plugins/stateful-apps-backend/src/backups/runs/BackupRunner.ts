@@ -232,7 +232,11 @@ export class BackupRunner implements BackupTaker {
       owners = earlier.find(it => it.setUid === setUid)?.owners ?? [];
     }
     const { head, bytes } = await snapshots.open(ref, { stale, signal });
-    const source = await this.#describe({ ref, setUid }, head, earlier);
+    const source = await this.#describe(
+      { ref, setUid },
+      { ...head, isStale: stale },
+      earlier,
+    );
     return repository.save(
       { app: ref, setUid, owners, trigger, createdBy, ...source },
       bytes,
@@ -242,7 +246,7 @@ export class BackupRunner implements BackupTaker {
 
   async #describe(
     { ref, setUid }: Pick<StoredRun, 'ref' | 'setUid'>,
-    head: SnapshotHead,
+    head: SnapshotHead & { isStale: boolean },
     backups: BackupManifest[],
   ): Promise<Pick<NewBackup, 'consul' | 'afterLossAt'>> {
     const { apps, repairs, repository } = this.options;

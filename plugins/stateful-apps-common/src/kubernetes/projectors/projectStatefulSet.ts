@@ -1,3 +1,4 @@
+import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
 import { StatefulSetFacts } from '../../model';
 import {
   asCount,
@@ -5,6 +6,7 @@ import {
   asList,
   asName,
   asRecord,
+  asText,
   asTextMap,
 } from '../../raw';
 import { detectApp } from '../detect';
@@ -23,6 +25,19 @@ const ANNOTATION_PREFIXES = [
   'helm.toolkit.fluxcd.io/',
   'meta.helm.sh/',
 ];
+
+function projectAnnotations(value: unknown): Record<string, string> {
+  const annotations = asTextMap(value, {
+    entries: 32,
+    // As long as the description of an entity can be.
+    valueLength: 2048,
+    accept: key => ANNOTATION_PREFIXES.some(prefix => key.startsWith(prefix)),
+  });
+  // `asTextMap` drops a value with a line break, which would silently disable backups.
+  const schedule = asText(asRecord(value)?.[ANNOTATION_BACKUP_SCHEDULE], 2048);
+  if (schedule) annotations[ANNOTATION_BACKUP_SCHEDULE] = schedule;
+  return annotations;
+}
 
 function projectStatus(value: unknown): StatefulSetFacts['status'] {
   const status = asRecord(value);
@@ -73,12 +88,7 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
     ...meta.facts,
     generation: asCount(meta.metadata.generation),
     labels: projectLabels(meta.metadata.labels),
-    annotations: asTextMap(meta.metadata.annotations, {
-      entries: 32,
-      // As long as the description of an entity can be.
-      valueLength: 2048,
-      accept: key => ANNOTATION_PREFIXES.some(prefix => key.startsWith(prefix)),
-    }),
+    annotations: projectAnnotations(meta.metadata.annotations),
     replicas: asCount(spec.replicas, 1),
     startOrdinal: asCount(asRecord(spec.ordinals)?.start),
     serviceName: asName(spec.serviceName, 253) ?? '',

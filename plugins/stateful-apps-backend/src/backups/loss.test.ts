@@ -1,0 +1,95 @@
+import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common';
+import { BackupStage } from '../__testUtils__/BackupStage';
+import { expectDescribed } from '../__testUtils__/openApi';
+
+jest.setTimeout(110_000);
+
+describe('backups around a loss', () => {
+  let stage: BackupStage;
+  afterEach(() => stage.stop());
+
+  const find = async id => (await stage.list()).items.find(it => it.id === id);
+  const withTrigger = async trigger =>
+    (await stage.list()).items.filter(it => it.trigger === trigger);
+
+  it('saves the survivor once per outage, and the cluster after its repair', async () => {
+    stage = await BackupStage.start({ data: 'emptyDir' });
+    await stage.addBackend();
+    await stage.put('precious', 'data');
+    await stage.pass(1000);
+    await stage.killPods(1, 2);
+    const [saved] = await stage.until(async () => {
+      const backups = await withTrigger('quorum-lost');
+      return backups.length > 0 && backups;
+    });
+    expect(saved.counts?.keys).toBe(1);
+    expect(saved.afterLossAt).toBeUndefined();
+    await stage.backends[1].stop();
+    await stage.pass(30_000, 500);
+
+    const repair = await stage.repair({ repair: 'quorum' });
+    expect(repair.state).toBe('done');
+    const after = await stage.until(
+      async () => (await withTrigger('after-repair'))[0],
+    );
+    expect(after.createdAt >= repair.endedAt).toBe(true);
+    expect(after.counts?.keys).toBe(1);
+    expect(after.afterLossAt).toBeUndefined();
+    await stage.pass(15_000, 500);
+    expect((await stage.list()).items.map(it => it.trigger)).toEqual([
+      'after-repair',
+      'quorum-lost',
+    ]);
+  });
+
+  it('offers and keeps the backup from before the loss', async () => {
+    const retention = { last: 1, daily: 0, weekly: 0 };
+    stage = await BackupStage.start({ backups: { retention } });
+    for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');
+    const good = await stage.backUp();
+    await stage.killPods(0, 1, 2);
+    const { verdict } = await stage.verdict('RecreatedEmpty');
+    expect(verdict.next?.sentence).toContain('has a backup from before');
+
+    await stage.put('new', 'data');
+    await stage.backUp();
+    const { afterLossAt } = (await find((await stage.backUp()).backupId))!;
+    const view = await stage.list();
+    expectDescribed('/apps/{cluster}/{namespace}/{name}/backups', 200, view);
+    expect(view.recovery).toMatchObject({
+      backupId: good.backupId,
+      lostAt: afterLossAt,
+    });
+    await stage.pass(15_000, 500);
+    expect((await stage.api('')).body.verdict.reason).toBe('RecreatedEmpty');
+
+    stage.annotate(
+      ANNOTATION_ACCEPTED_LOSS,
+      new Date(stage.now()).toISOString(),
+    );
+    await stage.verdict('Healthy');
+    expect((await stage.list()).recovery).toBeUndefined();
+    await stage.loseDatabase();
+    await stage.verdict('Healthy');
+    const later = await stage.backUp();
+    expect((await find(later.backupId))?.afterLossAt).toBe(afterLossAt);
+    expect(await find(good.backupId)).toBeDefined();
+  });
+
+  it('stops marking backups once the loss is restored', async () => {
+    stage = await BackupStage.start();
+    for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');
+    const { backupId } = await stage.backUp();
+    await stage.killPods(0, 1, 2);
+    await stage.verdict('RecreatedEmpty');
+    const repair = await stage.repair({ repair: 'restore', backup: backupId! });
+    expect(repair.state).toBe('done');
+    const after = await stage.until(
+      async () => (await withTrigger('after-repair'))[0],
+    );
+    expect(after.afterLossAt).toBeUndefined();
+    expect(after.counts?.keys).toBe(30);
+    expect((await withTrigger('safety'))[0].afterLossAt).toBeDefined();
+    await stage.verdict('Healthy');
+  });
+});

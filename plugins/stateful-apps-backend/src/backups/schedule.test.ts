@@ -1,0 +1,205 @@
+import { ConfigReader } from '@backstage/config';
+import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
+import { BackupStage } from '../__testUtils__/BackupStage';
+import { nextDueAt, readBackupSettings } from './settings';
+
+jest.setTimeout(300_000);
+
+const MINUTE = 60_000;
+const refused = () => ({
+  status: 500,
+  headers: {},
+  body: Buffer.from('disk on fire'),
+});
+
+describe('backup settings', () => {
+  const read = (backups, enabled = true) =>
+    readBackupSettings(
+      new ConfigReader({
+        permission: { enabled },
+        statefulApps: { backups: { enabled: true, clusters: [], ...backups } },
+      }),
+    );
+
+  it('are off by default, and without the permission framework', () => {
+    expect(readBackupSettings(new ConfigReader({})).disabled).toContain(
+      'statefulApps.backups.enabled',
+    );
+    expect(read({}, false).disabled).toContain('permission.enabled');
+  });
+
+  it.each([
+    ['@daily', '2026-03-30T00:00:00.000Z'],
+    ['*/15 * * * *', '2026-03-29T00:15:00.000Z'],
+    [{ cron: '30 2 * * *' }, '2026-03-29T02:30:00.000Z'],
+    [{ hours: 1, minutes: 30 }, '2026-03-29T01:30:00.000Z'],
+  ])('compute the due time of %j in UTC', (schedule, dueAt) => {
+    const { parsed } = read({ schedule }).schedule!;
+    expect(nextDueAt(parsed, Date.parse('2026-03-29T00:00:00Z'))).toBe(dueAt);
+  });
+
+  it.each(['61 * * * *', '0 0 30 2 *', 'a b c d e'])('refuse %s', schedule => {
+    expect(read({ schedule }).schedule!.parsed).toEqual({
+      type: 'invalid',
+      error: expect.stringContaining('not a valid cron expression'),
+    });
+  });
+
+  it('schedule rehearsals only with the opt-in', () => {
+    const settings = read({ rehearsal: { schedule: '1d' } });
+    expect(settings.rehearsalSchedule).toBeUndefined();
+    expect(settings.warnings).toEqual([expect.stringContaining('unattended')]);
+  });
+});
+
+describe('scheduled backups', () => {
+  let stage: BackupStage;
+  afterEach(() => stage.stop());
+
+  const runs = async () => (await stage.list()).runs;
+  const succeeded = (count: number) =>
+    stage.until(async () => {
+      const all = await runs();
+      const done = all.filter(({ state }) => state === 'succeeded');
+      return done.length >= count && all;
+    });
+  const advice = async () =>
+    JSON.stringify((await stage.api('/advice')).body).includes('NoBackup');
+  const titles = () =>
+    stage.notifications
+      .filter(({ payload }) => payload.topic === 'backup')
+      .map(({ payload }) => payload.title);
+
+  it('run once per due time on two backends, and apply retention', async () => {
+    stage = await BackupStage.start({
+      backups: { retention: { last: 2, daily: 0, weekly: 0 } },
+    });
+    const second = await stage.addBackend();
+    expect(await advice()).toBe(true);
+    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, ' * * * * *\n');
+    const all = await succeeded(3);
+    const minutes = all.map(({ startedAt }) => startedAt.slice(0, 16));
+    expect(new Set(minutes).size).toBe(all.length);
+    expect(all.every(({ trigger }) => trigger === 'schedule')).toBe(true);
+    expect(await advice()).toBe(false);
+    expect((await stage.list()).schedule).toEqual({
+      text: '* * * * *',
+      source: 'annotation',
+      nextAt: expect.stringMatching(/:00\.000Z$/),
+    });
+
+    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, 'off');
+    const { items } = await stage.until(async () => {
+      const view = await stage.list();
+      const isIdle = view.runs.every(({ state }) => state !== 'running');
+      return (
+        !view.schedule?.nextAt && isIdle && view.items.length === 2 && view
+      );
+    });
+    for (const backend of [stage.backends[0], second]) {
+      await stage.until(async () => {
+        const { body } = await stage.api('', undefined, { backend });
+        return body.backup?.lastAt === items[0].createdAt;
+      });
+    }
+    const count = (await runs()).length;
+    await stage.pass(2 * MINUTE, 1000);
+    expect(await runs()).toHaveLength(count);
+  });
+
+  it('retry with backoff, prune nothing, and notify the owner once', async () => {
+    stage = await BackupStage.start({
+      prepare: ({ world }) => {
+        world.store.delete('statefulsets', 'course', 'consul-persistent');
+      },
+      backups: {
+        schedule: '1 min',
+        retention: { last: 1, daily: 0, weekly: 0 },
+      },
+    });
+    await stage.addBackend();
+    await succeeded(1);
+    stage.onSnapshot = refused;
+    const failed = async () =>
+      (await runs()).filter(({ state }) => state === 'failed').reverse();
+    await stage.until(async () => (await failed()).length > 0);
+    const { items } = await stage.list();
+    await stage.until(async () => (await failed()).length >= 3);
+    const [first, second, third] = await failed();
+    const gap = (a, b) => Date.parse(b.startedAt) - Date.parse(a.finishedAt);
+    expect(gap(first, second)).toBeGreaterThanOrEqual(30_000);
+    expect(gap(second, third)).toBeGreaterThanOrEqual(MINUTE);
+    expect((await stage.list()).items).toEqual(items);
+    expect((await stage.api('')).body.backup.state).toBe('failed');
+    await stage.until(() => titles().length > 0);
+    expect(stage.notifications.at(-1)).toMatchObject({
+      recipients: { entityRef: ['component:default/consul'] },
+      payload: { description: expect.stringContaining('disk on fire') },
+    });
+
+    stage.onSnapshot = undefined;
+    await stage.until(() => titles().length > 1);
+    expect(titles()).toEqual([
+      'Backup of practice/course/consul failed',
+      'Backup problem of practice/course/consul is resolved',
+    ]);
+  });
+
+  it('show an invalid schedule as overdue, and notify the owner', async () => {
+    stage = await BackupStage.start();
+    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, 'sometimes');
+    await stage.until(() => titles().length > 0);
+    const { schedule, status } = await stage.list();
+    expect(schedule?.error).toContain('"sometimes" is not a schedule');
+    expect(status.state).toBe('overdue');
+    expect(titles()).toEqual(['Backup of practice/course/consul is overdue']);
+    expect(await advice()).toBe(true);
+  });
+
+  it.each(['schedule', 'manual'])(
+    'fail and retry a %s run whose backend was killed',
+    async trigger => {
+      stage = await BackupStage.start();
+      const [victim] = stage.backends;
+      let isRequested = false;
+      stage.onSnapshot = () => {
+        isRequested = true;
+        return new Promise(() => {});
+      };
+      if (trigger === 'manual') await stage.api('/backups', {});
+      else stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1h');
+      await stage.until(() => isRequested);
+      await stage.addBackend();
+      // A run that is slow but alive is left alone.
+      await stage.pass(2 * MINUTE, 500);
+      expect(await runs()).toMatchObject([{ state: 'running' }]);
+
+      victim.kill();
+      stage.onSnapshot = undefined;
+      try {
+        expect(await succeeded(1)).toMatchObject([
+          { trigger, state: 'succeeded' },
+          { trigger, state: 'failed', error: expect.stringMatching(/stopped/) },
+        ]);
+        expect((await stage.list()).items).toHaveLength(1);
+      } finally {
+        await victim.stop();
+      }
+    },
+  );
+
+  it('rehearse the newest backup if that is allowed', async () => {
+    const rehearsal = { schedule: '1m', unattended: true };
+    stage = await BackupStage.start({ backups: { rehearsal } });
+    await stage.backUp();
+    const result = await stage.until(async () => {
+      const [{ rehearsal: latest }] = (await stage.list()).items;
+      return latest?.state !== 'running' && latest;
+    });
+    expect(result.state).toBe('passed');
+    expect(result.startedBy).toBeUndefined();
+    expect(stage.audited).toContainEqual(
+      expect.objectContaining({ actionType: 'rehearse', trigger: 'schedule' }),
+    );
+  });
+});

@@ -1,0 +1,298 @@
+import { consulInputs } from '../assess/__testUtils__/consulInputs';
+import { nextRaftRecord } from '../assess/history';
+import { lossBeforeBackup, recoveryOffer, survivingServers } from './loss';
+import { isForeignBackup } from './ownership';
+
+const at = (minute: number) =>
+  new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString();
+const mark = (lastIndex: number, nodeId: string) => ({
+  lastIndex,
+  lastTerm: 2,
+  nodeId,
+  ordinal: 0,
+  at: at(0),
+});
+
+function backup(minute: number, more: any = {}): any {
+  const { index = 100, nodeIds = ['old'], keys = 5, ...rest } = more;
+  return {
+    id: `b${minute}`,
+    setUid: 'set',
+    trigger: 'schedule',
+    createdAt: at(minute),
+    consul: { index, nodeIds },
+    counts: { keys },
+    ...rest,
+  };
+}
+
+/** A cluster whose only server is `nodeId`. */
+function inputsOf(nodeId?: string, more: any = {}): any {
+  const { lostAt, uid = 'set', acceptedAt, highest = 150 } = more;
+  return {
+    now: at(60),
+    pods: [],
+    probes: new Map(),
+    statefulSet: {
+      uid,
+      annotations: { 'stateful-apps.io/accepted-loss': acceptedAt },
+    },
+    raft: nodeId && {
+      servers: [{ nodeId }],
+      highest: mark(highest, nodeId),
+      lost: lostAt && { at: lostAt, highest: mark(150, 'old') },
+    },
+  };
+}
+
+describe('lossBeforeBackup', () => {
+  const flagged = backup(30, {
+    index: 20,
+    nodeIds: ['new'],
+    afterLossAt: at(20),
+  });
+  const fresh = { index: 30, nodeId: 'new' };
+  const young = { highest: 30 };
+
+  it.each<[string, any, string | undefined]>([
+    ['the first backup', { backups: [] }, undefined],
+    ['a cluster that goes on', {}, undefined],
+    [
+      'servers that were all replaced one by one',
+      { inputs: inputsOf('new'), snapshot: { index: 200, nodeId: 'new' } },
+      undefined,
+    ],
+    [
+      'a StatefulSet recreated on its PVCs',
+      { inputs: inputsOf('old', { uid: 'other' }) },
+      undefined,
+    ],
+    [
+      'a lagging survivor',
+      { snapshot: { index: 90, nodeId: 'old', isStale: true } },
+      undefined,
+    ],
+    [
+      'an upload with a higher index',
+      { backups: [backup(20, { trigger: 'upload', index: 999 }), backup(10)] },
+      undefined,
+    ],
+    [
+      'a detected loss',
+      { inputs: inputsOf('new', { lostAt: at(20) }), snapshot: fresh },
+      at(20),
+    ],
+    [
+      'a loss that is not detected yet',
+      { snapshot: fresh, backups: [] },
+      at(60),
+    ],
+    [
+      'a loss that a racing backup has named',
+      {
+        inputs: inputsOf('new', { lostAt: at(31) }),
+        snapshot: fresh,
+        backups: [flagged],
+      },
+      at(20),
+    ],
+    [
+      'a loss with the database lost too',
+      { inputs: inputsOf(), snapshot: fresh },
+      at(60),
+    ],
+    [
+      'a loss of servers with fixed node IDs',
+      { snapshot: { index: 30, nodeId: 'old' } },
+      at(60),
+    ],
+    [
+      'a recreated StatefulSet whose index has overtaken the old one',
+      {
+        inputs: inputsOf('new', { uid: 'other' }),
+        snapshot: { index: 500, nodeId: 'new' },
+      },
+      at(60),
+    ],
+    [
+      'an accepted loss',
+      { inputs: inputsOf('new', young), snapshot: fresh, backups: [flagged] },
+      at(20),
+    ],
+    [
+      'a restore that the status has not noticed yet',
+      {
+        inputs: inputsOf('new', { lostAt: at(20) }),
+        snapshot: fresh,
+        backups: [flagged],
+        restored: { at: at(40) },
+      },
+      undefined,
+    ],
+    [
+      'a restore that was undone',
+      {
+        inputs: inputsOf('new', young),
+        snapshot: fresh,
+        restored: { at: at(40), afterLossAt: at(20) },
+      },
+      at(20),
+    ],
+    [
+      'a loss after a restore',
+      {
+        inputs: inputsOf('new', { lostAt: at(50) }),
+        snapshot: fresh,
+        restored: { at: at(40) },
+      },
+      at(50),
+    ],
+  ])('%s', (_name, facts, expected) => {
+    expect(
+      lossBeforeBackup({
+        inputs: inputsOf('old'),
+        snapshot: { index: 150, nodeId: 'old' },
+        backups: [backup(10)],
+        ...facts,
+      }),
+    ).toBe(expected);
+  });
+
+  it('ends with a restore by hand', () => {
+    const { inputs, probes } = consulInputs();
+    const nodeIds = probes.map(({ nodeId }) => nodeId);
+    const facts = {
+      inputs,
+      snapshot: { index: 500, nodeId: nodeIds[0] },
+      backups: [{ ...flagged, consul: { index: 20, nodeIds } }],
+    };
+    facts.backups[0].setUid = inputs.statefulSet.uid;
+    for (const { raft } of probes) raft!.snapshotIndex = 0;
+    expect(lossBeforeBackup(facts)).toBe(at(20));
+    for (const { raft } of probes) raft!.snapshotIndex = 101;
+    expect(lossBeforeBackup(facts)).toBeUndefined();
+  });
+});
+
+describe('recoveryOffer', () => {
+  const offer = (backups: any[], more = {}) =>
+    recoveryOffer(
+      inputsOf('new', { lostAt: at(50), ...more }),
+      { reason: 'RecreatedEmpty' },
+      backups,
+    );
+  const afterFirstLoss = { afterLossAt: at(20), nodeIds: ['second'] };
+
+  it('says how much is lost', () => {
+    expect(offer([backup(46)])).toEqual({
+      backupId: 'b46',
+      lostAt: at(50),
+      message: expect.stringMatching(/4 min before.*index 100.*at least 150/),
+    });
+  });
+
+  it('is made for AllLost, and for no other status', () => {
+    const inputs = inputsOf('old');
+    const backups = [backup(10)];
+    expect(
+      recoveryOffer(inputs, { reason: 'AllLost', since: at(55) }, backups),
+    ).toMatchObject({ backupId: 'b10', lostAt: at(55) });
+    for (const reason of ['Healthy', 'QuorumLost'] as const) {
+      expect(recoveryOffer(inputs, { reason }, backups)).toBeUndefined();
+    }
+  });
+
+  it.each<[string, any]>([
+    ['from after the loss', backup(55, { afterLossAt: at(50) })],
+    ['that raced with the detection', backup(49, { nodeIds: ['new'] })],
+    ['that was uploaded', backup(40, { trigger: 'upload' })],
+    ['from after an unresolved earlier loss', backup(30, afterFirstLoss)],
+    ['of a lagging survivor', backup(45, { trigger: 'quorum-lost', index: 9 })],
+  ])('skips a backup %s', (_name, newer) => {
+    expect(offer([newer, backup(10)])?.backupId).toBe('b10');
+  });
+
+  it('offers nothing without a backup from before the loss', () => {
+    expect(offer([backup(55)])).toBeUndefined();
+  });
+
+  it('prefers a survivor that is ahead, with a warning', () => {
+    const survivor = backup(45, { trigger: 'quorum-lost', index: 140 });
+    expect(offer([survivor, backup(10)])).toMatchObject({
+      backupId: 'b45',
+      message: expect.stringContaining('surviving server'),
+    });
+  });
+
+  it('keeps to the new data after an accepted loss or a recreation', () => {
+    const newer = backup(30, afterFirstLoss);
+    const accepted = { acceptedAt: at(25) };
+    expect(offer([newer, backup(10)], accepted)?.backupId).toBe('b30');
+    const ofEarlierSet = backup(10, { setUid: 'earlier' });
+    expect(offer([newer, ofEarlierSet])?.backupId).toBe('b30');
+    const empty = backup(30, { ...afterFirstLoss, keys: 0 });
+    expect(offer([empty, ofEarlierSet])).toMatchObject({
+      backupId: 'b10',
+      message: expect.stringContaining('earlier StatefulSet'),
+    });
+  });
+});
+
+describe('survivingServers', () => {
+  it('puts the longest log first and leaves out new servers', () => {
+    const { inputs, probes } = consulInputs();
+    inputs.raft = nextRaftRecord(undefined, inputs);
+    probes[1].raft!.lastLogIndex! += 10;
+    probes[2].raft!.lastLogIndex! += 20;
+    probes[2].nodeId = 'a new server';
+    expect(survivingServers(inputs).map(({ nodeId }) => nodeId)).toEqual([
+      probes[1].nodeId,
+      probes[0].nodeId,
+    ]);
+  });
+});
+
+describe('a recorded loss', () => {
+  function isOver(leader: number, followers: number): boolean {
+    const { inputs, probes } = consulInputs();
+    const record = nextRaftRecord(undefined, inputs)!;
+    for (const { raft } of probes) {
+      raft!.snapshotIndex = raft!.state === 'Leader' ? leader : followers;
+    }
+    const lost = { at: inputs.now, highest: mark(500, 'old') };
+    return !nextRaftRecord({ ...record, lost }, inputs)!.lost;
+  }
+
+  it('ends with a restore, also if a backup follows at once', () => {
+    expect(isOver(501, 501)).toBe(true);
+    expect(isOver(510, 501)).toBe(true);
+  });
+
+  it('does not end with a backup of the empty cluster', () => {
+    expect(isOver(20, 0)).toBe(false);
+  });
+});
+
+describe('isForeignBackup', () => {
+  const app = { cluster: 'c', namespace: 'n', name: 'consul' };
+
+  it.each<[string, any, string[], boolean]>([
+    ['the same StatefulSet with a new owner', { setUid: 'a' }, ['x'], false],
+    ['a recreated one of the same owner', {}, ['X'], false],
+    ['a recreated one of another owner', {}, ['y'], true],
+    [
+      'a recreated one with an additional owner',
+      { owners: ['x', 'y'] },
+      ['x'],
+      true,
+    ],
+    ['a recreated one without owners', { owners: [] }, [], true],
+    ['another app', { ref: { ...app, name: 'other' } }, ['x'], true],
+  ])('%s', (_name, now, owners, expected) => {
+    const present = { ref: app, setUid: 'b', owners: ['x'], ...now };
+    if (now.setUid) present.owners = ['y'];
+    expect(isForeignBackup({ app, setUid: 'a', owners }, present)).toBe(
+      expected,
+    );
+  });
+});
