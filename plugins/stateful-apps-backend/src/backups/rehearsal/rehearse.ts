@@ -81,8 +81,9 @@ export async function rehearse(
     if (!(error instanceof GatewayError)) throw error;
     // If Consul crashed, the pod's status shows the reason a moment later.
     await retry(context, EXIT_MS, () => Promise.reject(error)).catch(cause => {
+      const reason = cause.message.trim().replace(/\.$/, '');
       throw new Error(
-        `Consul did not restore the snapshot. ${cause.message} If this repeats, rehearse the previous backup.`,
+        `Consul did not restore the snapshot. ${reason}. If this repeats, rehearse the previous backup.`,
       );
     });
   }
@@ -167,7 +168,7 @@ async function startPod(context: RehearsalContext): Promise<RepairTarget> {
   return { cluster, namespace, pod, podUid, container, dataPath: DATA_PATH };
 }
 
-/** @throws PodEndedError with Consul's last words, if the pod is gone or has ended. */
+/** @throws PodEndedError with the cause, if the pod is gone or has ended. */
 async function readPod(context: RehearsalContext): Promise<ScratchPod> {
   const { id, ref, gateway, signal } = context;
   const pod = (await gateway.getObject(podRef(ref, scratchPodName(ref, id)), {
