@@ -26,6 +26,41 @@ interface ArchivedFile {
   text: string;
 }
 
+/** The compressed input: measures it, and remembers its own failure. */
+class Source {
+  size = 0;
+  hasEnded = false;
+  error?: unknown;
+  readonly #hash = createHash('sha256');
+
+  constructor(private readonly bytes: AsyncIterable<Uint8Array>) {}
+
+  async *chunks(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of this.#read()) {
+      for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
+        const part = chunk.subarray(at, at + CHUNK_BYTES);
+        this.#hash.update(part);
+        this.size += part.length;
+        yield part;
+      }
+    }
+    this.hasEnded = true;
+  }
+
+  sha256(): string {
+    return this.#hash.digest('hex');
+  }
+
+  async *#read(): AsyncGenerator<Uint8Array> {
+    try {
+      yield* this.bytes;
+    } catch (error) {
+      this.error = error;
+      throw error;
+    }
+  }
+}
+
 /**
  * Yields the contents of `state.bin`, and returns once the whole archive has
  * passed the checks that Consul makes before a restore. An error of `bytes`
@@ -68,41 +103,6 @@ export async function* readState(
   } finally {
     tar.destroy();
     gunzip.destroy();
-  }
-}
-
-/** The compressed input: measures it, and remembers its own failure. */
-class Source {
-  size = 0;
-  hasEnded = false;
-  error?: unknown;
-  readonly #hash = createHash('sha256');
-
-  constructor(private readonly bytes: AsyncIterable<Uint8Array>) {}
-
-  async *chunks(): AsyncGenerator<Uint8Array> {
-    for await (const chunk of this.#read()) {
-      for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
-        const part = chunk.subarray(at, at + CHUNK_BYTES);
-        this.#hash.update(part);
-        this.size += part.length;
-        yield part;
-      }
-    }
-    this.hasEnded = true;
-  }
-
-  sha256(): string {
-    return this.#hash.digest('hex');
-  }
-
-  async *#read(): AsyncGenerator<Uint8Array> {
-    try {
-      yield* this.bytes;
-    } catch (error) {
-      this.error = error;
-      throw error;
-    }
   }
 }
 

@@ -68,7 +68,7 @@ export function decode(buffer: Buffer, start = 0): MsgpackValue {
     throw new MsgpackError('incomplete msgpack');
   }
   let at = start;
-  const next = (depth: number): MsgpackValue => {
+  function next(depth: number): MsgpackValue {
     if (depth > MAX_DEPTH) throw new MsgpackError('msgpack nested too deeply');
     const byte = buffer[at++];
     const [kind, width, fixed] = FORMATS[byte]!;
@@ -86,14 +86,14 @@ export function decode(buffer: Buffer, start = 0): MsgpackValue {
     return kind === 'scalar'
       ? scalar(byte, buffer, at - length, length)
       : buffer.subarray(at - length, at);
-  };
+  }
   // Field names are most of a record, so short strings skip the view.
-  const nextName = (depth: number): string => {
+  function nextName(depth: number): string {
     const length = buffer[at] - 0xa0;
     if (length < 0 || length > 31) return String(next(depth));
     at += 1 + length;
     return buffer.toString('utf8', at - length, at);
-  };
+  }
   return next(0);
 }
 
