@@ -34,7 +34,7 @@ export function parseOptions(argv: string[]): Options {
   };
 }
 
-function whole(text: string, option: string): number {
+export function whole(text: string, option: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1) {
     throw new Error(`${option} takes whole numbers from 1, not "${text}".`);

@@ -64,7 +64,7 @@ export const commands = new Map([
   [
     'bench',
     {
-      summary: 'the benchmark, against plugin-kubernetes in the same run',
+      summary: 'the benchmark of live status; with "backup", that of backups',
       load: () => import('./commands/bench.mjs'),
     },
   ],

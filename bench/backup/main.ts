@@ -1,0 +1,137 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { cpus, loadavg, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { whole } from '../options';
+import { startChild } from '../processes/startChild';
+import { percentile } from '../results/percentile';
+import { Consul, consulVersion } from './Consul';
+import type { BackupFigures } from './start';
+
+const MAX_RATIO = 2;
+const MAX_BLOCKED_MS = 100;
+
+interface Run {
+  cli: { ms: number; peakBytes: number };
+  plugin: BackupFigures;
+}
+
+async function measure(megabytes: number, count: number): Promise<Run[]> {
+  const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-bench-'));
+  let consul: Consul | undefined;
+  try {
+    consul = await Consul.start(directory);
+    const keys = await consul.fill(megabytes * 1e6);
+    const runs: Run[] = [];
+    while (runs.length < count) {
+      const cli = await consul.save(join(directory, 'cli.snap'));
+      const plugin = await backUp(consul.url, join(directory, 'backend'));
+      if (!plugin.keys || plugin.keys < keys) {
+        throw new Error(`The backup has ${plugin.keys} of ${keys} keys.`);
+      }
+      runs.push({ cli, plugin });
+      console.log(`# ${JSON.stringify({ cli, plugin })}`);
+    }
+    return runs;
+  } finally {
+    await consul?.stop();
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+async function backUp(url: string, directory: string): Promise<BackupFigures> {
+  const child = startChild(join(__dirname, 'start.ts'), 'backup');
+  try {
+    return await child.ask('backUp', { url, directory });
+  } finally {
+    await child.stop();
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+/** Prints the figures as Markdown, and returns whether both goals are reached. */
+function report(runs: Run[], version: string): boolean {
+  const sorted = (figure: (run: Run) => number) =>
+    runs.map(figure).sort((a, b) => a - b);
+  const median = (figure: (run: Run) => number) =>
+    percentile(sorted(figure), 0.5);
+  const highest = (figure: (run: Run) => number) => sorted(figure).at(-1)!;
+  const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
+  const mib = (bytes: number) =>
+    Number.isNaN(bytes) ? '-' : `${Math.round(bytes / 2 ** 20)} MiB`;
+
+  const cliMs = median(run => run.cli.ms);
+  const pluginMs = median(run => run.plugin.ms);
+  const ratio = pluginMs / cliMs;
+  const blockedMs = highest(run => run.plugin.blockedMs);
+  const verdict = (isReached: boolean) => (isReached ? 'yes' : 'no');
+  const rows = [
+    ['Measure', '`consul snapshot save`', 'This plugin', 'Goal', 'Reached'],
+    ['---', '---:', '---:', '---', '---'],
+    [
+      `Time, median of ${runs.length}`,
+      seconds(cliMs),
+      `${seconds(pluginMs)} (${ratio.toFixed(2)}×)`,
+      `≤ ${MAX_RATIO}×`,
+      verdict(ratio <= MAX_RATIO),
+    ],
+    [
+      'Peak memory of the process',
+      mib(highest(run => run.cli.peakBytes)),
+      mib(highest(run => run.plugin.peakBytes)),
+      '',
+      '',
+    ],
+    [
+      'Of that, added by the backup',
+      '-',
+      mib(highest(({ plugin }) => plugin.peakBytes - plugin.idleBytes)),
+      '',
+      '',
+    ],
+    [
+      'Longest event loop block',
+      '-',
+      `${Math.round(blockedMs)} ms`,
+      `≤ ${MAX_BLOCKED_MS} ms`,
+      verdict(blockedMs <= MAX_BLOCKED_MS),
+    ],
+  ];
+  const conditions = [
+    `Snapshot of ${Math.round(runs[0].plugin.snapshotBytes / 1e6)} MB`,
+    version,
+    `Node.js ${process.versions.node}`,
+    `${cpus().length} cores (${cpus()[0].model})`,
+    `load ${loadavg()[0].toFixed(1)}`,
+  ];
+  console.log(`\n${conditions.join(', ')}.\n`);
+  for (const row of rows) console.log(`| ${row.join(' | ')} |`);
+  return ratio <= MAX_RATIO && blockedMs <= MAX_BLOCKED_MS;
+}
+
+async function main(): Promise<number> {
+  const { values } = parseArgs({
+    options: {
+      megabytes: { type: 'string', default: '100' },
+      runs: { type: 'string', default: '5' },
+    },
+  });
+  const megabytes = whole(values.megabytes, '--megabytes');
+  const runs = whole(values.runs, '--runs');
+  const version = consulVersion();
+  if (!version) {
+    console.error(
+      'Nothing was measured: this benchmark requires Consul 1.14 or later. Put consul on PATH, or set CONSUL to the path of the binary.',
+    );
+    return 1;
+  }
+  return report(await measure(megabytes, runs), version) ? 0 : 1;
+}
+
+main().then(
+  code => process.exit(code),
+  error => {
+    console.error(error);
+    process.exit(1);
+  },
+);
