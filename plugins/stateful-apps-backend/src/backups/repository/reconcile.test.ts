@@ -237,7 +237,10 @@ describe.each(databases.eachSupportedId())('backup store scan, %p', id => {
       const running = operation(await harness.start(ONLY_ONE, store));
       const resume = await killed;
       // Closes the files that the operation holds open.
-      return () => (resume(), running.catch(() => {}));
+      return () => {
+        resume();
+        return running.catch(() => {});
+      };
     }
 
     it.each([

@@ -1,3 +1,4 @@
+/* eslint jest/expect-expect: ['error', { assertFunctionNames: ['expect*'] }] */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -66,18 +67,18 @@ describe.each(databases.eachSupportedId())('backup repository, %p', id => {
     expect(await warnings(APP)).toEqual([]);
   });
 
-  (hasAge ? it : it.skip)(
-    `writes a file that age -d decrypts${
-      hasAge ? '' : ' (age is not on PATH)'
-    }`,
-    async () => {
-      const bytes = await randomSnapshot();
-      const backup = await (await harness.start()).save({}, bytes);
-      const { file } = harness.pathsOf(backup);
-      const key = join(StorageHarness.newDirectory(), 'key.txt');
-      writeFileSync(key, `${testKey(1)}\n`);
-      const plain = execFileSync('age', ['-d', '-i', key, file]);
-      expect(sha256(plain)).toBe(sha256(bytes));
+  (hasAge ? describe : describe.skip)(
+    hasAge ? 'with age' : 'with age, which is not on PATH',
+    () => {
+      it('writes a file that age -d decrypts', async () => {
+        const bytes = await randomSnapshot();
+        const backup = await (await harness.start()).save({}, bytes);
+        const { file } = harness.pathsOf(backup);
+        const key = join(StorageHarness.newDirectory(), 'key.txt');
+        writeFileSync(key, `${testKey(1)}\n`);
+        const plain = execFileSync('age', ['-d', '-i', key, file]);
+        expect(sha256(plain)).toBe(sha256(bytes));
+      });
     },
   );
 
