@@ -8,6 +8,7 @@ import request from 'supertest';
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { describedPaths, expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
+import { recordRoutes } from '../__testUtils__/recordRoutes';
 import { startPlugin } from '../__testUtils__/startPlugin';
 
 const APP = '/apps/{cluster}/{namespace}/{name}';
@@ -101,42 +102,14 @@ describe('the API', () => {
 
   afterAll(() => plugin.stop());
 
-  it('describes every route that it has', () => {
-    expect(describedPaths.sort()).toEqual([
-      'GET /apps',
-      `GET ${APP}`,
-      `GET ${APP}/advice`,
-      `GET ${APP}/backups`,
-      `GET ${APP}/backups/runs/{runId}`,
-      `GET ${APP}/backups/{id}/diff`,
-      `GET ${APP}/backups/{id}/download`,
-      `GET ${APP}/consul-members`,
-      `GET ${APP}/consul-voters`,
-      `GET ${APP}/drain-order`,
-      `GET ${APP}/events`,
-      `GET ${APP}/history`,
-      `GET ${APP}/logs`,
-      `GET ${APP}/logs/events`,
-      `GET ${APP}/repair-plan`,
-      `GET ${APP}/repairs`,
-      `GET ${APP}/repairs/{id}`,
-      `GET ${APP}/repairs/{id}/backups`,
-      `GET ${APP}/repairs/{id}/backups/{file}`,
-      `GET ${APP}/server-views`,
-      `GET ${APP}/timeline`,
-      'GET /create/options',
-      'GET /entities',
-      'GET /events',
-      `POST ${APP}/backups`,
-      `POST ${APP}/backups/upload`,
-      `POST ${APP}/backups/{id}/rehearsals`,
-      `POST ${APP}/deletion`,
-      `POST ${APP}/forecast`,
-      `POST ${APP}/repairs`,
-      `POST ${APP}/repairs/{id}/cancel`,
-      'POST /create',
-      'POST /create/preflight',
-    ]);
+  it('describes exactly the routes that the plugin registers', async () => {
+    const { feature, routesOf } = recordRoutes();
+    const other = await startPlugin({
+      gateway: new FakeGateway(),
+      features: [feature],
+    });
+    await other.stop();
+    expect(routesOf('stateful-apps')).toEqual([...describedPaths].sort());
   });
 
   it('lists the apps of all clusters, worst first', async () => {

@@ -37,6 +37,21 @@ describe('the event streams', () => {
     return result;
   }
 
+  /** Checks the time between heartbeats by the timestamps that the backend gives them. */
+  async function expectHeartbeatsEach10s(reader: SseReader) {
+    const heartbeats = () =>
+      reader.messages.filter(({ type }) => type === 'heartbeat');
+    await until(reader.next(() => heartbeats().length >= 3));
+    const [first, second, third] = heartbeats().map(it =>
+      Date.parse(it.sentAt),
+    );
+    for (const interval of [second - first, third - second]) {
+      expect(interval).toBeGreaterThanOrEqual(10_000);
+      // The timer restarts only after the write, while the test's clock moves on.
+      expect(interval).toBeLessThan(10_500);
+    }
+  }
+
   beforeEach(async () => {
     clock = new ManualClock();
     gateway = new FakeGateway();
@@ -103,6 +118,7 @@ describe('the event streams', () => {
       expect(clock.now() - Date.parse(message.asOf)).toBeLessThan(1000);
       expect(clock.now() - Date.parse(message.sentAt)).toBeLessThan(1000);
       expectDescribed(APP_EVENTS, 200, message);
+      await expectHeartbeatsEach10s(reader);
     });
 
     it('lets the data age while the API server answers nothing, though its watches stay open', async () => {
@@ -255,6 +271,7 @@ describe('the event streams', () => {
       const message = await until(reader.next(it => it.type === 'heartbeat'));
       expect(message.asOf).toBeDefined();
       expectDescribed('/events', 200, message);
+      await expectHeartbeatsEach10s(reader);
     });
   });
 });
