@@ -254,7 +254,7 @@ export class DatabaseRepairBackups implements RepairBackups {
         throw new Error(
           `Chunk ${
             number + 1
-          } of ${chunks} of ${name} is not as it was saved: its database row is damaged or missing.`,
+          } of ${chunks} of ${name} is not as it was saved: its database row is damaged or missing. backupKey is not the cause.`,
         );
       }
       yield chunk;
