@@ -1,0 +1,93 @@
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import { actionsRegistryServiceRef } from '@backstage/backend-plugin-api/alpha';
+import { mockServices } from '@backstage/backend-test-utils';
+import { startPracticeCluster } from 'practice-cluster';
+import { z } from 'zod';
+import { recordRoutes } from '../__testUtils__/recordRoutes';
+import { startChain } from '../__testUtils__/startChain';
+import released from './__fixtures__/surface.json';
+
+jest.setTimeout(60_000);
+
+function describeAction({ schema }) {
+  const input = Object.entries(schema.input(z).shape);
+  return {
+    inputs: input.map(([name]) => name),
+    required: input.filter(([, it]) => !it.isOptional()).map(([name]) => name),
+    outputs: Object.keys(schema.output(z).shape),
+  };
+}
+
+/** Starts the plugin and the gateway module, and lists what they register. */
+async function readSurface() {
+  const { feature, routesOf } = recordRoutes();
+  const actions = {};
+  const registry = mockServices.permissionsRegistry.mock({
+    getPermissionRuleset: () => ({ getRuleByName() {} }),
+  });
+  const cluster = await startPracticeCluster({ manualClock: true });
+  const backend = await startChain(cluster, {
+    features: [
+      feature,
+      createServiceFactory({
+        service: actionsRegistryServiceRef,
+        deps: { plugin: coreServices.pluginMetadata },
+        factory: ({ plugin }) => ({
+          register(action) {
+            if (plugin.getId() !== 'stateful-apps') return;
+            actions[action.name] = describeAction(action);
+          },
+        }),
+      }),
+      createServiceFactory({
+        service: coreServices.permissionsRegistry,
+        deps: {},
+        factory: () => registry,
+      }),
+    ],
+  });
+  await backend.stop();
+  await cluster.close();
+  const types = registry.addResourceType.mock.calls.map(([type]) => type);
+  return {
+    routes: routesOf('stateful-apps'),
+    gatewayRoutes: routesOf('kubernetes').filter(it =>
+      /stateful-apps/.test(it),
+    ),
+    permissions: types
+      .flatMap(({ permissions }) => permissions)
+      .map(it => `${it.name} ${it.attributes.action} ${it.resourceType}`),
+    permissionRules: types.flatMap(({ rules }) => rules).map(it => it.name),
+    actions,
+  };
+}
+
+describe('the backend keeps what was released', () => {
+  let surface;
+
+  beforeAll(async () => {
+    surface = await readSurface();
+  });
+
+  it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
+    '%s',
+    kind => {
+      expect(released[kind]).not.toEqual([]);
+      expect(released[kind].filter(it => !surface[kind].includes(it))).toEqual(
+        [],
+      );
+    },
+  );
+
+  it.each(Object.entries(released.actions))('action %s', (name, before) => {
+    const now = surface.actions[name];
+    expect(now).toMatchObject({
+      inputs: expect.arrayContaining(before.inputs),
+      outputs: expect.arrayContaining(before.outputs),
+    });
+    expect(before.required).toEqual(expect.arrayContaining(now.required));
+  });
+});
