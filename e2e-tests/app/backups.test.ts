@@ -1,0 +1,111 @@
+import { readFileSync } from 'node:fs';
+import { AppBoard } from './support/AppBoard';
+import { ClusterApi } from './support/ClusterApi';
+import { consent } from './support/consent';
+import { expectHealthy } from './support/expectHealthy';
+import { expect, test } from './support/test';
+
+test.setTimeout(900_000);
+
+const TAB = '/catalog/default/component/consul/stateful';
+const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
+const KEY = 'shop/currency';
+const VALUE = 'a value that only clients may read';
+const NOTICED = { timeout: 60_000 };
+const RECOVERED = { timeout: 300_000 };
+
+test('a backup brings the data back after all three servers are lost', async ({
+  open,
+  page,
+  expectAccessible,
+  picture,
+}) => {
+  const cluster = ClusterApi.create();
+  const board = new AppBoard(page, 'consul');
+  const backups = page.getByRole('region', { name: 'Backups' });
+  const manual = backups.getByRole('row', { name: /Manual/ }).first();
+  const dialog = page.getByRole('dialog');
+  const repair = page.getByRole('region', { name: 'Repair', exact: true });
+  await open(TAB);
+  await expectHealthy(board, RECOVERED);
+  await cluster.putKey('course', 'consul-0', KEY, VALUE);
+
+  await test.step('back up now', async () => {
+    await backups.getByRole('button', { name: 'Show backups' }).click();
+    await backups.getByRole('button', { name: 'Back up now' }).click();
+    await expect(backups).toContainText('stored and verified', NOTICED);
+    await expect(manual).toContainText('Not rehearsed');
+    await expect(
+      page.getByRole('button', { name: /^Last backup .* ago$/ }),
+    ).toBeVisible();
+  });
+
+  await test.step('download it, and upload the file again', async () => {
+    const downloading = page.waitForEvent('download');
+    await manual.getByRole('button', { name: /^Download/ }).click();
+    const file = await (await downloading).path();
+    expect(readFileSync(file).subarray(0, 2)).toEqual(Buffer.of(0x1f, 0x8b));
+    const choosing = page.waitForEvent('filechooser');
+    await backups.getByRole('button', { name: 'Upload a snapshot…' }).click();
+    await (await choosing).setFiles(file);
+    await expect(backups.getByRole('row', { name: /Uploaded/ })).toBeVisible();
+  });
+
+  await test.step('rehearse the restore', async () => {
+    await manual.getByRole('button', { name: /^Rehearse/ }).click();
+    await expect(manual).toContainText('Passed', RECOVERED);
+    await expectAccessible();
+    await backups.evaluate(section => section.scrollIntoView());
+    await picture('backups');
+  });
+
+  await test.step('compare it with the live keys', async () => {
+    await cluster.putKey('course', 'consul-0', KEY, 'a mistake');
+    await manual.getByRole('button', { name: /^Compare/ }).click();
+    const row = dialog.getByRole('row', { name: KEY });
+    await expect(row).toContainText('changes it');
+    expect(await page.content()).not.toContain(VALUE);
+    await dialog.getByRole('checkbox', { name: 'Show values' }).check();
+    await expect(row).toContainText(`a mistake${VALUE}`);
+    await expectAccessible('[role=dialog]');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('lose all three servers, in the dark theme', async () => {
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.reload();
+    await backups.getByRole('button', { name: 'Show backups' }).click();
+    await Promise.all(SERVERS.map(pod => cluster.losePod('course', pod)));
+    await expect(board.root).toContainText('All data were lost', RECOVERED);
+    expect(await cluster.getKey('course', 'consul-0', KEY)).toBeUndefined();
+  });
+
+  await test.step('one button opens the restore', async () => {
+    const restore = page.getByRole('button', {
+      name: /^Restore the backup of .*…$/,
+    });
+    await expect(restore).toHaveAccessibleDescription(/lost/, NOTICED);
+    await expectAccessible();
+    await restore.click();
+    await expect(dialog.getByRole('row', { name: KEY })).toContainText(
+      'adds it',
+      NOTICED,
+    );
+    await consent(dialog, 'consul');
+    await expectAccessible('[role=dialog]');
+    await dialog.getByRole('button', { name: 'Restore the backup' }).click();
+    await expect(repair).toContainText('Done.', RECOVERED);
+  });
+
+  await test.step('the data is back, and the restore can be undone', async () => {
+    for (const pod of SERVERS) {
+      await expect.poll(() => cluster.getKey('course', pod, KEY)).toBe(VALUE);
+    }
+    await expectHealthy(board, RECOVERED);
+    await expect(board.root).not.toContainText('All data were lost');
+    await expect(
+      repair.getByRole('button', { name: 'Undo the restore…' }),
+    ).toBeVisible();
+    await expectAccessible();
+  });
+});
