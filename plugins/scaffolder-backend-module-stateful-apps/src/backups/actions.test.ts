@@ -182,6 +182,18 @@ describe('a restore', () => {
     await expect(rig.run(RESTORE, ref)).rejects.toThrow('Nobody approved');
   });
 
+  it('does not default to a backup of a cluster that came back empty', async () => {
+    const afterLossAt = '2026-11-22T09:00:00Z';
+    backups.view.items.unshift(backupView({ id: 'empty', afterLossAt }));
+    await expect(rig.run(RESTORE, ref)).rejects.toThrow('lacks the lost data');
+  });
+
+  it('does not take the prefix / for a restore of everything', async () => {
+    await expect(rig.run(RESTORE, { ...ref, prefix: '/' })).rejects.toThrow(
+      'must name a prefix',
+    );
+  });
+
   it('fails if the restore stops', async () => {
     repairs.end = { state: 'stopped', why: 'The safety backup failed.' };
     await expect(rig.run(RESTORE, ref)).rejects.toThrow(

@@ -1,6 +1,8 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
+  AppRef,
   AppView,
+  BackupsView,
   describeRun,
   RepairRequest,
   RepairsView,
@@ -45,6 +47,10 @@ const inputSchema = z
     prefix: z
       .string()
       .trim()
+      .refine(
+        prefix => !/^\/+$/.test(prefix),
+        'must name a prefix, such as config/; omit it to restore everything',
+      )
       .optional()
       .describe('Restores only the keys with this prefix, such as config/'),
     timeoutSeconds: timeoutField('the approval of the plan', 3_600),
@@ -69,6 +75,18 @@ const outputSchema = z.object({
     .describe('ID of the backup that undoes the restore, if one was taken'),
   report: z.string().describe('What was done and what was lost, as Markdown'),
 });
+
+/** A recreated StatefulSet has no recovery offer, and its newest backup may be of the empty cluster. */
+function backupToRestore(ref: AppRef, backups: BackupsView): string {
+  const id = defaultBackupId(ref, backups);
+  const lostAt = backups.items.find(it => it.id === id)?.afterLossAt;
+  if (backups.recovery || lostAt === undefined) return id;
+  throw new Error(
+    `The newest backup of ${stringifyAppRef(
+      ref,
+    )} was taken after the data loss of ${lostAt}, and lacks the lost data. Name the backup to restore in the input \`backup\`.`,
+  );
+}
 
 /** `stateful-apps:consul:restore`: plans a restore, waits for its approval, and follows it. */
 export function createRestoreAction({
@@ -99,7 +117,7 @@ export function createRestoreAction({
       const backupId =
         backup ||
         (await runOnce(ctx, `restore.${appId}.backup`, async () =>
-          defaultBackupId(ref, backups),
+          backupToRestore(ref, backups),
         ));
       // No Consul key starts with a slash, and `consul kv` drops it too.
       const prefix = typed?.replace(/^\/+/, '');

@@ -20,7 +20,7 @@ import { withTimeout } from './withTimeout';
 /** How long the gateway may take for an object; its own limits are below. */
 const OBJECT_TIMEOUT_MS = 75_000;
 const COMMAND_TIMEOUT_MS = 150_000;
-const CONTENT_TIMEOUT_MS = 21 * 60_000;
+const CONTENT_TIMEOUT_MS = 76 * 60_000;
 
 /** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;

@@ -11,6 +11,7 @@ export const approvalSchema = z
     name: z.string().max(253),
     acceptsLoss: z.boolean(),
     acceptsStaleSurvivor: z.boolean().optional(),
+    acceptsForeignBackup: z.boolean().optional(),
     reason: z
       .string()
       .trim()

@@ -43,7 +43,7 @@ export function createRepairRouter(options: {
 
   router.get(`${APP}/repair-plan`, async (request, response) => {
     const call = await callOf(request);
-    const asked = readQuery(repairQuerySchema, request.query);
+    const asked = readQuery(repairQuerySchema, planQueryOf(request));
     sendFresh(response, await repairer.plan(refOf(request), asked, call));
   });
 
@@ -113,6 +113,14 @@ async function begun(
     yield first.value;
     yield* { [Symbol.asyncIterator]: () => rest };
   })();
+}
+
+/** Collects the repeated parameter `key`. Express would turn a long list into an object. */
+function planQueryOf(request: Request): object {
+  const { key, ...query } = request.query;
+  if (key === undefined) return query;
+  const { searchParams } = new URL(request.url, 'http://localhost');
+  return { ...query, keys: searchParams.getAll('key') };
 }
 
 function idOf(request: Request): string {

@@ -158,6 +158,15 @@ describe('lossBeforeBackup', () => {
     ).toBe(expected);
   });
 
+  it('ends with a restore that only the status has seen', () => {
+    const inputs = inputsOf('new', young);
+    const facts = { inputs, snapshot: fresh, backups: [flagged] };
+    inputs.raft.restoredAt = at(10);
+    expect(lossBeforeBackup(facts)).toBe(at(20));
+    inputs.raft.restoredAt = at(35);
+    expect(lossBeforeBackup(facts)).toBeUndefined();
+  });
+
   it('ends with a restore by hand', () => {
     const { inputs, probes } = consulInputs();
     const nodeIds = probes.map(({ nodeId }) => nodeId);
@@ -210,6 +219,12 @@ describe('recoveryOffer', () => {
     ['of a lagging survivor', backup(45, { trigger: 'quorum-lost', index: 9 })],
   ])('skips a backup %s', (_name, newer) => {
     expect(offer([newer, backup(10)])?.backupId).toBe('b10');
+  });
+
+  it('warns if it skips newer backups that have keys', () => {
+    expect(offer([backup(30, afterFirstLoss), backup(10)])?.message).toContain(
+      `Newer backups with keys exist, up to ${at(30)}`,
+    );
   });
 
   it('offers nothing without a backup from before the loss', () => {

@@ -57,7 +57,13 @@ export function lossBeforeBackup(facts: {
     Boolean(previous.consul.nodeIds?.length && servers.length) &&
     !sharesServer(previous, servers);
   if (isOtherCluster) return now;
-  return isRestoredByHand(inputs, previous) ? undefined : previous.afterLossAt;
+  // The followers' snapshots show a manual restore only until they take their own.
+  const wasRestored =
+    Date.parse(raft?.restoredAt ?? '') >= Date.parse(previous.createdAt) &&
+    !isRestoredSince(previous.afterLossAt ?? now);
+  return wasRestored || isRestoredByHand(inputs, previous)
+    ? undefined
+    : previous.afterLossAt;
 }
 
 function sharesServer(
@@ -143,6 +149,16 @@ export function recoveryOffer(
   if (backup.trigger === 'quorum-lost') {
     sentences.push(
       'It was taken from a surviving server without a leader, and can lack the last writes before the outage.',
+    );
+  }
+  const skipped = taken
+    .slice(0, taken.indexOf(backup))
+    .find(
+      it => it.afterLossAt && it.counts?.keys && !sharesServer(it, newServers),
+    );
+  if (skipped) {
+    sentences.push(
+      `Newer backups with keys exist, up to ${skipped.createdAt}. They follow the unresolved data loss of ${skipped.afterLossAt}; check them before you restore this one.`,
     );
   }
   if (isRecreated) {

@@ -36,6 +36,8 @@ export interface RaftRecord {
   former?: readonly string[];
   /** Set after it was loaded, until a server with a leader is seen: servers may have left and come back meanwhile. */
   isResumed?: boolean;
+  /** When a snapshot was last seen to be restored after a data loss, ISO 8601. */
+  restoredAt?: string;
   /**
    * Set where none of the servers of before has a part in raft any more and
    * others have begun from nothing, or from less; `highest` and `servers` are

@@ -6,8 +6,8 @@ import { requestSignal } from '../requestSignal';
 import { writeTarget } from '../write/writeTarget';
 import { repairSchemas } from './repairSchemas';
 
-/** A gigabyte at 1 MB/s. To load that much, `backend.server.requestTimeout` has to be as long. */
-const TIMEOUT_MS = 20 * 60_000;
+/** 4 GiB, the default limit of a backup, at 1 MB/s. To load that much, `backend.server.requestTimeout` has to be as long. */
+const TIMEOUT_MS = 75 * 60_000;
 
 /** Limits a command's output apart from the content; enough for an agent's configuration. */
 const MAX_BYTES = 1024 * 1024;

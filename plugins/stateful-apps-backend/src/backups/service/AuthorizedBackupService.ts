@@ -101,7 +101,11 @@ export class AuthorizedBackupService implements BackupService {
   ): Promise<BackupDiff> {
     await this.#requireRead(ref, call);
     if (options.values) await this.#require('download', ref, call);
-    return this.#inner(ref).diff(ref, id, options, call);
+    // Comparing an upload shows whether its values are the live ones, so it confirms guesses.
+    const isUploadDenied =
+      (await this.#whyDenied('download', ref, call)) !== undefined &&
+      (await this.#whyDenied('restore', ref, call)) !== undefined;
+    return this.#inner(ref).diff(ref, id, { ...options, isUploadDenied }, call);
   }
 
   async rehearse(

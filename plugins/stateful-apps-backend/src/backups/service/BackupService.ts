@@ -54,7 +54,7 @@ export interface BackupService {
   diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean },
+    options: { prefix?: string; values?: boolean; isUploadDenied?: boolean },
     call: BackupCall,
   ): Promise<BackupDiff>;
 

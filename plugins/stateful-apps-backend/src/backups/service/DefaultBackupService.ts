@@ -2,6 +2,7 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
   CustomErrorBase,
+  NotAllowedError,
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
@@ -175,11 +176,16 @@ export class DefaultBackupService implements BackupService {
   async diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean },
+    options: { prefix?: string; values?: boolean; isUploadDenied?: boolean },
     call: BackupCall,
   ): Promise<BackupDiff> {
     const { access, storage, snapshots, clock } = this.options;
     const backup = await access.resolve(ref, id, call.credentials);
+    if (backup.trigger === 'upload' && options.isUploadDenied) {
+      throw new NotAllowedError(
+        'Comparing an upload requires the permission stateful-apps.snapshot.download, or the permissions to restore.',
+      );
+    }
     if (this.#diffs >= MAX_DIFFS) {
       throw new TooManyOpenError(
         `${MAX_DIFFS} comparisons are already running. Try again when one has finished.`,

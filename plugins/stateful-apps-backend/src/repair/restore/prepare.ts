@@ -1,4 +1,6 @@
 import { diffKeys } from '@stateful-apps/backstage-plugin-common';
+import { BadBackupFileError } from '../../backups/repository/BackupFiles';
+import { InvalidSnapshotError } from '../../backups/snapshot';
 import { Act } from '../actions/ActionContext';
 import { checkRestorePath } from '../actions/restorePath';
 import { tryFor } from '../actions/tryFor';
@@ -25,9 +27,15 @@ export const checkRestore: Act<'check-restore'> = async (
     .repository.verify(backup.manifest, { signal })
     .catch(async error => {
       signal.throwIfAborted();
-      await context.note('The backup failed verification.', {
-        code: 'backup-refused',
-      });
+      // An unreachable store or a missing key is no reason to fall back to older data.
+      if (
+        error instanceof BadBackupFileError ||
+        error instanceof InvalidSnapshotError
+      ) {
+        await context.note('The backup failed verification.', {
+          code: 'backup-refused',
+        });
+      }
       throw new Error(sentenceOf(error));
     });
 

@@ -221,17 +221,36 @@ describe('restoring a backup', () => {
     },
   );
 
-  it('gives up after three requests that never reach Consul', async () => {
+  it('does not blame the backup for a full disk', async () => {
     const backup = await backUp();
-    const before = await read();
+    aroundLoad = async () => {
+      const message = 'failed to read snapshot file: no space left on device';
+      throw new GatewayError('invalid', message);
+    };
+    const run = await restore(backup);
+    expect(run.state).toBe('stopped');
+    expect(run.isBackupRefused).toBeUndefined();
+  });
+
+  it('waits for a restore that goes on after the connection broke', async () => {
+    const backup = await backUp();
+    aroundLoad = async load => {
+      stage.world.clock.after(6_000, () => void load());
+      throw new GatewayError('unreachable', 'The connection broke.');
+    };
+    expect((await restore(backup)).state).toBe('done');
+    expect(loads).toBe(1);
+  });
+
+  it('reports an unknown outcome after three unanswered attempts', async () => {
+    const backup = await backUp();
     aroundLoad = async () => {
       throw new GatewayError('unreachable', 'No route.');
     };
     const run = await restore(backup);
-    expect(run.state).toBe('stopped');
-    expect(run.why).toContain('did not answer 3 attempts');
+    expect(run.state).toBe('needs-person');
+    expect(run.why).toContain('3 attempts to restore the backup got no answer');
     expect(loads).toBe(3);
-    expect(await read()).toEqual(before);
   });
 
   it('fails the verification if Consul only claims to have restored', async () => {
@@ -271,6 +290,20 @@ describe('restoring a backup', () => {
     expect(killedIn.size).toBe(run.steps.length - 1);
     expect(loads).toBe(1);
     expect(await read('crash')).toEqual({ crash: 'old' });
+  });
+
+  it('compares an upload only for users who could see or restore it', async () => {
+    const { body: file } = await stage.api(
+      `/backups/${await backUp()}/download`,
+    );
+    const { body: upload } = await stage.api('/backups/upload', file);
+    expect((await stage.api(`/backups/${upload.id}/diff`)).status).toBe(200);
+    stage.policy = name => ({
+      result: /download|restore/.test(name)
+        ? AuthorizeResult.DENY
+        : AuthorizeResult.ALLOW,
+    });
+    expect((await stage.api(`/backups/${upload.id}/diff`)).status).toBe(403);
   });
 
   it.each(['stateful-apps.backup.restore', 'stateful-apps.repair.execute'])(

@@ -1,5 +1,6 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot';
+import { sleep } from '../../watch/sleep';
 import { Act, ActionContext } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
 import { restoreThrough } from '../actions/restorePath';
@@ -24,6 +25,13 @@ const PENDING_KEY = 'stateful-apps/restore-pending';
 /** A snapshot that crashes the leader looks like a lost answer, so attempts are limited. */
 const MAX_ATTEMPTS = 3;
 
+/** An unanswered restore gets 20 s plus one second per megabyte before it is sent again. */
+const SETTLE_MS = 20_000;
+const SETTLE_BYTES_PER_MS = 1_000;
+const MAX_SETTLE_MS = 8 * 60_000;
+/** Each check reads a snapshot of the live cluster. */
+const SETTLE_CHECKS = 5;
+
 const RESTORED = 'Consul restored the backup.';
 
 /** Restores at most once: a second restore would discard what clients wrote after the first. */
@@ -34,11 +42,10 @@ export const restoreBackup: Act<'restore-backup'> = async (
   const [abandoned] = notesWithCode(context, 'restore-abandoned');
   if (abandoned) throw await giveUp(context, abandoned.text);
   const attempts = notesWithCode(context, 'restore-sent').length;
-  if (attempts > 0 && !(await isPending(context))) return RESTORED;
+  if (attempts > 0 && (await hasLanded(context, id))) return RESTORED;
   if (attempts >= MAX_ATTEMPTS) {
-    throw await giveUp(
-      context,
-      `Consul did not answer ${attempts} attempts to restore the backup. Check the leader's log.`,
+    throw new Error(
+      `The outcome is unknown: ${attempts} attempts to restore the backup got no answer. The restore has not taken effect while the key ${PENDING_KEY} exists. Check the leader's log and, for a large backup, \`backend.server.requestTimeout\`.`,
     );
   }
   const backup = await beforeRestore(context, async () => {
@@ -60,7 +67,7 @@ export const restoreBackup: Act<'restore-backup'> = async (
     if (mustRetry(context, error)) throw error;
     // Consul can report an error after it has replaced its state.
     if (!(await isPending(context))) return RESTORED;
-    if (error instanceof GatewayError && error.reason === 'invalid') {
+    if (blamesSnapshot(error)) {
       await context.note('Consul refused the backup.', {
         code: 'backup-refused',
       });
@@ -68,6 +75,33 @@ export const restoreBackup: Act<'restore-backup'> = async (
     throw await giveUp(context, sentenceOf(error));
   }
 };
+
+/** Consul has no error codes. A full disk or a lost leader is no reason to fall back to older data. */
+function blamesSnapshot(error: unknown): boolean {
+  return (
+    error instanceof GatewayError &&
+    /failed to (decompress snapshot|read snapshot file)|unsupported snapshot version|unrecognized msg type/i.test(
+      error.message,
+    ) &&
+    !error.message.includes('no space left')
+  );
+}
+
+/** Waits for an unanswered restore, which Consul may still be unpacking. */
+async function hasLanded(context: ActionContext, id: string): Promise<boolean> {
+  const { clock, signal } = context;
+  const { bytes } = (await openBackup(context, id)).manifest.snapshot;
+  const settleMs = Math.min(
+    SETTLE_MS + bytes / SETTLE_BYTES_PER_MS,
+    MAX_SETTLE_MS,
+  );
+  for (let check = 0; check < SETTLE_CHECKS; check++) {
+    if (!(await isPending(context))) return true;
+    await sleep(clock, settleMs / SETTLE_CHECKS, signal);
+    signal.throwIfAborted();
+  }
+  return !(await isPending(context));
+}
 
 /** Whether the runner repeats the step, or another backend replica has taken over. */
 function mustRetry({ signal }: ActionContext, error: unknown): boolean {

@@ -1,9 +1,11 @@
+import { InputError } from '@backstage/errors';
 import {
   ANNOTATION_ACCEPTED_LOSS,
   compareRestored,
   diffKeys,
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
+import { NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../clock';
 import { Act, ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/objectRef';
@@ -13,6 +15,7 @@ import {
   notesWithCode,
   OpenBackup,
   openBackup,
+  pickServer,
 } from './backupSource';
 
 /** Compares a new snapshot of the cluster with the backup. */
@@ -24,19 +27,20 @@ export const verifyRestore: Act<'verify-restore'> = async (
   if (keys !== undefined || prefix !== undefined) {
     return verifyKeys(context, backup, { keys, prefix });
   }
-  const { counts, consul } = backup.manifest;
-  if (!counts) {
+  // The snapshot may have too many records to compare, or an unknown layout.
+  const expected = await backup.digest().catch(error => {
+    if (!(error instanceof InputError)) throw error;
     throw new UnfinishedError(
-      'The backup was restored but not verified, because its records cannot be decoded. Check the keys and tokens that your clients need.',
+      `The backup was restored but not verified. ${error.message} Check the keys and tokens that your clients need.`,
     );
-  }
+  });
   const sent = notesWithCode(context, 'restore-sent');
   const restoredAtIndex = Math.max(
-    consul.index,
+    expected.index,
     ...sent.map(({ index = 0 }) => index),
   );
   const { isMatch, problems, notes } = compareRestored(
-    await backup.digest(),
+    expected,
     await digestLive(context),
     { restoredAtIndex },
   );
@@ -45,11 +49,30 @@ export const verifyRestore: Act<'verify-restore'> = async (
       ['The cluster does not match the backup.', ...problems].join(' '),
     );
   }
+  await checkRepairToken(context);
+  const { counts } = expected;
   return [
     `The cluster matches the backup. Keys: ${counts.keys}, tokens: ${counts.tokens}, policies: ${counts.policies}, config entries: ${counts.configEntries}.`,
     ...notes,
   ].join(' ');
 };
+
+/** The restore replaced all tokens, so a token that is newer than the backup is gone. */
+async function checkRepairToken(context: ActionContext): Promise<void> {
+  const { gateway, signal } = context;
+  const server = pickServer(context);
+  const probe = context.inputs()?.probes.get(server.podUid);
+  if (probe?.kind !== 'consul' || !probe.config?.acl) return;
+  const { exitCode } = await gateway.run(
+    { ...server, credential: undefined },
+    { command: 'check-rights', rights: ['node:read'] },
+    { signal },
+  );
+  if (exitCode === 0 || exitCode === NO_TOKEN) return;
+  await context.note(
+    'Consul does not accept the configured `repairToken` after the restore. Recreate it, and any other token that is newer than the backup, including the read `token`.',
+  );
+}
 
 /** Consul acknowledged every write, so a difference is most likely a client's newer write. */
 async function verifyKeys(
@@ -76,6 +99,13 @@ export const acceptLoss: Act<'accept-loss'> = async ({ setUid }, context) => {
   const { gateway, inputs, run, clock, signal } = context;
   const lostAt = inputs()?.raft?.lost?.at;
   if (lostAt === undefined) return 'The app has no data loss status.';
+  const { afterLossAt, createdAt = '', counts } = run.plan.backup ?? {};
+  const isOfEmptyCluster =
+    afterLossAt !== undefined &&
+    (Date.parse(createdAt) >= Date.parse(lostAt) || counts?.keys === 0);
+  if (isOfEmptyCluster) {
+    return 'The backup lacks the lost data, so the data loss status stays.';
+  }
   const [sent] = notesWithCode(context, 'restore-sent');
   if (Date.parse(lostAt) > Date.parse(sent.at)) {
     throw new UnfinishedError(

@@ -286,6 +286,7 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, ordinary)?.lost).toBeDefined();
     const restored = withSnapshots(among([A], 815, 'new-'), 813);
     expect(nextRaftRecord(record, restored)?.lost).toBeUndefined();
+    expect(nextRaftRecord(record, restored)?.restoredAt).toBe(restored.now);
     const leapt = withSnapshots(among([A], 50_002, 'new-'), 50_001);
     expect(nextRaftRecord(record, leapt)?.lost).toBeUndefined();
     // It has written enough for one of its own, right after a write.

@@ -162,10 +162,10 @@ export function nextRaftRecord(
   }
   const { lost, ...rest } = next;
   if (!lost) return next;
+  if (!lost.outdated && isRestored(before, answers, inputs)) {
+    return { ...rest, restoredAt: inputs.now };
+  }
   const isOver =
-    isLossAccepted(lost, inputs) ||
-    (lost.outdated
-      ? isLeftOut(lost, inputs)
-      : isRestored(before, answers, inputs));
+    isLossAccepted(lost, inputs) || (lost.outdated && isLeftOut(lost, inputs));
   return isOver ? rest : next;
 }

@@ -9,7 +9,7 @@ import { planRestore } from './planRestore';
 
 /** How long a restore waits for an app that is not visible, or for an unknown precheck. */
 const WAIT_MS = 10 * 60_000;
-/** How long a step without an outcome is retried. A running transfer is never cut short. */
+/** How long a step without an outcome is retried. A transfer that is under way has its own deadline. */
 const RETRY_MS = 30 * 60_000;
 
 /**
@@ -29,7 +29,12 @@ export function nextRestoreMove(
   );
   if (step < 0) {
     const why = unfinishedWork(run) || 'The backup was restored and verified.';
-    return { move: 'end', state: 'done', why };
+    const isVerified = run.plan.steps.some(
+      ({ action }, index) =>
+        action?.type === 'verify-restore' &&
+        run.steps[index].outcome === 'done',
+    );
+    return { move: 'end', state: isVerified ? 'done' : 'needs-person', why };
   }
   const { startedAt, outcome, notes } = run.steps[step];
   const lastNote = notes.at(-1)?.text ?? '';

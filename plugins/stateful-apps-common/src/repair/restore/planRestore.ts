@@ -76,7 +76,7 @@ export function planRestore(
     ...plan,
     why: `The backup was taken at ${createdAt}, at Raft index ${consul.index}.`,
     loss: describeLoss(request, backup, views[0]?.probe),
-    steps: restoreSteps(subject.context, request, backup),
+    steps: restoreSteps(subject.context, request),
     untouched: [
       'the pods and their PVCs',
       isPartial(request)

@@ -49,10 +49,9 @@ describe('planRestore', () => {
     expect(plan!.loss!.sentence).toContain('cannot undo');
   });
 
-  it('keeps the data loss status for a backup from after the loss', () => {
+  it('warns of a backup from after a data loss', () => {
     const empty = backup({}, { afterLossAt: '2026-11-22T09:00:00Z' });
     const plan = planRestore(healthy, request, empty);
-    expect(actionsOf(plan)).not.toContain('accept-loss');
     expect(plan!.loss!.sentence).toContain('lacks the lost data');
   });
 
@@ -208,6 +207,13 @@ describe('nextMove of a restore', () => {
       state: 'needs-person',
       why: expect.stringContaining('undo it with the safety backup s1'),
     });
+  });
+
+  it('is done only if the result was verified', () => {
+    const run = runAt(Infinity);
+    expect(nextMove(run, healthy)).toMatchObject({ state: 'done' });
+    run.steps[RESTORE + 1].outcome = 'unfinished';
+    expect(nextMove(run, healthy)).toMatchObject({ state: 'needs-person' });
   });
 
   it('reports an unknown outcome after half an hour of retries', () => {

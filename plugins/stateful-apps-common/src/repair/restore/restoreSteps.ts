@@ -1,6 +1,6 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context';
-import { RepairPlan, RepairStep, RestoreRequest } from '../../model';
+import { RepairStep, RestoreRequest } from '../../model';
 import { askServer, quote } from '../../shell';
 import { consulCli, execWithToken } from '../steps/consulCli';
 import { describeSelection, isPartial } from './selection';
@@ -16,7 +16,6 @@ const IN_POD = '/tmp/consul.snap';
 export function restoreSteps(
   context: AssessContext,
   request: RestoreRequest,
-  source: NonNullable<RepairPlan['backup']>,
 ): RepairStep[] {
   const { set } = context;
   const { backup, keys, prefix } = request;
@@ -110,8 +109,7 @@ export function restoreSteps(
       action: { type: 'restore-backup', backup },
     },
     verification,
-    // A backup of the empty cluster does not bring the lost data back.
-    ...(source.afterLossAt === undefined ? [acceptLoss] : []),
+    acceptLoss,
     {
       sentence:
         'Deregister the former servers from the catalog, and reconnect the client agents.',

@@ -114,5 +114,11 @@ describe('previousBackup', () => {
     ];
     expect(previousBackup(items, { createdAt: at(5) }).id).toBe('good');
     expect(previousBackup(items, { createdAt: at(1) })).toBeUndefined();
+    const afterLossAt = at(0);
+    const sameLoss = { ...items[0], id: 'same', createdAt: at(4), afterLossAt };
+    expect(
+      previousBackup([sameLoss, ...items], { createdAt: at(5), afterLossAt })
+        .id,
+    ).toBe('same');
   });
 });

@@ -126,7 +126,7 @@ export function canUndo(run: RepairRun): boolean {
  */
 export function previousBackup(
   newestFirst: BackupView[],
-  refused: Pick<BackupView, 'createdAt'>,
+  refused: Pick<BackupView, 'createdAt' | 'afterLossAt'>,
 ): BackupView | undefined {
   // By time, because the list omits a backup that was found to be corrupt.
   return newestFirst
@@ -135,6 +135,8 @@ export function previousBackup(
     )
     .find(
       ({ afterLossAt, isForeign, rehearsal }) =>
-        !afterLossAt && !isForeign && rehearsal?.state !== 'failed',
+        (!afterLossAt || afterLossAt === refused.afterLossAt) &&
+        !isForeign &&
+        rehearsal?.state !== 'failed',
     );
 }
