@@ -76,6 +76,32 @@ describe('backups around a loss', () => {
     expect(await find(good.backupId)).toBeDefined();
   });
 
+  it('keeps the backup that a restore uses, and takes no other meanwhile', async () => {
+    const retention = { last: 1, daily: 0, weekly: 0 };
+    stage = await BackupStage.start({ backups: { retention } });
+    const { backupId } = await stage.backUp();
+    const { body: file } = await stage.api(`/backups/${backupId}/download`);
+    const upload = async () =>
+      (await stage.api('/backups/upload', file)).body.id;
+    const used = await upload();
+    let release: (() => void) | undefined;
+    stage.onSnapshot = answer =>
+      new Promise(resolve => {
+        release = () => resolve(answer);
+      });
+    const restoring = stage.repair({ repair: 'restore', backup: used });
+    await stage.until(() => release);
+
+    expect((await stage.api('/backups', {})).status).toBe(409);
+    const unused = await upload();
+    await upload();
+    expect(await find(unused)).toBeUndefined();
+    expect(await find(used)).toBeDefined();
+    stage.onSnapshot = undefined;
+    release!();
+    expect((await restoring).state).toBe('done');
+  });
+
   it('stops marking backups once the loss is restored', async () => {
     stage = await BackupStage.start();
     for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');

@@ -254,6 +254,18 @@ describe('recoveryOffer', () => {
 });
 
 describe('survivingServers', () => {
+  it('ends with a known server that is too slow to answer probes', () => {
+    const { inputs, probes } = consulInputs();
+    inputs.raft = nextRaftRecord(undefined, inputs);
+    inputs.incarnations = probes.map(({ podUid, nodeId }, ordinal) => ({
+      podUid: ordinal === 1 ? 'a replaced pod' : podUid,
+      nodeId,
+      claimUids: {},
+    }));
+    inputs.probes = new Map([[probes[2].podUid, probes[2]]]);
+    expect(survivingServers(inputs).map(it => it.ordinal)).toEqual([2, 0]);
+  });
+
   it('puts the longest log first and leaves out new servers', () => {
     const { inputs, probes } = consulInputs();
     inputs.raft = nextRaftRecord(undefined, inputs);

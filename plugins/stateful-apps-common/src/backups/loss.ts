@@ -85,20 +85,35 @@ function isRestoredByHand(inputs: AppInputs, since: BackupManifest): boolean {
   );
 }
 
-/** Servers that hold the cluster's data, the most up-to-date first. A new, empty server is none. @internal */
+/**
+ * Servers that hold the cluster's data, the most up-to-date first. A new, empty
+ * server is none. A server that does not answer probes comes last, with the
+ * remembered end of the log: it may only be too slow for a probe's timeout.
+ *
+ * @internal
+ */
 export function survivingServers(inputs: AppInputs): RaftMark[] {
   const { raft } = inputs;
   const known = new Set([
     ...(raft?.servers.map(({ nodeId }) => nodeId) ?? []),
     ...(raft?.former ?? []),
   ]);
+  const silent = inputs.pods.flatMap(({ uid, ordinal = -1 }) => {
+    const { podUid, nodeId = '' } = inputs.incarnations?.[ordinal] ?? {};
+    const probe = inputs.probes.get(uid);
+    const hasAnswered = probe?.kind === 'consul' && probe.nodeId !== undefined;
+    return raft && podUid === uid && known.has(nodeId) && !hasAnswered
+      ? [{ ...raft.highest, nodeId, ordinal }]
+      : [];
+  });
   return answersOf(inputs)
     .map(({ mark }) => mark)
     .filter(({ nodeId }) => !raft || known.has(nodeId))
     .sort(
       (a, b) =>
         Number(isAhead(b, a)) - Number(isAhead(a, b)) || a.ordinal - b.ordinal,
-    );
+    )
+    .concat(silent);
 }
 
 /**

@@ -19,7 +19,7 @@ import { writeTarget } from '../write/writeTarget';
 const HEAD_TIMEOUT_MS = 30 * 60_000;
 const TOTAL_TIMEOUT_MS = 6 * 3_600_000;
 /** A server that hangs must not hold a backup for the whole head timeout. */
-const QUERY_TIMEOUT_MS = 20_000;
+const QUERY_TIMEOUT_MS = 60_000;
 /** Below the idle timeout of common proxies. */
 const KEEP_ALIVE_MS = 15_000;
 
