@@ -32,8 +32,8 @@ export class ReleasedStage extends PracticeClusterStage {
   #backend;
   #knex?: Knex;
 
-  static async start(strategy: Strategy, seed = 1): Promise<ReleasedStage> {
-    const stage = await new ReleasedStage(seed, DATA[strategy]).prepare();
+  static async start(strategy: Strategy): Promise<ReleasedStage> {
+    const stage = await new ReleasedStage(1, DATA[strategy]).prepare();
     const { world } = stage;
     stage.#cluster = await startPracticeCluster({ world, manualClock: true });
     return stage;

@@ -1,10 +1,10 @@
-// Writes the recordings in this folder. Runs on the released code: see README.md.
+// Writes the recordings. Runs on the released code: see ../__fixtures__/README.md.
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
-import { ReleasedStage } from '../__testUtils__/ReleasedStage';
+import { ReleasedStage } from './ReleasedStage';
 
 /** Each checkpoint is the database just before the first call that matches. */
 const CHECKPOINTS = {
@@ -153,7 +153,7 @@ it.each(['rebuild', 'restart'])('records a %s', async strategy => {
   }
   await close();
   writeFileSync(
-    join(__dirname, `${strategy}.jsonl`),
+    join(__dirname, `../__fixtures__/${strategy}.jsonl`),
     [{ id, migrations, columns, identifiers }, ...lines, ...answers]
       .map(line => `${JSON.stringify(line)}\n`)
       .join(''),
