@@ -8,15 +8,18 @@ const VOLUME = 'data';
 
 /**
  * Waits for the data and its `peers.json`, then runs a lone server. It has no
- * ACLs and no TLS, so every port is on loopback. Connect is off, so that it
- * does not use the cluster's external CA. Consul 1.15 to 1.19 would open
- * an empty BoltDB beside a WAL unless they are told to use the WAL.
+ * ACLs and no TLS, so every port is on loopback. Connect and peering are off,
+ * so that it contacts no external CA and no peer; Consul before 1.13 refuses
+ * the peering setting. Consul 1.15 to 1.19 would open an empty BoltDB beside a
+ * WAL unless they are told to use the WAL.
  */
-const START = `until [ -f "$1/raft/peers.json" ]; do sleep 1; done
+const START = `peering='peering { enabled = false }'
+if consul version | grep -Eq '^Consul v1[.]([0-9]|1[0-2])[.]'; then peering='disable_update_check = true'; fi
+until [ -f "$1/raft/peers.json" ]; do sleep 1; done
 store='disable_update_check = true'
 if [ -d "$1/raft/wal" ] && [ ! -e "$1/raft/raft.db" ]; then store='raft_logstore { backend = "wal" }'; fi
 if [ -f "$1/consul.hclic" ]; then export CONSUL_LICENSE_PATH="$1/consul.hclic"; fi
-exec consul agent -server -data-dir="$1" -node="$2" -datacenter="$3" -bind=127.0.0.1 -hcl="$store" -hcl='connect { enabled = false }' -hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }'`;
+exec consul agent -server -data-dir="$1" -node="$2" -datacenter="$3" -bind=127.0.0.1 -hcl="$store" -hcl="$peering" -hcl='connect { enabled = false }' -hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }'`;
 
 /** Where the rescue server's Raft listens. */
 export const RESCUE_RAFT_ADDRESS = '127.0.0.1:8300';

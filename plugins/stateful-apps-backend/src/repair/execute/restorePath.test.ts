@@ -122,7 +122,7 @@ describe('a rebuild', () => {
         mkdirSync(dirname(join(data, file)), { recursive: true });
         writeFileSync(join(data, file), text, { mode: 0o755 });
       }
-      const env = { PATH: data } as never;
+      const env = { PATH: `${data}:${process.env.PATH}` } as never;
       const args = ['-c', script, 'sh', data, 'consul-0', 'dc1'];
       const { stdout } = spawnSync('/bin/sh', args, { env });
       rmSync(data, { recursive: true });
@@ -130,6 +130,7 @@ describe('a rebuild', () => {
     };
     expect(startOn('raft/wal/1.wal')).toContain('backend = "wal"');
     expect(startOn('raft/wal/1.wal', 'raft/raft.db')).not.toContain('"wal"');
+    expect(startOn()).toContain('peering { enabled = false }');
     expect(startOn('consul.hclic')).toMatch(/^\S+consul.hclic agent/);
   });
 

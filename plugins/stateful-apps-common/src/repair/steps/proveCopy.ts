@@ -59,6 +59,10 @@ export function proveCopy(facts: RepairFacts): RepairStep {
     `consul agent -server -data-dir=${DATA} -node=${quote(best.nodeName)}`,
     `-datacenter=${quote(datacenter)} -bind=127.0.0.1`,
     `-hcl='connect { enabled = false }'`,
+    // Consul before 1.13 refuses this setting.
+    ...(/^1\.(\d|1[0-2])\./.test(build)
+      ? []
+      : [`-hcl='peering { enabled = false }'`]),
     `-hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }' "$@"`,
   ].join(' ');
   const copyLicense = `${execIn(
