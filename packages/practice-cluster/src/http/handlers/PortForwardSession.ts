@@ -53,7 +53,14 @@ export class PortForwardSession {
     const listener = () => this.runtime.connect(namespace, pod, port);
     try {
       const first = listener();
-      const stream = this.open(channel, () => listener() === first);
+      const stream = this.open(channel, () => {
+        try {
+          return listener() === first;
+        } catch {
+          // The pod is gone, or nothing listens on the port any more.
+          return false;
+        }
+      });
       serveStream(first, port, stream);
     } catch (error) {
       const { message } = error as Error;
