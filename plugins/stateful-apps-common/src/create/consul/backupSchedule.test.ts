@@ -17,6 +17,8 @@ describe('the backupSchedule of a new Consul cluster', () => {
   it.each([
     ['6h', '6h'],
     [' 0  3 * * *\n', '0 3 * * *'],
+    ['*/15 0-6,22 1 JAN mon-fri', '*/15 0-6,22 1 JAN mon-fri'],
+    ['@daily', '@daily'],
     ['off', 'off'],
   ])('adds %j to the StatefulSet and changes nothing else', (typed, value) => {
     const expected = structuredClone(objectsOf());
@@ -35,6 +37,8 @@ describe('the backupSchedule of a new Consul cluster', () => {
 
   it.each([
     ['sometimes', /^backupSchedule: "sometimes" is not a schedule/],
+    ['back it up every night', /"back" is not a valid minute/],
+    ['0 24 * * *', /"24" is not a valid hour/],
     ['10s', /^backupSchedule: The shortest interval/],
     ['1'.repeat(1000), /^backupSchedule: The schedule is longer/],
   ])('refuses an invalid schedule (%#)', (backupSchedule, message) => {
