@@ -19,6 +19,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PracticeCluster } from 'practice-cluster';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { testKey } from '../../../stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 
 /** The backend plugin with its gateway to a practice cluster, and the client that other plugins have of it. */
 export async function startRealApps(
@@ -114,6 +116,14 @@ function configFor(
             namespaces: ['course', 'lab'],
             serviceAccountToken: tokens.repair,
           },
+        ],
+      },
+      backups: {
+        enabled: true,
+        keys: [testKey(1)],
+        store: { type: 'local', directory: join(directory, 'backups') },
+        clusters: [
+          { name, namespaces: ['course'], serviceAccountToken: tokens.backup },
         ],
       },
       create: {

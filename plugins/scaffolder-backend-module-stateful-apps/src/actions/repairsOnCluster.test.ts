@@ -1,3 +1,4 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { ActionRig } from '../__testUtils__/ActionRig';
@@ -52,6 +53,46 @@ describe('actions on the practice cluster', () => {
   it('finds no lost quorum where there is none', async () => {
     await rig.run('stateful-apps:consul:repair', ref);
     expect(rig.outputs.repaired).toBe(false);
+  });
+
+  it('backs up, rehearses, and restores two keys once the plan is approved', async () => {
+    await rig.run('stateful-apps:consul:backup', ref);
+    const { backupId } = rig.outputs;
+    await rig.run('stateful-apps:consul:rehearse', {
+      ...ref,
+      backup: backupId,
+    });
+    expect(rig.outputs.counts).toHaveProperty('keys');
+
+    const keys = ['a,b', 'c&d'];
+    const restoring = rig.run('stateful-apps:consul:restore', {
+      ...ref,
+      backup: backupId,
+      keys,
+    });
+    const approve = async () => {
+      while (!rig.log.includes('approve the plan'))
+        await systemClock.sleep(100);
+      const request = { repair: 'restore', backup: backupId, keys };
+      const options = { credentials: mockCredentials.user() };
+      const plan = await backend.apps.getRepairPlan(ref, request, options);
+      const { id: planId, expiresAt } = plan;
+      await backend.apps.approveRepair(
+        ref,
+        {
+          request,
+          planId,
+          expiresAt,
+          name: 'consul',
+          acceptsLoss: true,
+          reason,
+        },
+        options,
+      );
+    };
+    await Promise.all([restoring, approve()]);
+    expect(rig.log).toContain(`Backup ${backupId} is restored.`);
+    expect(rig.outputs.safetyBackupId).toEqual(expect.any(String));
   });
 
   it('tells who votes in a new cluster that hides it', async () => {
