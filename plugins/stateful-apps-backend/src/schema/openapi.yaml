@@ -408,7 +408,7 @@ paths:
     get:
       operationId: ListRepairBackups
       summary: The files that a repair saved before it changed anything
-      description: For users only. Kept for a week.
+      description: For users only. Kept for at least a week.
       responses:
         '200':
           description: The files, and why the caller can download none

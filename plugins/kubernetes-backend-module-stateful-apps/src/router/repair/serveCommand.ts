@@ -7,6 +7,7 @@ import {
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { askConsul, isConsulCommand } from '../../upstream/consul/askConsul';
+import { LACKS } from '../../upstream/consul/checkRights';
 import { proxiedConsul } from '../../upstream/consul/proxiedConsul';
 import { requirePod } from '../../upstream/requirePod';
 import { runInContainer } from '../../upstream/runInContainer';
@@ -93,7 +94,7 @@ async function run(
     // configured, which is not the same as a token that is too weak.
     return command.command === 'check-rights' &&
       !token &&
-      result.stderr.startsWith('lacks ')
+      result.stderr.startsWith(LACKS)
       ? noToken(upstream, target, command.rights)
       : result;
   }

@@ -11,6 +11,9 @@ import { refusalOf } from './refusalOf';
 
 const MAX_BYTES = 64 * 1024;
 
+/** Starts the result for a token without the permissions. It is part of the gateway's protocol, so never reword it. */
+export const LACKS = 'lacks ';
+
 const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 
 /** Asks Consul which of these rights the token lacks. A server tells it without a leader, too. */
@@ -47,5 +50,5 @@ export async function checkRights(
   const missing = rights.filter((_, index) => !data[index].Allow);
   return missing.length === 0
     ? { exitCode: 0, stdout: '', stderr: '' }
-    : { exitCode: 1, stdout: '', stderr: `lacks ${missing.join(', ')}` };
+    : { exitCode: 1, stdout: '', stderr: `${LACKS}${missing.join(', ')}` };
 }
