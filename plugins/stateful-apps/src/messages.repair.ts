@@ -118,7 +118,7 @@ export const repairMessages = {
     copyReport: 'Copy the report',
     copyFailed: 'The browser refuses to copy the report: save it instead.',
     saveReport: 'Save the report as Markdown',
-    saved: 'Saved before anything was changed, and kept for a week:',
+    saved: 'Saved before anything was changed, and kept for at least a week:',
     savedFile: 'Download {{name}}, {{size}}',
     savedOff: 'You cannot download it. {{why}}',
     savedWarning:

@@ -134,7 +134,11 @@ function Problems({ backups }: { backups: BackupsView }) {
       t('backups.problem.failed', { error: failure }),
     schedule?.error && t('backups.problem.schedule', { error: schedule.error }),
   ];
-  const overdue = status.state === 'overdue' && t('backups.problem.overdue');
+  // An invalid schedule also counts as overdue, and has its own alert.
+  const overdue =
+    status.state === 'overdue' &&
+    !schedule?.error &&
+    t('backups.problem.overdue');
   const alerts = (severity: 'error' | 'warning', texts: typeof errors) =>
     texts.map(
       text =>

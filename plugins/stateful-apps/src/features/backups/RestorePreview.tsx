@@ -18,7 +18,7 @@ import { useBackupDiff } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
 
 /** Few enough to leave the plan in view. */
-const FIRST_ROWS = 4;
+const FIRST_ROWS = 3;
 
 const useStyles = makeStyles(
   theme => ({
