@@ -116,11 +116,10 @@ async function startBackups(
   const { access, rehearsals, snapshots } = parts;
   const delayMs = readNotificationDelay(config);
   const monitor = new BackupMonitor({ ...parts, delayMs });
-  const runner: BackupRunner = new BackupRunner({
+  const runner = new BackupRunner({
     ...parts,
     ownersOf: record => access.ownersOf(record),
     rehearsing: () => rehearsals.inUse(),
-    onFinished: () => scheduler.wake(),
   });
   const scheduler = new BackupScheduler({ ...parts, runner, monitor });
 
@@ -136,6 +135,7 @@ async function startBackups(
     scope: 'local',
     fn: () => storage.maintain(),
   });
+  runner.onFinished = () => scheduler.wake();
   scheduler.start();
 
   return {

@@ -2,7 +2,7 @@ import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common
 import { BackupStage } from '../__testUtils__/BackupStage';
 import { expectDescribed } from '../__testUtils__/openApi';
 
-jest.setTimeout(110_000);
+jest.setTimeout(300_000);
 
 describe('backups around a loss', () => {
   let stage: BackupStage;

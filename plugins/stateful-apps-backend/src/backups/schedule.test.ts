@@ -96,12 +96,13 @@ describe('scheduled backups', () => {
         !view.schedule?.nextAt && isIdle && view.items.length === 2 && view
       );
     });
-    for (const backend of [stage.backends[0], second]) {
-      await stage.until(async () => {
+    const showsNewest = backend =>
+      stage.until(async () => {
         const { body } = await stage.api('', undefined, { backend });
         return body.backup?.lastAt === items[0].createdAt;
       });
-    }
+    await showsNewest(stage.backends[0]);
+    await showsNewest(second);
     const count = (await runs()).length;
     await stage.pass(2 * MINUTE, 1000);
     expect(await runs()).toHaveLength(count);

@@ -41,6 +41,8 @@ type Result =
 
 /** Takes backups, and records each attempt as a run. */
 export class BackupRunner implements BackupTaker {
+  /** Called after the end of a run has been recorded. */
+  onFinished = () => {};
   readonly #stopping = new AbortController();
   readonly #active = new Map<string, Promise<unknown>>();
   /** When the heartbeat of another replica's run last changed, by this replica's clock. */
@@ -58,7 +60,6 @@ export class BackupRunner implements BackupTaker {
       ownersOf: (record: AppRecord) => Promise<string[]>;
       /** IDs of the backups that running rehearsals read. */
       rehearsing: () => Promise<string[]>;
-      onFinished: () => void;
       auditor: AuditorService;
       clock: Clock;
       logger: LoggerService;
@@ -283,7 +284,7 @@ export class BackupRunner implements BackupTaker {
     end: Pick<BackupRun, 'finishedAt' | 'backupId' | 'bytes' | 'error'>,
     beats?: number,
   ): Promise<boolean> {
-    const { runs, states, onFinished } = this.options;
+    const { runs, states } = this.options;
     const record = () =>
       states.update(
         { cluster: ref.cluster, setUid },
@@ -293,17 +294,18 @@ export class BackupRunner implements BackupTaker {
     if (beats === undefined) await record();
     if (!(await runs.finish(id, end, beats))) return false;
     if (beats !== undefined) await record();
-    onFinished();
+    this.onFinished();
     return true;
   }
 
   #beat({ id, ref }: StoredRun): () => void {
     const { runs, clock } = this.options;
+    let cancel: () => void;
     const beat = () => {
       cancel = clock.after(BEAT_MS, beat);
       runs.beat(id).catch(this.#warn(ref, 'record a backup'));
     };
-    let cancel = clock.after(BEAT_MS, beat);
+    cancel = clock.after(BEAT_MS, beat);
     return () => cancel();
   }
 

@@ -256,7 +256,7 @@ export class BackupScheduler {
   }
 
   /**
-   * Names an outage by the end of the best survivor's log. That log cannot grow
+   * Names an outage by the last Raft term and configuration. Neither changes
    * without a leader, so all replicas agree on the name, also after a restart.
    */
   #outageOf(record: AppRecord): string | undefined {
@@ -267,7 +267,10 @@ export class BackupScheduler {
     if (!isLost || !this.#covers(record)) return undefined;
     const inputs = this.options.inputs.inputsOf(record.view.ref);
     const [best] = inputs ? survivingServers(inputs) : [];
-    return best && `outage:${best.lastTerm}:${best.lastIndex}`;
+    if (!inputs || !best) return undefined;
+    const { highest = best, servers = [best] } = inputs.raft ?? {};
+    const [firstId] = servers.map(({ nodeId }) => nodeId).sort();
+    return `outage:${highest.lastTerm}:${firstId.slice(0, 64)}`;
   }
 
   async #rehearseIfDue(record: AppRecord, state: BackupState): Promise<void> {
