@@ -219,25 +219,33 @@ describe('a server with ACLs and HTTPS only', () => {
     });
   });
 
-  it('counts a client agent only once it has registered itself', async () => {
-    const member = (Name: string, Status = 1, role = 'node') => ({
-      ...{ Name, Status, Tags: { role } },
-    });
+  it('lists the agents that registered themselves, with a heartbeat', async () => {
+    answers['/v1/agent/self'] = { DebugConfig: { DisableCoordinates: false } };
     answers['/v1/agent/members'] = [
-      ...[member('synced'), member('only-in-gossip'), member('failed', 4)],
-      member('server', 1, 'consul'),
+      { Name: 'synced', Status: 1 },
+      { Name: 'only-in-gossip', Status: 1 },
+      { Name: 'failed', Status: 4 },
     ];
     answers['/v1/catalog/nodes'] = [
       { Node: 'only-in-gossip', TaggedAddresses: null },
-      ...['synced', 'failed', 'server'].map(Node => ({
-        ...{ Node, TaggedAddresses: { lan: '10.0.0.1' } },
-      })),
+      { Node: 'synced', TaggedAddresses: { lan: '10.0.0.1' } },
+      { Node: 'failed', TaggedAddresses: { lan: '10.0.0.2' } },
     ];
-    const response = await stack.send(
-      'PUT',
-      `${CONTAINER}/command?${pins()}&credential=snapshot`,
-      { body: { command: 'read-agents' } },
-    );
-    expect((await response.json()).stdout).toBe('["synced"]');
+    const readAt = async (Height: number) => {
+      answers['/v1/coordinate/nodes'] = [{ Node: 'synced', Coord: { Height } }];
+      const response = await stack.send(
+        'PUT',
+        `${CONTAINER}/command?${pins()}&credential=snapshot`,
+        { body: { command: 'read-agents' } },
+      );
+      return JSON.parse((await response.json()).stdout);
+    };
+    const first = await readAt(1);
+    expect(first).toEqual([
+      { name: 'synced', isAlive: true, heartbeat: expect.any(String) },
+      { name: 'failed', isAlive: false, heartbeat: '' },
+    ]);
+    expect(await readAt(1)).toEqual(first);
+    expect((await readAt(2))[0].heartbeat).not.toBe(first[0].heartbeat);
   });
 });

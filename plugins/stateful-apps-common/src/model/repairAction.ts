@@ -56,7 +56,7 @@ export interface ClientAgent {
  *   that has the key already. How many others it has is told: they are lost.
  * - `mend-catalog`: nodes with these ids are taken out of the catalog.
  * - `reconnect-clients`: the server in this pod joins these client agents. It is
- *   `unfinished` if any of them does not register again.
+ *   `unfinished` if any of them does not reach a server.
  * - `transfer-leader`: to the server that runs in this pod by then. A leader
  *   that picked one itself would hand over once more when it is done again.
  * - `check-restore`, `safety-backup`: verify a stored backup and the path to

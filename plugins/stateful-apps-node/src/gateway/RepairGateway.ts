@@ -37,6 +37,15 @@ export interface KeyWrite {
   flags: string;
 }
 
+/** A catalog node that its agent has registered, now or before a restore. @public */
+export interface RegisteredAgent {
+  name: string;
+  /** Whether the server sees it alive in gossip. */
+  isAlive: boolean;
+  /** Changes whenever the agent reports its network coordinate to a server. Absent if coordinates are disabled. */
+  heartbeat?: string;
+}
+
 /** What `read-restore-facts` prints, as JSON. @public */
 export interface RestoreFacts {
   /** Free space in the server's temp directory; absent if `df` does not report it. */
@@ -103,8 +112,7 @@ export const NO_TOKEN = 2;
  *   `snapshotToken` if there is one. Consul accepts 512 KiB of JSON per
  *   transaction; send a larger key alone.
  * - `join-agents`: joins these gossip addresses and prints how many answered.
- * - `read-agents`: prints a JSON list of the client agents that are alive in
- *   gossip and have registered themselves in the catalog.
+ * - `read-agents`: prints a JSON list of {@link RegisteredAgent}.
  *
  * Where the configuration has such a token, Consul is asked with it, by verified
  * TLS; so it is without one where the configuration has an authority or a

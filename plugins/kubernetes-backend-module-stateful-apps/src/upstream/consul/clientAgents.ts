@@ -1,4 +1,8 @@
-import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
+import {
+  ContainerResult,
+  RegisteredAgent,
+} from '@stateful-apps/backstage-plugin-node';
+import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { ConsulApi } from './ConsulApi';
 import { readJson } from './readJson';
@@ -7,12 +11,16 @@ import { refusalOf } from './refusalOf';
 /** Serf's status of a live member. */
 const ALIVE = 1;
 
+const selfSchema = z.object({
+  DebugConfig: z.object({ DisableCoordinates: z.boolean().optional() }),
+});
+
 const membersSchema = z.array(
-  z.object({
-    Name: z.string(),
-    Status: z.number(),
-    Tags: z.object({ role: z.string().optional() }).nullish(),
-  }),
+  z.object({ Name: z.string(), Status: z.number() }),
+);
+
+const coordinatesSchema = z.array(
+  z.object({ Node: z.string(), Coord: z.unknown() }),
 );
 
 const nodesSchema = z.array(
@@ -46,25 +54,49 @@ export async function joinAgents(
 }
 
 /**
- * Prints the names of the connected client agents. Gossip alone does not prove
- * that an agent reaches a server. The leader registers a new member without
- * tagged addresses; only the agent's own sync adds them.
+ * Prints the nodes that their own agents have registered. The leader registers
+ * a new gossip member without tagged addresses; only the agent's sync adds them.
  */
 export async function readAgents(api: ConsulApi): Promise<ContainerResult> {
+  // Read before the nodes: a coordinate that is missing because its node was
+  // just reaped must not pass for a new heartbeat.
+  const coordinates = await readCoordinates(api);
+  if (coordinates && 'exitCode' in coordinates) return coordinates;
   const [members, nodes] = await Promise.all([
     readJson(api, { path: ['agent', 'members'] }, membersSchema),
     readJson(api, { path: ['catalog', 'nodes'] }, nodesSchema),
   ]);
   if ('exitCode' in members) return members;
   if ('exitCode' in nodes) return nodes;
-  const synced = new Set(
-    nodes
-      .filter(node => Object.keys(node.TaggedAddresses ?? {}).length > 0)
-      .map(node => node.Node),
+  const alive = new Set(
+    members.filter(({ Status }) => Status === ALIVE).map(({ Name }) => Name),
   );
-  const names = members
-    .filter(({ Status, Tags }) => Status === ALIVE && Tags?.role !== 'consul')
-    .map(member => member.Name)
-    .filter(name => synced.has(name));
-  return { exitCode: 0, stdout: JSON.stringify(names), stderr: '' };
+  const agents = nodes
+    .filter(node => Object.keys(node.TaggedAddresses ?? {}).length > 0)
+    .map(
+      ({ Node: name }): RegisteredAgent => ({
+        name,
+        isAlive: alive.has(name),
+        heartbeat: coordinates && (coordinates.get(name) ?? ''),
+      }),
+    );
+  return { exitCode: 0, stdout: JSON.stringify(agents), stderr: '' };
+}
+
+/** A short digest of each node's coordinate; `undefined` unless coordinates are enabled. */
+async function readCoordinates(
+  api: ConsulApi,
+): Promise<Map<string, string> | ContainerResult | undefined> {
+  const self = await readJson(api, { path: ['agent', 'self'] }, selfSchema);
+  if ('exitCode' in self) return self;
+  if (self.DebugConfig.DisableCoordinates !== false) return undefined;
+  const path = ['coordinate', 'nodes'];
+  const all = await readJson(api, { path }, coordinatesSchema);
+  if ('exitCode' in all) return all;
+  const digest = (value: unknown) =>
+    createHash('sha256')
+      .update(JSON.stringify([value]))
+      .digest('hex')
+      .slice(0, 12);
+  return new Map(all.map(({ Node, Coord }) => [Node, digest(Coord)]));
 }

@@ -1,4 +1,5 @@
 import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
+import { RegisteredAgent } from '@stateful-apps/backstage-plugin-node';
 import { OvertakenError } from '../journal';
 import { Act, ActionContext } from './ActionContext';
 import { restoreTarget } from './restorePath';
@@ -12,6 +13,9 @@ import { UnfinishedError } from './UnfinishedError';
  */
 const RECONNECT_MS = 150_000;
 
+/** Without heartbeats, an agent counts once it has been joined for longer than those 30 s. */
+const UNOBSERVED_MS = 45_000;
+
 /** Joins per attempt. Gossip spreads from these agents to the others. */
 const BATCH = 16;
 
@@ -24,7 +28,8 @@ export const reconnectClients: Act<'reconnect-clients'> = (
 
 /**
  * Has the server in `pod` join these client agents, and waits until each has
- * registered itself in the catalog.
+ * reached a server. Gossip does not prove that, and neither does a catalog
+ * entry that came back with the snapshot: only a new entry or heartbeat does.
  *
  * @returns a sentence with their number.
  * @throws UnfinishedError that names the agents that are not connected.
@@ -36,10 +41,22 @@ export async function reconnectAgents(
 ): Promise<string> {
   let missing = [...agents];
   let problem = '';
+  let restored: Map<string, RegisteredAgent> | undefined;
+  const since = context.clock.elapsed();
+  const isConnected = ({ name, isAlive, heartbeat }: RegisteredAgent) => {
+    const before = restored?.get(name);
+    if (!isAlive || !before) return isAlive;
+    return heartbeat === undefined
+      ? context.clock.elapsed() - since >= UNOBSERVED_MS
+      : heartbeat !== before.heartbeat;
+  };
   const attempt = async () => {
     const target = restoreTarget(context, pod);
-    const listed = await runIn(context, target, { command: 'read-agents' });
-    const connected = new Set<string>(JSON.parse(listed));
+    const listed: RegisteredAgent[] = JSON.parse(
+      await runIn(context, target, { command: 'read-agents' }),
+    );
+    restored ??= new Map(listed.map(agent => [agent.name, agent]));
+    const connected = new Set(listed.filter(isConnected).map(it => it.name));
     missing = missing.filter(({ name }) => !connected.has(name));
     if (missing.length === 0) return true;
     // Rotate, so that unreachable agents do not keep the others waiting.
@@ -68,7 +85,7 @@ export async function reconnectAgents(
   } of ${agents.length}.`;
   if (missing.length === 0) return count;
   throw new UnfinishedError(
-    `${count} Not registered in the catalog: ${namesOf(
+    `${count} No contact with a server: ${namesOf(
       missing,
     )}. Restart each of these agents that still runs.${problem}`,
   );

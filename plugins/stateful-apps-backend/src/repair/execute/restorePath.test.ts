@@ -134,9 +134,15 @@ describe('a rebuild', () => {
     expect(startOn('consul.hclic')).toMatch(/^\S+consul.hclic agent/);
   });
 
-  it('names the client agents that do not reconnect', async () => {
+  it('counts no client agent whose catalog entry only came back with the snapshot', async () => {
+    let reads = 0;
     rig.gateway.answer = command =>
-      command === 'read-agents' ? printing(['shop']) : undefined;
+      command === 'read-agents'
+        ? printing([
+            { name: 'shop', isAlive: true, heartbeat: `${reads++}` },
+            { name: 'cart', isAlive: true, heartbeat: 'restored' },
+          ])
+        : undefined;
     const agents = ['shop', 'cart'].map(name => ({
       name,
       address: '10.0.0.7:8301',
@@ -146,7 +152,7 @@ describe('a rebuild', () => {
     ]);
     expect(steps[0].outcome).toBe('unfinished');
     expect(steps[0].notes.at(-1)!.text).toMatch(
-      /^Client agents reconnected: 1 of 2. Not registered in the catalog: cart./,
+      /^Client agents reconnected: 1 of 2. No contact with a server: cart./,
     );
   });
 
