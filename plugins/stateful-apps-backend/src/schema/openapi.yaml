@@ -2672,7 +2672,7 @@ components:
         kind: { const: consul }
         preset: { enum: [course, recommended] }
         servers: { enum: [1, 3, 5, 7, 9] }
-        backupSchedule: { type: string, maxLength: 100 }
+        backupSchedule: { type: string, maxLength: 200 }
         image: { type: string, minLength: 1, maxLength: 512 }
         persistence:
           oneOf:

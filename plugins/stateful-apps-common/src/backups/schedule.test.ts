@@ -28,6 +28,7 @@ describe('parseBackupSchedule', () => {
 
   it.each([
     ['@daily', '0 0 * * *'],
+    ['0,30 8-18/2 * jan-jun mon-fri', '0,30 8-18/2 * jan-jun mon-fri'],
     ['Hourly', '0 * * * *'],
     [' 0  3 * * MON\n', '0 3 * * mon'],
   ])('reads %j as cron', (text, expression) => {
@@ -47,6 +48,10 @@ describe('parseBackupSchedule', () => {
     ['1 month', /not a schedule/],
     ['P1M', /not a schedule/],
     ['* * * * * *', /five fields/],
+    ['99 3 * * *', /"99" is no minute from 0 to 59/],
+    ['back it up every night', /not a valid cron/],
+    ['*/0 * * * *', /no minute/],
+    ['0 0 * * jan', /no day of week/],
     ['constructor', /not a schedule/],
     [`${'1a'.repeat(99)}!`, /not a schedule/],
     ['1'.repeat(201), /longer than 200/],

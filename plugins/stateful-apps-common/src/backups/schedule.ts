@@ -39,13 +39,31 @@ const UNITS: ReadonlyArray<[RegExp, number]> = [
   [/^(w|weeks?)$/, 7 * DAY_MS],
 ];
 
+const CRON_FIELDS = [
+  { name: 'minute', min: 0, max: 59 },
+  { name: 'hour', min: 0, max: 23 },
+  { name: 'day of month', min: 1, max: 31 },
+  {
+    name: 'month',
+    min: 1,
+    max: 12,
+    aliases: 'jan feb mar apr may jun jul aug sep oct nov dec',
+  },
+  {
+    name: 'day of week',
+    min: 0,
+    max: 7,
+    aliases: 'sun mon tue wed thu fri sat',
+  },
+];
+
 const EXAMPLES =
   'Use an interval such as 6h or 30 min, a cron expression with five fields such as 0 3 * * *, @daily, or off.';
 
 /**
  * Parses an interval (`6h`, `30 min`, `1h30m`, `PT6H`), a cron expression, a
- * preset such as `@daily`, or `off`. The fields of a cron expression are left
- * to the cron library.
+ * preset such as `@daily`, or `off`. Dates that never occur, such as 30
+ * February, are left to the backend's cron library.
  *
  * @public
  */
@@ -60,7 +78,7 @@ export function parseBackupSchedule(input: string): BackupSchedule {
   const ms = parseInterval(text.replace(/^@?every /, ''));
   if (ms === undefined) {
     return text.split(' ').length === 5
-      ? { type: 'cron', expression: text }
+      ? parseCron(text)
       : invalid(`"${input.trim()}" is not a schedule.`);
   }
   if (ms < MINUTE_MS) return invalid('The shortest interval is 1 minute.');
@@ -70,6 +88,30 @@ export function parseBackupSchedule(input: string): BackupSchedule {
 
 function invalid(problem: string): BackupSchedule {
   return { type: 'invalid', error: `${problem} ${EXAMPLES}` };
+}
+
+/** Checks the fields here, because the create form runs where the cron library does not. */
+function parseCron(expression: string): BackupSchedule {
+  for (const [position, field] of expression.split(' ').entries()) {
+    const { name, min, max, aliases = '' } = CRON_FIELDS[position];
+    const numeric = field.replace(/[a-z]+/g, word => {
+      const index = aliases.split(' ').indexOf(word);
+      return index < 0 ? word : String(min + index);
+    });
+    const isValid = numeric.split(',').every(part => {
+      const match = /^(?:\*|(\d+)(?:-(\d+))?)(?:\/(\d+))?$/.exec(part);
+      if (!match) return false;
+      const from = Number(match[1] ?? min);
+      const to = Number(match[2] ?? from);
+      return min <= from && from <= to && to <= max && Number(match[3]) !== 0;
+    });
+    if (!isValid) {
+      return invalid(
+        `"${expression}" is not a valid cron expression: "${field}" is no ${name} from ${min} to ${max}.`,
+      );
+    }
+  }
+  return { type: 'cron', expression };
 }
 
 function parseInterval(text: string): number | undefined {
