@@ -12,7 +12,14 @@ import { Report, Skip } from './Report';
 export interface ConsulAccessFiles {
   tokenFile: string;
   repairTokenFile: string;
+  snapshotTokenFile: string;
   caFile: string;
+}
+
+/** Where the backend stores backups, and the age identity that decrypts them. */
+export interface BackupStore {
+  directory: string;
+  key: string;
 }
 
 /** What every stage works with. */
@@ -50,6 +57,11 @@ export interface Run {
   allowConnecting(namespace: string): Promise<void>;
   /** Gives the repairing account its rights in one namespace. */
   allowRepairing(namespace: string): Promise<void>;
+  /** Grants the ServiceAccount that creates apps its permissions in one namespace. */
+  allowCreating(namespace: string): Promise<void>;
+  /** Grants the backup ServiceAccount its permissions in one namespace. */
+  allowBackingUp(namespace: string): Promise<void>;
+  backupStore: BackupStore;
   /** Beginning of the names of this run's namespaces. */
   prefix: string;
 }

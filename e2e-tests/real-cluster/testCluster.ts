@@ -4,6 +4,7 @@ import {
   SCENARIOS,
 } from '../../packages/practice-cluster/src/scenarios';
 import { BackendOptions, startBackend } from './backend/startBackend';
+import { BACKED_UP } from './backups/backupsRestored';
 import { createAccounts } from './cluster/accounts';
 import { readConnection } from './cluster/connection';
 import { OpenCluster } from './cluster/openCluster';
@@ -14,6 +15,7 @@ import { PlannedStage } from './plan/PlannedStage';
 import { planStages } from './plan/planStages';
 import { playStages } from './plan/playStages';
 import { REFUSED } from './repair/quorumRepairRefused';
+import { rebuildSettings } from './repair/rebuildCases';
 import { IN_BROWSER } from './repair/repairedInBrowser';
 import { REPAIRED } from './repair/repairedApps';
 import { RETURNING } from './repair/serverCameBack';
@@ -71,6 +73,11 @@ export async function testCluster(
   await accounts.allowNarrowProbing(created);
   report.say('the backend');
   const creations = creationsOf(prefix);
+  const backedUp = [
+    `${prefix}-${BACKED_UP.namespace}`,
+    creations.backedUp.ref.namespace,
+  ];
+  const rebuilt = rebuildSettings(prefix);
   const start = async (options: BackendOptions = {}) => {
     signal.throwIfAborted();
     return startBackend(checkout, {
@@ -78,13 +85,17 @@ export async function testCluster(
       accounts,
       creations,
       namespaces,
+      backedUp,
       repaired: [
+        ...backedUp,
+        ...rebuilt.repaired,
         created,
         ...[...apps, REPAIRED, REFUSED, RETURNING, IN_BROWSER].map(
           app => `${prefix}-${app.namespace}`,
         ),
       ],
       guarded: [creations.smoke.consulSecured.ref, foreignConsul(prefix)],
+      restored: [creations.backedUp.ref, ...rebuilt.guarded],
       ...options,
     });
   };
@@ -110,6 +121,9 @@ export async function testCluster(
       writeFile(backend.probeTokenFile, accounts.narrowProbe),
     allowConnecting: accounts.allowConnecting,
     allowRepairing: accounts.allowRepairing,
+    allowCreating: accounts.allowCreating,
+    allowBackingUp: accounts.allowBackingUp,
+    backupStore: backend.backupStore,
   };
   try {
     for (const app of apps) {
@@ -139,7 +153,7 @@ function chooseStages(
 ): PlannedStage[] {
   const names =
     extent === 'full' ? SCENARIOS.map(({ name }) => name) : SMOKE_SCENARIOS;
-  const all = planStages(extent, planScenarios(names, recordings));
+  const all = planStages(extent, planScenarios(names, recordings), stages);
   const unknown = stages?.find(name => all.every(stage => stage.name !== name));
   if (unknown !== undefined) {
     const known = new Set(all.map(({ name }) => name));

@@ -4,10 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { testKey } from '../../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 import { Accounts } from '../cluster/accounts';
 import { Connection } from '../cluster/connection';
 import { Creations } from '../create/creations';
-import { CLUSTER, ConsulAccessFiles } from '../Run';
+import { BackupStore, CLUSTER, ConsulAccessFiles } from '../Run';
 import { eventually, Final } from '../settle';
 import { Api } from './Api';
 import { freePort } from './freePort';
@@ -21,6 +22,7 @@ export interface Backend {
   access(ref: AppRef): ConsulAccessFiles;
   /** Holds the token by which members of the read-only cluster are asked. */
   probeTokenFile: string;
+  backupStore: BackupStore;
   stop(): Promise<void>;
 }
 
@@ -51,8 +53,12 @@ export async function startBackend(
     namespaces: string[];
     /** Where apps may be repaired. */
     repaired: string[];
+    /** Namespaces whose apps can be backed up. */
+    backedUp: string[];
     /** Consul clusters that want a token. */
     guarded: AppRef[];
+    /** Consul clusters that also have a `snapshotToken`. */
+    restored: AppRef[];
   } & BackendOptions,
 ): Promise<Backend> {
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-test-'));
@@ -63,14 +69,27 @@ export async function startBackend(
   const access = ({ namespace, name }: AppRef) => ({
     tokenFile: join(directory, `${namespace}-${name}.token`),
     repairTokenFile: join(directory, `${namespace}-${name}.repairToken`),
+    snapshotTokenFile: join(directory, `${namespace}-${name}.snapshotToken`),
     caFile: join(directory, `${namespace}-${name}.crt`),
   });
   const probeTokenFile = join(directory, 'probe.token');
+  const backupStore = {
+    directory: join(directory, 'backups'),
+    key: testKey(1),
+  };
   const config = await writeConfig(directory, {
     port,
     token,
     probeTokenFile,
-    consul: settings.guarded.map(ref => ({ ...ref, ...access(ref) })),
+    backupStore,
+    consul: [
+      ...settings.guarded.map(ref => ({
+        ...ref,
+        ...access(ref),
+        snapshotTokenFile: undefined,
+      })),
+      ...settings.restored.map(ref => ({ ...ref, ...access(ref) })),
+    ],
     ...settings,
   });
   const log = await open(logFile, 'w');
@@ -122,7 +141,15 @@ export async function startBackend(
     await stop();
     throw new Error(`${(error as Error).message} Its log is ${logFile}.`);
   }
-  return { api, pid: child.pid!, logFile, access, probeTokenFile, stop };
+  return {
+    api,
+    pid: child.pid!,
+    logFile,
+    access,
+    probeTokenFile,
+    backupStore,
+    stop,
+  };
 }
 
 async function ended(child: ChildProcess): Promise<void> {

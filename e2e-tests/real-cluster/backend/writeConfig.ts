@@ -7,6 +7,7 @@ import { Accounts } from '../cluster/accounts';
 import { Connection } from '../cluster/connection';
 import { allCreations, Creations } from '../create/creations';
 import {
+  BackupStore,
   CLUSTER,
   ConsulAccessFiles,
   NARROW_CLUSTER,
@@ -27,11 +28,14 @@ export async function writeConfig(
     /** Written here, for the read-only cluster. */
     probeTokenFile: string;
     creations: Creations;
-    consul: Array<AppRef & ConsulAccessFiles>;
+    consul: Array<AppRef & Partial<ConsulAccessFiles>>;
     /** Where apps may be created. */
     namespaces: string[];
     /** Where apps may be repaired. */
     repaired: string[];
+    /** Namespaces whose apps can be backed up. */
+    backedUp: string[];
+    backupStore: BackupStore;
     /** Connection string of a PostgreSQL; else it has a file. */
     database?: string;
   },
@@ -137,6 +141,18 @@ export async function writeConfig(
             name: CLUSTER,
             namespaces: settings.namespaces,
             serviceAccountToken: accounts.create,
+          },
+        ],
+      },
+      backups: {
+        enabled: true,
+        keys: [settings.backupStore.key],
+        store: { type: 'local', directory: settings.backupStore.directory },
+        clusters: [
+          {
+            name: CLUSTER,
+            namespaces: settings.backedUp,
+            serviceAccountToken: accounts.backup,
           },
         ],
       },

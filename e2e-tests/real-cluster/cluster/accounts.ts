@@ -15,6 +15,8 @@ export interface Accounts {
   create: string;
   /** Repairs apps. */
   repair: string;
+  /** Takes backups. */
+  backup: string;
   /** Deletes the Secret to which `boundProbe` is bound, so that it counts no longer. */
   endBoundProbe(): Promise<void>;
   /** Gives the probing account its rights in one namespace. */
@@ -28,6 +30,8 @@ export interface Accounts {
   allowCreating(namespace: string): Promise<void>;
   /** Gives the repairing account its rights in one namespace. */
   allowRepairing(namespace: string): Promise<void>;
+  /** Grants the backup ServiceAccount its permissions in one namespace. */
+  allowBackingUp(namespace: string): Promise<void>;
 }
 
 /** Applies the manifests of `docs/rbac` under names of this run. */
@@ -43,6 +47,7 @@ export async function createAccounts(
     'stateful-apps-read': `${prefix}-${account}`,
     'stateful-apps-probe': `${prefix}-${account}`,
     'stateful-apps-create': `${prefix}-${account}`,
+    'stateful-apps-backup': `${prefix}-${account}`,
     'stateful-apps-repair': `${prefix}-${account}`,
   });
   const narrow = await readRbac(checkout, 'read.yaml', names('narrow'));
@@ -59,6 +64,7 @@ export async function createAccounts(
       ...without(narrow, forbidden),
       ...(await readRbac(checkout, 'create.yaml', names('create'))),
       ...(await readRbac(checkout, 'repair.yaml', names('repair'))),
+      ...(await readRbac(checkout, 'backup.yaml', names('backup'))),
       ...(await readRbac(checkout, 'usage.yaml', names('probe'))),
     ]),
   );
@@ -73,7 +79,10 @@ export async function createAccounts(
     const made = await inNamespace('token', name, '--duration=6h', ...flags);
     return made.trim();
   };
-  const bind = async (account: 'create' | 'repair', target: string) => {
+  const bind = async (
+    account: 'create' | 'repair' | 'backup',
+    target: string,
+  ) => {
     await kubectl.run([
       '--namespace',
       target,
@@ -96,6 +105,7 @@ export async function createAccounts(
     ),
     create: await token('create'),
     repair: await token('repair'),
+    backup: await token('backup'),
     endBoundProbe: async () => {
       await kubectl.run(['--namespace', namespace, 'delete', 'secret', secret]);
     },
@@ -118,5 +128,6 @@ export async function createAccounts(
     },
     allowCreating: target => bind('create', target),
     allowRepairing: target => bind('repair', target),
+    allowBackingUp: target => bind('backup', target),
   };
 }

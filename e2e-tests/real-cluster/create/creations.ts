@@ -68,6 +68,8 @@ export const CREATION_NAMESPACES = {
   render: 'rendered',
   /** Named in the configuration, but nothing is bound in it. */
   withoutRights: 'norights',
+  /** Holds the app with TLS and ACLs that is backed up and restored. */
+  backups: 'backups-secured',
 };
 
 const WAIT = ['stateful-apps:wait-ready'];
@@ -149,6 +151,22 @@ export function creationsOf(prefix: string) {
         acls: true,
       }),
     },
+    /** Has TLS and ACLs, and no volumes. */
+    backedUp: creation(
+      'backedup',
+      CREATE_CONSUL,
+      {
+        ...place('backedup'),
+        namespace: `${prefix}-${CREATION_NAMESPACES.backups}`,
+      },
+      {
+        preset: 'recommended',
+        persistence: { type: 'none' },
+        tls: true,
+        acls: true,
+      },
+      WAIT,
+    ),
     dryRun: creation('dryrun', CREATE_CONSUL, place('dryrun')),
     /** The manifests of two apps that are created, too. */
     rendered: {

@@ -1,8 +1,10 @@
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
+import { plainRestored, securedRestored } from '../backups/backupsRestored';
 import { createApps } from '../create/createApps';
 import { removeCreated } from '../create/removeCreated';
 import { approvalsRefused } from '../repair/approvalsRefused';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
+import { rebuildCases } from '../repair/rebuildCases';
 import { repairedInBrowser } from '../repair/repairedInBrowser';
 import { repairedInPlace } from '../repair/repairedInPlace';
 import { serverCameBack } from '../repair/serverCameBack';
@@ -87,6 +89,16 @@ const SERVER_CAME_BACK: PlannedStage = {
   steps: [serverCameBack],
 };
 
+/** Runs alone, because it measures how long a restore takes. */
+const BACKUPS: PlannedStage = {
+  name: 'backups',
+  when: 'alone',
+  apps: [],
+  steps: [plainRestored, securedRestored],
+};
+
+const REBUILDS = together('rebuilds', [rebuildCases]);
+
 /** The longest first. `repair-refused` ends in a repair, which is that of an emptyDir. */
 const SMOKE_TOGETHER: readonly PlannedStage[] = [
   lossesOf(consulPersistent, [
@@ -151,6 +163,7 @@ const FULL: readonly PlannedStage[] = [
   ]),
   together('create', [run => createApps(run, 'full'), removeCreated]),
   together('repair-in-place', [repairedInPlace]),
+  REBUILDS,
   together('conditions', [conditionsTold]),
   together('foreign-manifests', [foreignManifests]),
   together('repair-refused', [quorumRepairRefused]),
@@ -162,6 +175,7 @@ const FULL: readonly PlannedStage[] = [
     apps: AGAINST_EXPERT,
     steps: [allAgainstExpert],
   },
+  BACKUPS,
   alone('storage', [storageOff]),
   alone('node-stopped', [
     run => probedAgain(run, CONSUL_BY_ROLES),
@@ -202,10 +216,15 @@ const FULL: readonly PlannedStage[] = [
 export function planStages(
   extent: 'smoke' | 'full',
   scenarios: readonly PlannedStage[],
+  named: readonly string[] = [],
 ): PlannedStage[] {
+  // Too long for every smoke run, but available without `--full`, which writes to the docs.
+  const onRequest = [BACKUPS, REBUILDS].filter(({ name }) =>
+    named.includes(name),
+  );
   return extent === 'full'
     ? [...FIRST, ...FULL, ...scenarios]
-    : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE];
+    : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 
 function together(name: string, steps: Step[]): PlannedStage {
