@@ -57,7 +57,7 @@ export async function startBackend(
     backedUp: string[];
     /** Consul clusters that want a token. */
     guarded: AppRef[];
-    /** Consul clusters that also have a `snapshotToken`. */
+    /** Consul clusters that have a `snapshotToken` and no `repairToken`. */
     restored: AppRef[];
   } & BackendOptions,
 ): Promise<Backend> {
@@ -88,7 +88,11 @@ export async function startBackend(
         ...access(ref),
         snapshotTokenFile: undefined,
       })),
-      ...settings.restored.map(ref => ({ ...ref, ...access(ref) })),
+      ...settings.restored.map(ref => ({
+        ...ref,
+        ...access(ref),
+        repairTokenFile: undefined,
+      })),
     ],
     ...settings,
   });
