@@ -5,7 +5,7 @@ import {
   diffKeys,
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
-import { NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
+import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../clock';
 import { Act, ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/objectRef';
@@ -16,6 +16,7 @@ import {
   OpenBackup,
   openBackup,
   pickServer,
+  sentenceOf,
 } from './backupSource';
 
 /** Compares a new snapshot of the cluster with the backup. */
@@ -63,15 +64,22 @@ async function checkRepairToken(context: ActionContext): Promise<void> {
   const server = pickServer(context);
   const probe = context.inputs()?.probes.get(server.podUid);
   if (probe?.kind !== 'consul' || !probe.config?.acl) return;
-  const { exitCode } = await gateway.run(
-    { ...server, credential: undefined },
-    { command: 'check-rights', rights: ['node:read'] },
-    { signal },
-  );
-  if (exitCode === 0 || exitCode === NO_TOKEN) return;
-  await context.note(
-    'Consul does not accept the configured `repairToken` after the restore. Recreate it, and any other token that is newer than the backup, including the read `token`.',
-  );
+  let warning: string;
+  try {
+    const { exitCode } = await gateway.run(
+      { ...server, credential: undefined },
+      { command: 'check-rights', rights: ['node:read'] },
+      { signal },
+    );
+    if (exitCode === 0 || exitCode === NO_TOKEN) return;
+    warning =
+      'Consul does not accept the configured `repairToken` after the restore. Recreate it, and any other token that is newer than the backup, including the read `token`.';
+  } catch (error) {
+    // The restore does not use this token, so it must not wait for it.
+    if (!(error instanceof GatewayError)) throw error;
+    warning = `The \`repairToken\` could not be checked: ${sentenceOf(error)}`;
+  }
+  await context.note(warning);
 }
 
 /** Consul acknowledged every write, so a difference is most likely a client's newer write. */
