@@ -150,4 +150,18 @@ describe('members', () => {
       contentType: 'text/html; charset=utf-8',
     });
   });
+
+  it('come from the requested path of a web server, and from no path outside of it', async () => {
+    const page = rig.member.replace('consul-status-leader', 'web-page');
+    const at = (path: string) => `${page}&path=${encodeURIComponent(path)}`;
+    rig.upstream.answer = (_, response) => response.end('ok');
+    await ask(at('/status/ok'));
+    await ask(`${rig.member}&path=/status/ok`);
+    for (const path of ['/../log', '/%2e%2e/log', '//a', 'a', '/a?b']) {
+      expect((await rig.stack.get(at(path))).status).toBe(400);
+    }
+    expect(rig.upstream.seen.map(({ url }) => url?.split('/proxy')[1])).toEqual(
+      ['/status/ok', '/v1/status/leader'],
+    );
+  });
 });

@@ -34,6 +34,18 @@ export const ANNOTATION_BACKUP_SCHEDULE = 'stateful-apps.io/backup-schedule';
 /** On a StatefulSet, as an annotation: `intended` where its identities serve the same page on purpose. @public */
 export const ANNOTATION_SAME_PAGE = 'stateful-apps.io/same-page';
 
+/** On a StatefulSet, as an annotation: `consul`, `web` or `other`. Overrides the detected kind. @public */
+export const ANNOTATION_KIND = 'stateful-apps.io/kind';
+
+/** On a StatefulSet, as an annotation: the name of the container that runs the app. @public */
+export const ANNOTATION_CONTAINER = 'stateful-apps.io/container';
+
+/** On a StatefulSet, as an annotation: the number or name of the app's HTTP port, optionally after `http:` or `https:`. @public */
+export const ANNOTATION_PORT = 'stateful-apps.io/port';
+
+/** On a StatefulSet, as an annotation: the path to request from a web server. @public */
+export const ANNOTATION_WEB_PATH = 'stateful-apps.io/web-path';
+
 /** In the selector of a Service while a repair keeps clients away: no pod has it. Without any selector, Kubernetes would leave the addresses as they are. @public */
 export const LABEL_HELD = 'stateful-apps.io/held';
 

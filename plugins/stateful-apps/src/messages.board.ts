@@ -175,6 +175,7 @@ export const boardMessages = {
       image: 'image',
       default: 'not set; the default',
       server: 'running servers',
+      annotation: 'annotation',
     },
   },
   set: {

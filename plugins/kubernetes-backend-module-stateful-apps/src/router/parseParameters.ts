@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import {
+  isWebPath,
   RESOURCES,
   ResourceDefinition,
 } from '@stateful-apps/backstage-plugin-common';
@@ -64,6 +65,7 @@ const member = z.object({
   port: whole(1, 65_535),
   tlsPort: whole(1, 65_535).optional(),
   serverName: objectName.optional(),
+  path: z.string().refine(isWebPath, 'is not a plain path').optional(),
   timeoutMs: whole(1, 30_000),
   maxBytes: whole(1, 8 * 1024 * 1024),
 });

@@ -27,6 +27,8 @@ export interface MemberQuestion {
   tlsPort?: number;
   /** The name in its certificate, where that is known. */
   serverName?: string;
+  /** The path for `web-page`, checked by `isWebPath`. */
+  path?: string;
   operation: MemberOperation;
   timeoutMs: number;
   maxBytes: number;
@@ -93,7 +95,10 @@ async function askOnce(
   client: ApiServerClient,
   question: MemberQuestion,
 ): Promise<MemberAnswer & { isUnauthorized: boolean }> {
-  const { segments, query } = memberPaths[question.operation];
+  const { operation, path } = question;
+  const { segments: fixed, query } = memberPaths[operation];
+  const segments =
+    operation === 'web-page' && path ? path.slice(1).split('/') : fixed;
   const proxy = podProxyPath(question);
   return client.exchange(
     {

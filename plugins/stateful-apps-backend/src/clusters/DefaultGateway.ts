@@ -122,7 +122,7 @@ export class DefaultGateway implements Gateway {
   async askMember(request: MemberRequest): Promise<MemberOutcome[]> {
     const { cluster, namespace, pod, operations } = request;
     const { app, uid, scheme, port, tlsPort, serverName } = request;
-    const { timeoutMs, maxBytes } = request;
+    const { path, timeoutMs, maxBytes } = request;
     const response = await this.#connection.request({
       path: [
         ...['clusters', cluster, 'namespaces', namespace],
@@ -131,7 +131,7 @@ export class DefaultGateway implements Gateway {
       query: {
         operations: operations.join(),
         ...{ app, uid, scheme, port, tlsPort, serverName },
-        ...{ timeoutMs, maxBytes },
+        ...{ path, timeoutMs, maxBytes },
       },
       signal: withTimeout(request.signal, timeoutMs + MEMBER_GRACE_MS),
     });

@@ -3,6 +3,7 @@ import {
   AppRef,
   AppView,
   MemberProbe,
+  PodFacts,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock';
@@ -17,6 +18,8 @@ export interface AppSources {
   /** The newest probe of each pod, by pod uid. */
   probes: ReadonlyMap<string, MemberProbe>;
   probingOff?: string;
+  /** The UIDs of those pods that Consul servers list as client agents. */
+  clientsAmong?: (pods: PodFacts[]) => string[];
   /** Disk use of the volumes of some pods. */
   usageOf: (podUids: ReadonlySet<string>) => VolumeUsageFacts[];
   usageUnknown?: string;

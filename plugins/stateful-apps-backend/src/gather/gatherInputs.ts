@@ -6,6 +6,7 @@ import {
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
+  resolveNodeAffinity,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { isoTime } from '../clock';
@@ -33,6 +34,7 @@ export function gatherInputs(
   const claims = claimsOf(statefulSet, pods, store);
   const persistentVolumes = volumesOf(statefulSet, claims, store);
   const service = store.find('services', statefulSet.serviceName, namespace);
+  const clientPods = clientPodsOf(statefulSet, pods, sources);
   return {
     ref: sources.ref,
     now: isoTime(sources.clock),
@@ -57,6 +59,7 @@ export function gatherInputs(
       claims,
     }),
     probes: sources.probes,
+    ...(clientPods.length > 0 && { clientPods }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
     usage: sources.usageOf(new Set(pods.map(pod => pod.uid))),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
@@ -64,6 +67,21 @@ export function gatherInputs(
     ...(sources.previous && { previous: sources.previous }),
     entityRefs: sources.entityRefs,
   };
+}
+
+/** Searches the gossip of other apps only for agents whose role is open and who have not answered. */
+function clientPodsOf(
+  { app }: StatefulSetFacts,
+  pods: PodFacts[],
+  { probes, memory, clientsAmong }: AppSources,
+): string[] {
+  if (!clientsAmong || !(app.candidate ?? app).consul?.mayBeClient) return [];
+  const silent = pods.filter(({ uid, ordinal = -1 }) => {
+    const probe = probes.get(uid);
+    const isKnown = memory.incarnations?.[ordinal]?.agent?.role === 'client';
+    return !isKnown && probe?.kind === 'consul' && !probe.nodeId;
+  });
+  return silent.length > 0 ? clientsAmong(silent) : [];
 }
 
 /** Also those that would be adopted: a selector that asks for nothing adopts nothing. */
@@ -123,7 +141,11 @@ function volumesOf(
     ({ volumeName }) =>
       (volumeName && store.find('persistentvolumes', volumeName)) || [],
   );
-  return [...new Set([...bound, ...store.volumesNamedAfter(set)])];
+  return [...new Set([...bound, ...store.volumesNamedAfter(set)])].map(volume =>
+    volume.nodeSelectorTerms
+      ? resolveNodeAffinity(volume, store.all('nodes'))
+      : volume,
+  );
 }
 
 /** The nodes that pods are on, or that volumes are pinned to. */

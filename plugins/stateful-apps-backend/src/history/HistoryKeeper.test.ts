@@ -182,4 +182,20 @@ describe('HistoryKeeper', () => {
       'it says that it works again',
     );
   });
+
+  it('remembers what an agent reported across a restart of the backend', async () => {
+    const config = { dataDir: '/srv/raft', acl: true };
+    const inputs = observation('a', '2026-11-22T10:00:00Z', 'node-a');
+    (inputs.probes.get('a') as ConsulProbe).config = config;
+    Object.assign(inputs.pods[0], { mounts: [] });
+    observe(await started(), inputs);
+    await saved(({ incarnations }) => incarnations[0]?.agent !== undefined);
+
+    const restarted = await started();
+    observe(restarted, observation('b', '2026-11-22T10:01:00Z'));
+    expect(restarted.of(SET.uid).incarnations?.[0]).toMatchObject({
+      podUid: 'b',
+      agent: { role: 'server', config },
+    });
+  });
 });

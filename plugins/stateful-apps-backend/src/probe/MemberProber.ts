@@ -1,6 +1,7 @@
 import {
   AppRef,
   MemberProbe,
+  PodFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
@@ -66,6 +67,28 @@ export class MemberProber {
 
   probes(ref: AppRef): ReadonlyMap<string, MemberProbe> {
     return this.#apps.get(stringifyAppRef(ref))?.probes ?? new Map();
+  }
+
+  /**
+   * The UIDs of those pods that any server lists as a client agent. A client's
+   * API usually listens on loopback, so it cannot be queried itself.
+   */
+  clientsAmong(pods: readonly PodFacts[]): string[] {
+    const byAddress = new Map(pods.map(pod => [pod.podIP, pod]));
+    const uids = new Set<string>();
+    for (const { probes } of this.#apps.values()) {
+      for (const probe of probes.values()) {
+        if (probe.kind !== 'consul') continue;
+        for (const { name, address, role, status } of probe.members ?? []) {
+          const pod = byAddress.get(address);
+          // Pods on the host's network share their IP, so the name must match too.
+          if (pod?.name === name && role === 'client' && status === 'alive') {
+            uids.add(pod.uid);
+          }
+        }
+      }
+    }
+    return [...uids];
   }
 
   /** Why the servers of an app cannot be asked, where none of them can. */

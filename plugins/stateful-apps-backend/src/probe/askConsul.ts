@@ -3,6 +3,7 @@ import {
   ConsulOperation,
   ConsulProbe,
   parseConsulAnswer,
+  ProbeError,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../clock';
@@ -18,6 +19,11 @@ const OPERATIONS: ConsulOperation[] = [
   'consul-agent-self',
   'consul-raft-configuration',
 ];
+
+const MEMBERS = 'consul-agent-members';
+
+/** The gateway's limit, and enough for about 20,000 members. */
+const LARGE_LIST_BYTES = 8 * 1024 * 1024;
 
 /** No repair waits for longer until a server has been well for long enough. */
 const SETTLING_MS = 60_000;
@@ -35,8 +41,17 @@ export async function askConsul(
     at: '',
     errors: [],
   };
-  const ask = async (operations: ConsulOperation[]): Promise<void> => {
-    const answers = await askOperations(gateway, target, operations, signal);
+  const ask = async (
+    operations: ConsulOperation[],
+    maxBytes?: number,
+  ): Promise<void> => {
+    const answers = await askOperations(
+      gateway,
+      target,
+      operations,
+      signal,
+      maxBytes,
+    );
     for (const { operation, outcome } of answers) {
       if (outcome instanceof Error) {
         const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
@@ -44,12 +59,23 @@ export async function askConsul(
         continue;
       }
       const { status, body } = outcome;
-      const { facts, error } = parseConsulAnswer(operation, status, body);
+      const { facts, error } = parseConsulAnswer(
+        operation,
+        status,
+        body,
+        maxBytes,
+      );
       Object.assign(probe, facts);
       if (error) probe.errors.push(error);
     }
   };
   await ask(OPERATIONS);
+  const tooLarge = errorOf(probe, MEMBERS);
+  if (tooLarge?.kind === 'too-large') {
+    probe.errors = probe.errors.filter(error => error !== tooLarge);
+    await ask([MEMBERS], LARGE_LIST_BYTES);
+  }
+  fillRaftServers(probe);
   // Without a leader, and on followers that have lost it, this one hangs.
   if (probe.raft?.state === 'Leader') await ask(['consul-autopilot-health']);
   if (isSettling(probe, clock.now())) {
@@ -57,6 +83,32 @@ export async function askConsul(
   }
   probe.at = isoTime(clock);
   return probe;
+}
+
+function errorOf(
+  { errors }: ConsulProbe,
+  operation: ConsulOperation,
+): ProbeError | undefined {
+  const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
+  return errors.find(error => error.endpoint === endpoint);
+}
+
+/**
+ * A server that has had no leader since it started answers no `?stale` query.
+ * Its `agent/self` has the same Raft configuration, without the names.
+ */
+function fillRaftServers(probe: ConsulProbe): void {
+  const kind = errorOf(probe, 'consul-raft-configuration')?.kind;
+  if (probe.leader !== '' || (kind !== 'no-leader' && kind !== 'timeout'))
+    return;
+  const servers = probe.raft?.servers?.map(server => ({
+    ...server,
+    node:
+      probe.members?.find(({ nodeId }) => nodeId === server.nodeId)?.name ??
+      '(unknown)',
+    leader: false,
+  }));
+  if (servers) probe.raftServers = servers;
 }
 
 /** Whether a server has become well, or ill, a moment ago. */

@@ -111,6 +111,49 @@ describe('askMember', () => {
     );
   });
 
+  it('takes the Raft configuration from agent/self where a restarted server answers no stale query', async () => {
+    const latest_configuration =
+      '[{Suffrage:Voter ID:a Address:10.0.0.1:8300} {Suffrage:Voter ID:b Address:10.0.0.2:8300}]';
+    answers['consul-status-leader'] = answer('""');
+    answers['consul-raft-configuration'] = answer('No cluster leader', 500);
+    answers['consul-agent-members'] = answer([
+      { Name: 'consul-0', Addr: '10.0.0.1', Tags: { id: 'a' } },
+    ]);
+    answers['consul-agent-self'] = answer({
+      Config: { NodeID: 'a' },
+      Stats: { raft: { state: 'Candidate', latest_configuration } },
+    });
+    expect((await ask<ConsulProbe>(SERVER)).raftServers).toMatchObject([
+      { nodeId: 'a', node: 'consul-0', voter: true },
+      { nodeId: 'b', node: '(unknown)', voter: true },
+    ]);
+  });
+
+  it('requests a member list of more than 1 MiB again, with a higher limit', async () => {
+    const members = Array.from({ length: 5000 }, (_, index) => ({
+      Name: `node-${index}`,
+      Addr: '10.0.0.1',
+      Tags: { role: index === 4999 ? 'consul' : 'node', pad: 'x'.repeat(300) },
+    }));
+    answers['consul-agent-members'] = answer(members);
+    const probe = await ask<ConsulProbe>(SERVER);
+    expect(probe.errors).toEqual([]);
+    expect(probe.members?.[0]).toMatchObject({
+      name: 'node-4999',
+      role: 'server',
+    });
+    expect(gateway.asked[1]).toMatchObject({
+      operations: ['consul-agent-members'],
+      maxBytes: 8 * 1024 * 1024,
+    });
+  });
+
+  it('requests the path of a web server that its endpoint names', async () => {
+    answers['web-page'] = answer('ok');
+    await ask({ ...WEB, endpoint: { ...WEB.endpoint, path: '/healthz' } });
+    expect(gateway.asked).toMatchObject([{ path: '/healthz' }]);
+  });
+
   it('tells for each question what kept all of them from being asked', async () => {
     gateway.askMember = async () => {
       throw new GatewayError('gateway-missing', 'Not installed.');

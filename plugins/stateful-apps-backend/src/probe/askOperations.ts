@@ -14,6 +14,7 @@ export async function askOperations<T extends MemberOperation>(
   { ref, pod, podUid, endpoint }: ProbeTarget,
   operations: readonly T[],
   signal: AbortSignal,
+  maxBytes: number = MAX_BYTES,
 ): Promise<Array<{ operation: T; outcome: MemberOutcome | Error }>> {
   const outcomes = await gateway
     .askMember({
@@ -26,9 +27,10 @@ export async function askOperations<T extends MemberOperation>(
       port: endpoint.port,
       tlsPort: endpoint.tlsPort,
       serverName: endpoint.serverName,
+      ...(endpoint.path && { path: endpoint.path }),
       operations,
       timeoutMs: TIMEOUT_MS,
-      maxBytes: MAX_BYTES,
+      maxBytes,
       signal,
     })
     // What keeps the server from being asked is the failure of every question.

@@ -14,6 +14,7 @@ export async function askWeb(
   signal: AbortSignal,
 ): Promise<WebProbe> {
   const about = { kind: 'web' as const, podUid: target.podUid };
+  const { path = '/' } = target.endpoint;
   const operations = ['web-page'] as const;
   const [{ outcome }] = await askOperations(
     gateway,
@@ -22,10 +23,10 @@ export async function askWeb(
     signal,
   );
   if (outcome instanceof Error) {
-    const errors = [probeErrorOf(outcome, target, 'GET /')];
+    const errors = [probeErrorOf(outcome, target, `GET ${path}`)];
     return { ...about, at: isoTime(clock), errors };
   }
   const sha256 = createHash('sha256').update(outcome.body).digest('hex');
-  const facts = parseWebPage({ ...outcome, sha256 });
+  const facts = parseWebPage({ ...outcome, sha256, path });
   return { ...about, at: isoTime(clock), ...facts };
 }

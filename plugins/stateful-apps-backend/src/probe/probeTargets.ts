@@ -11,7 +11,7 @@ export function probeTargets(
   { app }: StatefulSetFacts,
   pods: PodFacts[],
 ): ProbeTarget[] {
-  const { kind, endpoint } = app;
+  const { kind, endpoint } = app.candidate ?? app;
   if (kind === 'other' || !endpoint) return [];
   return pods
     .filter(pod => pod.owner && pod.podIP && runs(pod, endpoint.container))

@@ -1290,6 +1290,9 @@ components:
       type: object
       additionalProperties: false
       properties:
+        path:
+          description: The requested path. Default is `/`.
+          type: string
         status: { type: integer }
         title: { type: string }
         sha256: { type: string, pattern: '^[0-9a-f]{64}$' }
@@ -1421,7 +1424,7 @@ components:
           description: >-
             Where it was read: arguments, configuration, env or ports of the pod
             template, or `server`, what the running servers say of their own.
-          enum: [args, config, env, ports, image, default, server]
+          enum: [args, config, env, ports, image, default, server, annotation]
 
     AppView:
       type: object

@@ -5,6 +5,7 @@ import {
   AppView,
   FailureMode,
   assessApp,
+  completedSet,
   countAdvice,
   PodFacts,
   StatefulSetFacts,
@@ -230,7 +231,11 @@ export class ClusterKeeper {
     }
     let record: AppRecord;
     try {
-      record = this.#apps.put(this.#viewOf(app, set), set);
+      const view = this.#viewOf(app, set);
+      // Backups go by the kind in the record, so it has to be the observed one.
+      const observed =
+        view.kind === set.app.kind ? set : completedSet(this.#gather(app, set));
+      record = this.#apps.put(view, observed);
       if (this.#failing.delete(uid)) {
         this.#logger.info(`${nameOf(ref)} can be assessed again.`);
       }
@@ -252,6 +257,7 @@ export class ClusterKeeper {
       clock: this.#clock,
       probes: this.#prober.probes(ref),
       probingOff: this.#prober.probingOff(ref),
+      clientsAmong: pods => this.#prober.clientsAmong(pods),
       usageOf: podUids => this.#usage.usageOf(podUids),
       usageUnknown: this.#usage.unknown(ref),
       memory: {

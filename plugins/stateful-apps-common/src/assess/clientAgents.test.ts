@@ -34,9 +34,16 @@ describe('agents that may be clients', () => {
     expect(assessApp(possibleClients(tell), 1).kind).toBe('consul');
   });
 
-  it('are servers where the template says so', () => {
+  it('are clients by their own answer, whatever the template says', () => {
     const inputs = possibleClients(asClient);
     delete inputs.statefulSet.app.consul!.mayBeClient;
+    expect(assessApp(inputs, 1).kind).toBe('other');
+  });
+
+  it('are servers where a new revision of the template says so', () => {
+    const inputs = possibleClients(asClient);
+    delete inputs.statefulSet.app.consul!.mayBeClient;
+    inputs.statefulSet.status.updateRevision = 'next';
     expect(assessApp(inputs, 1).kind).toBe('consul');
   });
 });

@@ -2,9 +2,9 @@ import { AppInputs, StatefulSetFacts } from '../model';
 import { createContext } from './context';
 
 /**
- * The StatefulSet with all that is known of its app: what its pod template
- * leaves open is as its servers tell it. Plans rest on this, and so has to
- * whoever carries them out.
+ * The StatefulSet with all that is known of its app. What its Consul agents
+ * report, or last reported, outranks the pod template. Plans rest on this, and
+ * so must the code that carries them out.
  *
  * Pure; does not throw.
  *

@@ -12,7 +12,7 @@ import {
 import { containerDirectory } from './volumes';
 
 /**
- * A volume as it is sent. Of a directory of the container itself the rest is
+ * A volume as it is sent. Of a plain directory of the container the rest is
  * always the same.
  *
  * @public
@@ -83,7 +83,10 @@ function unlessEmpty<T>(list: T[]): T[] | undefined {
 
 function sentVolume(volume: VolumeView, identity: string): SentVolumeView {
   const { name, source, survival, claim } = volume;
-  if (source === 'container') return { name, source, survival };
+  const isPlainDirectory =
+    source === 'container' &&
+    volume.sentence === containerDirectory(name).sentence;
+  if (isPlainDirectory) return { name, source, survival };
   return claim?.name === `${name}-${identity}`
     ? { ...volume, claim: { ...claim, name: undefined } }
     : volume;

@@ -44,9 +44,15 @@ describe('parseConsulAnswer', () => {
     ).toEqual({
       nodeId: expect.stringMatching(/^[0-9a-f-]{36}$/),
       nodeName: 'consul-0',
+      address: '10.244.3.10',
       build: '1.22.5',
       datacenter: 'dc1',
       raft: {
+        servers: ['10.244.3.10', '10.244.2.9', '10.244.1.10'].map(host => ({
+          nodeId: expect.stringMatching(/^[0-9a-f-]{36}$/),
+          address: `${host}:8300`,
+          voter: true,
+        })),
         state: 'Leader',
         term: 2,
         lastLogIndex: expect.any(Number),
@@ -66,6 +72,11 @@ describe('parseConsulAnswer', () => {
         bootstrapExpect: 3,
         retryJoin:
           'provider=k8s label_selector="app=consul" namespace="common-fixtures"',
+        retryJoinAddresses: [expect.stringMatching(/^provider=k8s /)],
+        devMode: false,
+        isReadReplica: false,
+        maxTrailingLogs: 250,
+        rejoinAgeMaxMs: 7 * 24 * 3_600_000,
         encrypt: false,
         acl: false,
         minQuorum: 0,
@@ -170,6 +181,7 @@ describe('parseConsulAnswer', () => {
     expect(facts?.config).toEqual({
       bootstrapExpect: 1,
       retryJoin: 'provider=aws and 1 more',
+      retryJoinAddresses: ['provider=aws', 'consul-1'],
     });
   });
 

@@ -12,7 +12,7 @@ import { parseRaftConfiguration } from './parseRaftConfiguration';
 import { parseSelf } from './parseSelf';
 import { readConsulFailure } from './readConsulFailure';
 
-const BODY_LENGTH = 1024 * 1024;
+const MIB = 1024 * 1024;
 
 /**
  * The part of a {@link ConsulProbe} that one answer fills.
@@ -54,21 +54,25 @@ function isAnswer(operation: ConsulOperation, status: number): boolean {
  *
  * @param operation - what was asked.
  * @param status - HTTP status of the answer.
- * @param body - the body, whole; more than 1 MiB is refused.
+ * @param body - the body, whole.
+ * @param maxBytes - a larger body is refused. Default: 1 MiB.
  * @public
  */
 export function parseConsulAnswer(
   operation: ConsulOperation,
   status: number,
   body: Uint8Array | string,
+  maxBytes: number = MIB,
 ): ConsulAnswer {
   const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
-  if (body.length > BODY_LENGTH) {
+  if (body.length > maxBytes) {
     return {
       error: {
         kind: 'too-large',
         endpoint,
-        message: `The answer to ${endpoint} is larger than 1 MiB and was not read.`,
+        message: `The answer to ${endpoint} is larger than ${
+          maxBytes / MIB
+        } MiB and was not read.`,
       },
     };
   }

@@ -1,5 +1,5 @@
 import { ConsulMemberFacts, ConsulProbe } from '../model';
-import { asIdentifier, asInteger, asList, asRecord, asText } from '../raw';
+import { asIdentifier, asInteger, asRecord, asText } from '../raw';
 import { parseBuild } from './parseBuild';
 
 const MEMBERS = 1000;
@@ -28,12 +28,27 @@ function parseMember(value: unknown): ConsulMemberFacts | undefined {
   return facts;
 }
 
-/** `agent/members`: what this server's gossip knows, at most 1000 members. @internal */
+/**
+ * `agent/members`, cut to 1000 entries. Only clients are dropped, because a
+ * server that is missing from the list counts as gone.
+ *
+ * @internal
+ */
 export function parseMembers(
   value: unknown,
-): Pick<ConsulProbe, 'members'> | undefined {
+): Pick<ConsulProbe, 'members' | 'omittedClients'> | undefined {
   if (!Array.isArray(value)) return undefined;
+  const members = value.flatMap(item => parseMember(item) ?? []);
+  if (members.length <= MEMBERS) return { members };
+  const servers = members.filter(({ role }) => role === 'server');
+  if (servers.length > MEMBERS) return undefined;
+  // Consul lists members in random order; sorting keeps the same ones each time.
+  const clients = members
+    .filter(({ role }) => role === 'client')
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .slice(0, MEMBERS - servers.length);
   return {
-    members: asList(value, MEMBERS).flatMap(item => parseMember(item) ?? []),
+    members: [...servers, ...clients],
+    omittedClients: members.length - MEMBERS,
   };
 }

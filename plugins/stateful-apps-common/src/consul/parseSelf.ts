@@ -6,6 +6,8 @@ import { parseServerConfig } from './parseServerConfig';
 
 const STATES = ['Leader', 'Follower', 'Candidate', 'Shutdown'] as const;
 const WHOLE_NUMBER = /^\d{1,15}$/;
+const SERVER = /^Suffrage:(\w+) ID:(\S+) Address:(\S+)$/;
+const CONFIGURATION_LENGTH = 64 * 1024;
 
 /** `Stats` holds its numbers as texts. */
 function readNumber(value: unknown): number | undefined {
@@ -31,6 +33,25 @@ function readLogEnd(
     : { lastLogIndex: log, lastLogTerm: readNumber(stats.last_log_term) };
 }
 
+/**
+ * Reads `[{Suffrage:Voter ID:… Address:…} …]`. One unreadable entry voids the
+ * list, because a quorum must not be counted from a part of it.
+ */
+function readServers(value: unknown): RaftStatsFacts['servers'] {
+  if (typeof value !== 'string' || value.length > CONFIGURATION_LENGTH) {
+    return undefined;
+  }
+  if (!value.startsWith('[{') || !value.endsWith('}]')) return undefined;
+  const servers: NonNullable<RaftStatsFacts['servers']> = [];
+  for (const entry of value.slice(2, -2).split('} {')) {
+    const [, suffrage, id, at] = SERVER.exec(entry) ?? [];
+    const [nodeId, address] = [asIdentifier(id), asIdentifier(at)];
+    if (!nodeId || !address) return undefined;
+    servers.push({ nodeId, address, voter: suffrage === 'Voter' });
+  }
+  return servers;
+}
+
 function parseRaft(value: unknown): RaftStatsFacts | undefined {
   const stats = asRecord(value);
   if (!stats) return undefined;
@@ -50,6 +71,8 @@ function parseRaft(value: unknown): RaftStatsFacts | undefined {
   for (const key of Object.keys(numbers) as Array<keyof typeof numbers>) {
     if (numbers[key] !== undefined) raft[key] = numbers[key];
   }
+  const servers = readServers(stats.latest_configuration);
+  if (servers) raft.servers = servers;
   return raft;
 }
 
@@ -71,6 +94,7 @@ export function parseSelf(
       ConsulProbe,
       | 'nodeId'
       | 'nodeName'
+      | 'address'
       | 'build'
       | 'datacenter'
       | 'isFederated'
@@ -84,6 +108,7 @@ export function parseSelf(
   const nodeId = asIdentifier(config?.NodeID);
   if (!self || !nodeId) return undefined;
   const nodeName = asText(config?.NodeName, 256);
+  const address = asIdentifier(asRecord(self.Member)?.Addr);
   const build = parseBuild(config?.Version);
   const datacenter = asIdentifier(config?.Datacenter);
   const stats = asRecord(self.Stats);
@@ -92,6 +117,7 @@ export function parseSelf(
   return {
     nodeId,
     ...(nodeName && { nodeName }),
+    ...(address && { address }),
     ...(build && { build }),
     ...(datacenter && { datacenter }),
     ...(isFederated(config, stats) && { isFederated: true as const }),

@@ -50,6 +50,7 @@ export function parseServerConfig(
   const config = asRecord(self.DebugConfig);
   if (!config) return undefined;
   const gossip = asRecord(asRecord(self.Stats)?.serf_lan);
+  const joins = texts(config.RetryJoinLAN, JOIN_LENGTH);
   return {
     dataDir: pathIn(config.DataDir),
     client: texts(config.ClientAddrs, ADDRESS_LENGTH).join(' ') || undefined,
@@ -64,7 +65,14 @@ export function parseServerConfig(
       config.Bootstrap === true
         ? 1
         : within(config.BootstrapExpect, [1, MOST_SERVERS]),
-    retryJoin: showJoin(texts(config.RetryJoinLAN, JOIN_LENGTH)),
+    retryJoin: showJoin(joins),
+    retryJoinAddresses: Array.isArray(config.RetryJoinLAN)
+      ? joins.flatMap(address => showJoin([address]) ?? [])
+      : undefined,
+    devMode: asFlag(config.DevMode),
+    isReadReplica: asFlag(config.ReadReplica),
+    maxTrailingLogs: asInteger(config.AutopilotMaxTrailingLogs),
+    rejoinAgeMaxMs: parseGoDuration(config.ServerRejoinAgeMax),
     encrypt: flagInText(gossip?.encrypted),
     acl: asFlag(config.ACLsEnabled),
     minQuorum: within(config.AutopilotMinQuorum, [0, MOST_SERVERS]),

@@ -1,3 +1,4 @@
 export * from './detect';
 export * from './parseQuantity';
 export * from './projectObject';
+export * from './resolveNodeAffinity';

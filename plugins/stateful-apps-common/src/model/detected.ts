@@ -12,7 +12,15 @@ export interface DetectedSetting {
   /** Value as text; never a secret: keys and tokens say only `set`. */
   value: string;
   /** Where it was read. `config` is configuration that stands in the pod template itself, `ports` the ports of its container, `server` what the running servers say of their own. */
-  source: 'args' | 'config' | 'env' | 'ports' | 'image' | 'default' | 'server';
+  source:
+    | 'args'
+    | 'config'
+    | 'env'
+    | 'ports'
+    | 'image'
+    | 'default'
+    | 'server'
+    | 'annotation';
 }
 
 /**
@@ -28,6 +36,22 @@ export interface AppEndpoint {
   tlsPort?: number;
   /** Consul: the name in its servers' certificates, where it is not `server.dc1.consul`. */
   serverName?: string;
+  /** Web: the path to request. Default: `/`. */
+  path?: string;
+}
+
+/** The directory in which an app keeps its data. @public */
+export interface DataDirectory {
+  container: string;
+  path: string;
+  /** Consul runs in dev mode and writes nothing to the directory. */
+  inMemory?: true;
+  /**
+   * A directory that the image declares as a `VOLUME`, which hides a volume
+   * mounted above it. Set only if there is such a mount. It is not certain for
+   * a custom image, or for a runtime that may ignore the declaration.
+   */
+  imageVolume?: { path: string; isCertain: boolean };
 }
 
 /**
@@ -40,11 +64,15 @@ export interface DetectedApp {
   settings: DetectedSetting[];
   endpoint?: AppEndpoint;
   /** Directory in which the app keeps its data, and the container that has it. */
-  data?: { container: string; path: string };
+  data?: DataDirectory;
   /** Consul: number of servers that it waits for before it bootstraps. */
   bootstrapExpect?: number;
   /** Consul: how its servers are run; left out for other kinds. */
   consul?: ConsulTraits;
+  /** Kind `other`: a container that looks like Consul. It is queried, and becomes the app if it reports to be a server. */
+  candidate?: DetectedApp;
+  /** One sentence for each annotation with an invalid value. */
+  annotationErrors?: string[];
 }
 
 /** A word of a container's command or arguments that can be told and changed. @public */
@@ -73,6 +101,8 @@ export interface ConsulTraits {
   unread: string[];
   /** Whether the template leaves open that the agent is a client of a cluster that runs elsewhere. */
   mayBeClient?: true;
+  /** Whether the image is HashiCorp's own, whose defaults are known. */
+  isOfficialImage?: true;
   /** Which container of the template it is, counted from 0. */
   container: number;
   /** The list that one more argument of the agent can be added to; left out where it is started by a script. */

@@ -35,6 +35,8 @@ export interface VolumeMountFacts {
   mountPath: string;
   /** As it stands: that of `subPathExpr` has variables in it. */
   subPath?: string;
+  /** Set if `subPathExpr` yields another directory in each pod, or on each node. */
+  subPathPer?: 'pod' | 'node';
 }
 
 /** One entry of `.spec.volumes` of a pod or a pod template. @public */
@@ -209,10 +211,17 @@ export interface PersistentVolumeFacts extends ObjectFacts {
   pinnedToNodes?: string[];
   /** Zones (`topology.kubernetes.io/zone`) that the node affinity allows. */
   pinnedToZones?: string[];
+  /**
+   * The terms of a node affinity that only the nodes' labels can resolve.
+   * `resolveNodeAffinity` turns them into `pinnedToNodes`. If they remain
+   * without it, the volume's location is unknown.
+   */
+  nodeSelectorTerms?: LabelRequirement[][];
 }
 
 /** @public */
 export interface NodeFacts extends ObjectFacts {
+  labels?: Readonly<Record<string, string>>;
   hostname?: string;
   zone?: string;
   region?: string;

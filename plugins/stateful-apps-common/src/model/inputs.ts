@@ -13,7 +13,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from './facts';
-import { MemberProbe } from './probe';
+import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
@@ -70,6 +70,16 @@ export interface ClaimedData {
   path: string;
 }
 
+/** What a Consul agent reported about itself. @public */
+export interface ObservedAgent {
+  podUid: string;
+  /** The revision of that pod. */
+  revision?: string;
+  role: 'server' | 'client';
+  build?: string;
+  config?: ConsulConfigFacts;
+}
+
 /** @public */
 export interface IdentityIncarnation {
   podUid: string;
@@ -82,6 +92,8 @@ export interface IdentityIncarnation {
   nodeId?: string;
   /** Where the server with this id keeps its data, by its own word; left out where that is on no claim, and in what was stored before it was noted. */
   data?: ClaimedData;
+  /** The last observation of this replica's Consul agent, possibly in an earlier pod. */
+  agent?: ObservedAgent;
   /** Whether it was a voter at any time: one that is none any more comes back, and is not new. */
   hasVoted?: boolean;
   /** When its pod was first seen to be gone, ISO 8601; left out while it is there. */
@@ -146,6 +158,8 @@ export interface AppInputs {
   freshness: ResourceFreshness[];
   /** The newest probe of each pod, by pod uid. */
   probes: ReadonlyMap<string, MemberProbe>;
+  /** UIDs of pods that the servers of another app list as client agents. */
+  clientPods?: readonly string[];
   /** Why members are not probed at all, where they are not. */
   probingOff?: string;
   usage: VolumeUsageFacts[];

@@ -82,6 +82,8 @@ export interface RaftStatsFacts {
   protocolVersion?: number;
   /** Milliseconds; 0 on the leader, left out when never contacted. */
   lastContactMs?: number;
+  /** `latest_configuration`, which a server reports even if it has had no leader since it started. */
+  servers?: Array<Pick<RaftServerFacts, 'nodeId' | 'address' | 'voter'>>;
 }
 
 /**
@@ -104,6 +106,16 @@ export interface ConsulConfigFacts {
   bootstrapExpect?: number;
   /** The first whom it joins, and how many more there are. */
   retryJoin?: string;
+  /** Every `retry-join` entry. Of a cloud provider other than `k8s`, only the name is kept. */
+  retryJoinAddresses?: string[];
+  /** Whether it runs with `-dev`, which keeps all data in memory. */
+  devMode?: boolean;
+  /** Whether it is a read replica, which never votes (Enterprise). */
+  isReadReplica?: boolean;
+  /** `autopilot.max_trailing_logs` for a cluster that forms. */
+  maxTrailingLogs?: number;
+  /** `server_rejoin_age_max` in milliseconds; absent in versions without it. */
+  rejoinAgeMaxMs?: number;
   /** Whether gossip is encrypted. */
   encrypt?: boolean;
   /** Whether access control is on. */
@@ -126,10 +138,15 @@ export interface ConsulProbe {
   leader?: string;
   /** Raft addresses as this server has them. */
   peers?: string[];
+  /** Every server, and as many clients as fit into 1000 entries. */
   members?: ConsulMemberFacts[];
+  /** The number of clients that did not fit into `members`. */
+  omittedClients?: number;
   /** `agent/self`. */
   nodeId?: string;
   nodeName?: string;
+  /** The host that it advertises, which need not be its pod's IP. */
+  address?: string;
   build?: string;
   datacenter?: string;
   /** The same: it knows of other datacenters, or has its primary in one. */
@@ -155,7 +172,7 @@ export interface ConsulProbe {
   errors: ProbeError[];
 }
 
-/** What one web server answered on `/`. @public */
+/** What one web server answered on the checked path. @public */
 export interface WebProbe {
   kind: 'web';
   podUid: string;

@@ -121,6 +121,8 @@ export interface MemberView {
 
 /** @public */
 export interface PageView {
+  /** The requested path. Default: `/`. */
+  path?: string;
   status?: number;
   title?: string;
   sha256?: string;

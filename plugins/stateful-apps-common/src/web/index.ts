@@ -1,1 +1,2 @@
+export * from './isWebPath';
 export * from './parseWebPage';

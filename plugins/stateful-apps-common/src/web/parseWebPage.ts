@@ -3,10 +3,10 @@ import { bodyText, readProxyFailure } from '../proxy';
 import { asText } from '../raw';
 import { readTitle } from './readTitle';
 
-const ENDPOINT = 'GET /';
-
 /** What a web server answered. @public */
 export interface WebAnswer {
+  /** The requested path. Default: `/`. */
+  path?: string;
   /** HTTP status. */
   status: number;
   contentType?: string;
@@ -19,7 +19,7 @@ export interface WebAnswer {
 export type WebAnswerFacts = Omit<WebProbe, 'kind' | 'podUid' | 'at'>;
 
 /**
- * Reads what a web server answered on `/`. A status such as 404 is an answer;
+ * Reads what a web server answered. A status such as 404 is an answer;
  * one that the Kubernetes API server gave in its place is an error. Does not
  * throw; the body is not kept.
  *
@@ -27,7 +27,11 @@ export type WebAnswerFacts = Omit<WebProbe, 'kind' | 'podUid' | 'at'>;
  */
 export function parseWebPage(answer: WebAnswer): WebAnswerFacts {
   const text = bodyText(answer.body);
-  const error = readProxyFailure(ENDPOINT, answer.status, text);
+  const error = readProxyFailure(
+    `GET ${answer.path ?? '/'}`,
+    answer.status,
+    text,
+  );
   if (error) return { errors: [error] };
   const facts: WebAnswerFacts = {
     status: answer.status,

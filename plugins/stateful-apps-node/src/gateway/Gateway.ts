@@ -73,6 +73,8 @@ export interface MemberRequest {
   tlsPort?: number;
   /** The name that the member's certificate has to have, where the manifest tells it. */
   serverName?: string;
+  /** The path that `web-page` requests. Default: `/`. */
+  path?: string;
   /** Asked all at once. */
   operations: readonly MemberOperation[];
   /** Milliseconds after which whatever has not been answered is given up. */

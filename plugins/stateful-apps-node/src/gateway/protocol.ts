@@ -14,7 +14,7 @@ import { GatewayErrorReason } from './GatewayError';
  *   events, passed through, never compressed, bookmarks asked for.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/member` with
  *   `operations` (separated by commas), `app`, `uid`, `scheme`, `port`,
- *   `tlsPort`, `serverName`, `timeoutMs`, `maxBytes`: what became of each
+ *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `maxBytes`: what became of each
  *   operation, in the form of {@link packOutcomes}.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/containers/:container/log`
  *   with `follow`, `previous` (`true` or `false`), `tailLines`, `sinceTime`:

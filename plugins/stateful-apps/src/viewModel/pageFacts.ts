@@ -15,7 +15,8 @@ export function pageFacts(
 ): Fact[] {
   const { page } = identity;
   const object = `Pod/${identity.name}`;
-  const source = { object, field: 'GET /', at: page?.probedAt };
+  const field = `GET ${page?.path ?? '/'}`;
+  const source = { object, field, at: page?.probedAt };
   if (!page) {
     return [
       createFact('none', t('board.page.none'), source, { tone: 'unknown' }),
@@ -26,7 +27,7 @@ export function pageFacts(
     facts.push(
       createFact('title', t('board.page.titled', { title: page.title }), {
         ...source,
-        field: 'GET /, <title>',
+        field: `${field}, <title>`,
       }),
     );
   }

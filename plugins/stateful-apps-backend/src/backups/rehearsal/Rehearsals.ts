@@ -129,7 +129,7 @@ export class Rehearsals {
     let result: Awaited<ReturnType<typeof rehearse>>;
     try {
       const inputs = this.options.inputs(ref);
-      const container = inputs && completedSet(inputs)?.app.data?.container;
+      const container = inputs && completedSet(inputs)?.app.endpoint?.container;
       const { gateway, repository, clock } = this.options;
       result = await rehearse({
         ...{ id, ref, backup, container },

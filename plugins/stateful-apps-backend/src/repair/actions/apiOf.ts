@@ -1,4 +1,8 @@
-import { AppInputs, AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  AppRef,
+  completedSet,
+} from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 
 /** Where the servers of an app have their HTTP API, and by which name the configuration knows them. */
@@ -6,7 +10,7 @@ export function apiOf(
   { name: app }: AppRef,
   inputs: AppInputs | undefined,
 ): Pick<RepairTarget, 'app' | 'scheme' | 'port' | 'tlsPort' | 'serverName'> {
-  const { endpoint } = inputs?.statefulSet.app ?? {};
+  const { endpoint } = (inputs && completedSet(inputs))?.app ?? {};
   if (!endpoint) return { app };
   const { scheme, port, tlsPort, serverName } = endpoint;
   return { app, scheme, port, tlsPort, serverName };

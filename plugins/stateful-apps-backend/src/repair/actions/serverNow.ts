@@ -1,5 +1,6 @@
 import {
   completedSet,
+  MemberProbe,
   PodFacts,
   RepairAction,
   RepairPlan,
@@ -28,15 +29,16 @@ export function serversNow({
   run: Pick<ActionContext['run'], 'ref'> & { plan?: RepairPlan };
 }): RepairTarget[] {
   const now = inputs();
-  const { data } = (now && completedSet(now))?.app ?? {};
+  const { data, endpoint } = (now && completedSet(now))?.app ?? {};
   const { cluster, namespace } = run.ref;
   return (now?.pods ?? []).filter(isRunning).map(pod => ({
     cluster,
     namespace,
     pod: pod.name,
     podUid: pod.uid,
-    container: data?.container ?? pod.containers[0].name,
-    dataPath: data?.path ?? '/consul/data',
+    container: endpoint?.container ?? pod.containers[0].name,
+    dataPath:
+      reportedPath(now?.probes.get(pod.uid)) ?? data?.path ?? '/consul/data',
     ...apiOf(run.ref, now),
     ...(run.plan && isRestoring(run.plan) && { credential: 'snapshot' }),
   }));
@@ -47,6 +49,10 @@ export function serverNow(context: ActionContext, pod: string): RepairTarget {
   const found = serversNow(context).find(it => it.pod === pod);
   if (found) return found;
   throw new Error(`${pod} does not run at the moment.`);
+}
+
+function reportedPath(probe: MemberProbe | undefined): string | undefined {
+  return probe?.kind === 'consul' ? probe.config?.dataDir : undefined;
 }
 
 function isRunning({ phase, deletionTimestamp, owner }: PodFacts): boolean {

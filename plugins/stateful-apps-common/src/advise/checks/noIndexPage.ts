@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks';
-import { assessPages } from '../../assess/web';
+import { assessPages, expectsIndex } from '../../assess/web';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** What nginx answers for a directory without an index, and for a page that is not there. */
@@ -9,7 +9,7 @@ const NO_PAGE = new Set([403, 404]);
 export const noIndexPage: AdviceCheck = {
   reason: 'NoIndexPage',
   check({ context, kind, set }) {
-    if (kind !== 'web') return undefined;
+    if (kind !== 'web' || !expectsIndex(set.app)) return undefined;
     const pages = assessPages(context);
     const without = context.slots.flatMap(({ ordinal, name }) => {
       const page = pages.get(ordinal);

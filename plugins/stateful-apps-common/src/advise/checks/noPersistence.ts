@@ -1,5 +1,6 @@
 import { evidence } from '../../assess/checks';
-import { coveringMount } from '../../assess/volumes/coveringMount';
+import { coveringMount, hiddenMount } from '../../assess/volumes/coveringMount';
+import { DataDirectory } from '../../model';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck, AdviceFinding, PatchPlan } from '../AdviceCheck';
 import { countServers } from '../countServers';
@@ -145,6 +146,54 @@ function finding(
   };
 }
 
+/** Data that misses a volume which exists. There is no patch: the restart that applies one loses the data. */
+function bypassesVolume(
+  { set, name }: AdviceCase,
+  data: DataDirectory,
+): AdviceFinding | undefined {
+  const found = (
+    sentence: string,
+    fix: string,
+    field: string,
+    value: string,
+  ) => ({
+    severity: 'high' as const,
+    sentence,
+    risk: consulRisk(set.replicas, true),
+    remedy: `Save a snapshot first, because the change restarts the servers empty. ${fix} Then restore the snapshot.`,
+    evidence: [evidence(name, field, value)],
+  });
+  if (data.inMemory) {
+    return found(
+      'Consul runs in dev mode: all data is in memory, and no volume is used.',
+      `Run "agent -server" with -bootstrap-expect instead of -dev, which is the image's default, and keep ${data.path} on a PVC.`,
+      'dev mode',
+      'enabled',
+    );
+  }
+  const mounts = `spec.template.spec.containers['${data.container}'].volumeMounts`;
+  const hidden = hiddenMount(set.templateMounts, data);
+  if (hidden && data.imageVolume?.isCertain) {
+    return found(
+      `${data.path} is not on volume ${hidden.volume}: the image declares ${data.imageVolume.path} as a VOLUME, which hides that part of the mount at ${hidden.mountPath}.`,
+      `Mount the volume at ${data.imageVolume.path}.`,
+      mounts,
+      `${hidden.volume} at ${hidden.mountPath}`,
+    );
+  }
+  const mount = coveringMount(set.templateMounts, data);
+  if (mount?.subPathPer !== 'pod') return undefined;
+  return {
+    ...found(
+      `Each new pod gets an empty ${data.path}, because subPathExpr ${mount.subPath} differs in every pod.`,
+      'Remove subPathExpr, or use the name of the pod in it.',
+      mounts,
+      `subPathExpr ${mount.subPath}`,
+    ),
+    risk: consulRisk(set.replicas, false),
+  };
+}
+
 /** Data that do not outlive the pod. @internal */
 export const noPersistence: AdviceCheck = {
   reason: 'NoPersistence',
@@ -155,7 +204,14 @@ export const noPersistence: AdviceCheck = {
     if (!data) {
       return { notChecked: 'Not known which directory holds the data.' };
     }
+    const bypass = kind === 'consul' && bypassesVolume(subject, data);
+    if (bypass) return bypass;
     const mount = coveringMount(set.templateMounts, data);
+    if (mount && hiddenMount(set.templateMounts, data)) {
+      return {
+        notChecked: `Not known whether the image declares ${data.path} as a VOLUME, which would hide the volume at ${mount.mountPath}.`,
+      };
+    }
     if (!mount) {
       // The pages of a web server without a volume are part of its image.
       return kind === 'web' ? undefined : finding(subject, data, undefined);

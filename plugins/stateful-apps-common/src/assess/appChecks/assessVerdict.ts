@@ -4,8 +4,7 @@ import { APP_CHECKS } from './APP_CHECKS';
 import { AppCase } from './AppCase';
 import { checkHealthy } from './checkHealthy';
 
-/** The one verdict on an app. @internal */
-export function assessVerdict(item: AppCase): AppVerdict {
+function findVerdict(item: AppCase): AppVerdict {
   for (const { check } of APP_CHECKS) {
     const verdict = check(item);
     if (!verdict) continue;
@@ -13,4 +12,12 @@ export function assessVerdict(item: AppCase): AppVerdict {
     return { since: seenSince(item.context, [verdict.reason]), ...verdict };
   }
   return checkHealthy(item);
+}
+
+/** The one verdict on an app. It names invalid annotations, because it may rest on a wrong guess then. @internal */
+export function assessVerdict(item: AppCase): AppVerdict {
+  const verdict = findVerdict(item);
+  const errors = item.context.set.app.annotationErrors;
+  if (!errors) return verdict;
+  return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };
 }

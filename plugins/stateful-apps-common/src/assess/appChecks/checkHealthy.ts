@@ -14,6 +14,16 @@ function readySentence({ identities, context }: AppCase): string {
     : `${identities.length} of ${replicas} identities are ready.`;
 }
 
+/** Of an app of kind `other`, nothing shows whether it works. */
+function scopeSentence({ context: { set } }: AppCase): string {
+  const { kind, candidate } = set.app;
+  if (kind !== 'other') return '';
+  const scope = ' Only pods and volumes were checked.';
+  return candidate?.endpoint
+    ? `${scope} Container ${candidate.endpoint.container} looks like Consul, but did not answer as a server on port ${candidate.endpoint.port}.`
+    : scope;
+}
+
 /** What is left when no check has found anything. @internal */
 export function checkHealthy(item: AppCase): AppVerdict {
   const { context, consul, rollout } = item;
@@ -22,7 +32,7 @@ export function checkHealthy(item: AppCase): AppVerdict {
   return {
     state: 'healthy',
     reason: 'Healthy',
-    sentence: `Healthy. ${details}${
+    sentence: `Healthy. ${details}${scopeSentence(item)}${
       rollout.sentence ? ` ${rollout.sentence}` : ''
     }`,
     evidence: [

@@ -1,4 +1,4 @@
-import { ResourceName } from '../../model';
+import { AppVerdict, ResourceName } from '../../model';
 import { evidence } from '../checks';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';
@@ -15,6 +15,24 @@ function restsOn({ context, identities }: AppCase): ResourceName[] {
   ];
 }
 
+/** A container that looks like Consul may be a server without a quorum. */
+function checkCandidate({ context }: AppCase): AppVerdict | undefined {
+  const { set, inputs, slots } = context;
+  const container = set.app.candidate?.endpoint?.container;
+  if (!container || inputs.probingOff || inputs.probes.size > 0)
+    return undefined;
+  const running = slots.find(({ pod }) => pod?.owner && pod.podIP);
+  if (!running) return undefined;
+  return {
+    state: 'unknown',
+    reason: 'StillLoading',
+    sentence: `Not known yet: container ${container} looks like Consul and has not been queried.`,
+    evidence: [
+      evidence(`Pod/${running.name}`, 'GET /v1/agent/self', 'pending'),
+    ],
+  };
+}
+
 /**
  * A resource whose first list has not ended may hold what makes the app
  * unhealthy. One that cannot be read at all is another matter: it will not come,
@@ -29,7 +47,7 @@ export const checkLoaded: AppCheck = {
     const loading = restsOn(item).filter(
       resource => (freshness.get(resource)?.state ?? 'loading') === 'loading',
     );
-    if (loading.length === 0) return undefined;
+    if (loading.length === 0) return checkCandidate(item);
     return {
       state: 'unknown',
       reason: 'StillLoading',

@@ -8,6 +8,7 @@ import {
 } from '../../model';
 import { evidence, personStep } from '../checks';
 import {
+  advertisedHost,
   ConsulFinding,
   formerIdentity,
   leaderFacts,
@@ -157,6 +158,13 @@ function survivorWords(item: AppCase, survivor: ServerView): string {
   return `${name} has the data up to index ${index}.${lost}${warning}`;
 }
 
+/** Raft sends to addresses, so a new server at a lost voter's address may vote in its place. */
+function outlook(survivor: ServerView): string {
+  return advertisedHost(survivor) === survivor.slot.pod?.podIP
+    ? 'This does not heal by itself.'
+    : 'The servers advertise addresses that outlive their pods, so new servers may restore the quorum. Wait two minutes for a leader before you repair.';
+}
+
 function quorumLost(
   item: AppCase,
   consul: ConsulFinding,
@@ -170,7 +178,9 @@ function quorumLost(
     }`,
     next: personStep(
       survivor
-        ? `This does not heal by itself. Save the data of ${survivor.slot.name}, have it act alone, and let the others join it anew.`
+        ? `${outlook(survivor)} Save the data of ${
+            survivor.slot.name
+          }, have it act alone, and let the others join it anew.`
         : 'This does not heal by itself. Bring back the servers that still have their data first.',
     ),
     evidence: factsOf(item, consul),

@@ -1,5 +1,5 @@
 import { Evidence, NextStep } from '../../model';
-import { accessStep, evidence, personStep } from '../checks';
+import { accessStep, evidence, personStep, reachStep } from '../checks';
 import { ConsulFinding } from '../consul';
 import { AssessContext, isKeptOut } from '../context';
 import { listNames } from '../listNames';
@@ -28,9 +28,14 @@ function factsOf(
 }
 
 function askAgain(
-  { set }: AssessContext,
-  { unanswered }: ConsulFinding,
+  context: AssessContext,
+  { unanswered, views }: ConsulFinding,
 ): NextStep {
+  const { set } = context;
+  // If no server answers, the way to them is the likely cause.
+  const [silent] = views.length === 0 ? unanswered : [];
+  const cause = silent && reachStep(context, silent.slot);
+  if (cause) return cause;
   const again = 'The servers are asked again every ten seconds.';
   const names = unanswered.map(({ slot }) => slot.name);
   return names.length > 0

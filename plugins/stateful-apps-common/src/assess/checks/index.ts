@@ -4,3 +4,4 @@ export * from './evidence';
 export * from './firstVerdict';
 export * from './nextStep';
 export * from './personStep';
+export * from './reachStep';

@@ -8,6 +8,7 @@ import { findCutOff } from './findCutOff';
 import { findLeader, LeaderFinding } from './findLeader';
 import { findUnanswered, Unanswered } from './findUnanswered';
 import { isHidden } from './isHidden';
+import { isLeadingWithout } from './isLeadingWithout';
 import { isSucceeded } from './isSucceeded';
 import { memberView } from './memberView';
 import { QuorumFinding, quorumView } from './quorumView';
@@ -86,6 +87,18 @@ function canReturn(
   return left.length >= (view.needed ?? 0);
 }
 
+/** The leader proves a quorum that the count misses, so the count is not to be relied on. */
+function heldByLeader(counted: QuorumFinding, leader: string): QuorumFinding {
+  const { voters, aliveVoters, needed } = counted.view;
+  const sentence = `${leader} is the leader, so writes succeed, although only ${aliveVoters} of ${voters} voters are known to be alive. The failure tolerance is unknown.`;
+  return {
+    ...counted,
+    view: { leader, voters, aliveVoters, needed, sentence },
+    dead: [],
+    lost: false,
+  };
+}
+
 /** A member of an identity that no view knows: not asked, or not in gossip. */
 function unknownMember(name: string, why: string): MemberView {
   return {
@@ -123,7 +136,7 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   const leader = findLeader(views, roster, alive);
   const cutOff = findCutOff(views, alive, leader.entry);
   const peers = raftPeers(views);
-  const quorum = quorumView(
+  const counted = quorumView(
     // Without the pods of now nobody can tell which servers are alive.
     isLive(context, 'pods') ? roster : [],
     alive,
@@ -132,6 +145,11 @@ export function assessConsul(context: AssessContext): ConsulFinding {
     peers.size,
     whyNoConfiguration(context, views, unanswered),
   );
+  const [leading] = leader.claimants;
+  const quorum =
+    counted.lost && isLeadingWithout(context, leading, counted.dead)
+      ? heldByLeader(counted, leading.slot.name)
+      : counted;
 
   const members = new Map<number, MemberView>();
   const elsewhere = new Set<number>();
@@ -156,7 +174,12 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   }
   for (const [ordinal, why] of reasons) {
     const name = `${context.set.name}-${ordinal}`;
-    if (!members.has(ordinal)) members.set(ordinal, unknownMember(name, why));
+    if (members.has(ordinal)) continue;
+    const build = context.inputs.incarnations?.[ordinal]?.agent?.build;
+    members.set(ordinal, {
+      ...unknownMember(name, why),
+      ...(build && { build }),
+    });
   }
   others.sort((a, b) => (a.name < b.name ? -1 : 1));
   return {

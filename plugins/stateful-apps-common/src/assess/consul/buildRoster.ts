@@ -46,11 +46,15 @@ function addMember(
 }
 
 function addSelf(roster: Map<string, RosterEntry>, view: ServerView) {
-  const { nodeId, nodeName, build } = view.probe;
+  const { nodeId, nodeName, build, isClient } = view.probe;
   if (!nodeId) return;
   let entry = roster.get(nodeId);
   if (!entry) {
-    entry = newEntry(nodeName ?? view.slot.name, 'server', nodeId);
+    entry = newEntry(
+      nodeName ?? view.slot.name,
+      isClient ? 'client' : 'server',
+      nodeId,
+    );
     roster.set(nodeId, entry);
   }
   if (build) entry.build = build;

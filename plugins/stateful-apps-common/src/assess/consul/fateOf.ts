@@ -39,8 +39,27 @@ export function fateOf(
   // Of a machine outside of the set nobody knows what became of its disk.
   if (gossip === 'failed') return 'away';
   if (gossip === 'left') return 'gone';
-  // A raft server that gossip does not know has left it long ago.
-  return views.some(view => view.probe.members) ? 'gone' : 'unknown';
+  return isForgotten(views, entry) ? 'gone' : 'unknown';
+}
+
+/**
+ * Whether gossip has forgotten a server, which left it long ago then. Consul
+ * names a Raft peer only if gossip knows it, so a named peer that is missing
+ * from the member list was filtered out by ACLs.
+ */
+function isForgotten(
+  views: readonly ServerView[],
+  { nodeId }: RosterEntry,
+): boolean {
+  const listing = views.filter(({ probe }) => probe.members);
+  return (
+    listing.length > 0 &&
+    !listing.some(({ probe }) =>
+      probe.raftServers?.some(
+        it => it.nodeId === nodeId && it.node !== '(unknown)',
+      ),
+    )
+  );
 }
 
 /** The present pod of an identity runs it, or ran it in an earlier container. */

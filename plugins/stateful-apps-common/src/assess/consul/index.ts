@@ -1,3 +1,4 @@
+export * from './advertisedHost';
 export * from './aliveAmong';
 export * from './askedView';
 export * from './assessConsul';

@@ -1,11 +1,12 @@
+import { advertisedHost } from './advertisedHost';
 import { hostOf } from './hostOf';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 
 /**
  * Whether another server votes in place of one that is gone. Raft sends to
- * addresses, not to node ids: one that starts anew without data, in the same
- * pod, follows the leader as its predecessor did.
+ * addresses, not to node ids: one that starts anew without data, at the same
+ * address, follows the leader as its predecessor did.
  *
  * @internal
  */
@@ -14,13 +15,13 @@ export function isSucceeded(
   { raft, nodeId }: RosterEntry,
 ): boolean {
   const host = raft && hostOf(raft.address);
-  const successor = views.find(({ slot }) => host && slot.pod?.podIP === host);
+  const successor = views.find(view => host && advertisedHost(view) === host);
   if (!successor?.probe.leader || successor.probe.nodeId === nodeId) {
     return false;
   }
   const leader = hostOf(successor.probe.leader);
   return views.some(
-    ({ slot, probe }) =>
-      slot.pod?.podIP === leader && probe.raft?.state === 'Leader',
+    view =>
+      advertisedHost(view) === leader && view.probe.raft?.state === 'Leader',
   );
 }

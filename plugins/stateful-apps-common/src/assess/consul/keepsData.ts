@@ -1,11 +1,12 @@
 import { NodeFacts } from '../../model';
 import { AssessContext, IdentitySlot, isLive } from '../context';
-import { coveringMount, identityVolumes, isPinnedTo } from '../volumes';
+import { isPinnedTo, locateData } from '../volumes';
 import { lastSeenWith } from './lastSeenWith';
 
 /**
  * Whether what a server wrote outlives its container, or its pod too, so that
  * the next one is the same server. A claim that was made anew has nothing of it.
+ * If the data's location is uncertain, the server may come back, so this is true.
  *
  * @param nodeId - of the server that wrote.
  * @internal
@@ -16,12 +17,10 @@ export function keepsData(
   nodeId: string | undefined,
   lost: 'container' | 'pod',
 ): boolean {
-  const { data } = context.set.app;
-  const { volumes, mounts } = identityVolumes(context, slot);
-  const mount = data && coveringMount(mounts, data);
-  const volume = volumes.find(({ name }) => name === mount?.volume);
+  const { volume, mount } = locateData(context, slot);
   if (!volume) return false;
   if (lost === 'container') return true;
+  if (mount?.subPathPer === 'pod') return false;
   if (volume.source !== 'persistentVolumeClaim' || !volume.claimName) {
     return volume.source !== 'emptyDir' && volume.source !== 'ephemeral';
   }

@@ -32,6 +32,7 @@ function isThere(
   const now = claimedDirectory(identityVolumes(context, slot), {
     container: endpoint.container,
     path: directory,
+    imageVolume: data?.imageVolume,
   });
   return now?.claim === claim && now.path === path;
 }

@@ -1,5 +1,6 @@
 import { AssessContext, IdentitySlot } from '../context';
 import { THRESHOLDS } from '../thresholds';
+import { advertisedHost } from './advertisedHost';
 import { leaderSilence } from './leaderSilence';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
@@ -9,14 +10,18 @@ import { ServerView } from './ServerView';
  * is twice what gossip takes: the kubelet gives a pod a moment, an answer may
  * be seconds old when it is noted, and replicas of the backend have clocks of
  * their own.
+ *
+ * @internal
  */
-const NOTICED_MS = 2 * THRESHOLDS.gossip;
+export const NOTICED_MS = 2 * THRESHOLDS.gossip;
 
 /**
  * When the last pod of an identity went, be there another by now or not. The
  * ones before do not count: a server with a claim was itself in each of them.
+ *
+ * @internal
  */
-function lastEndOf(
+export function lastEndOf(
   { inputs }: AssessContext,
   { ordinal, pod }: IdentitySlot,
 ): string | undefined {
@@ -47,6 +52,7 @@ export function outlivesPod(
       word.at > since &&
       // At the address of the present pod its successor answers.
       word.address !== slot.pod?.podIP &&
+      views.every(other => advertisedHost(other) !== word.address) &&
       // One that is cut off, or hung itself, says what it knew before.
       Boolean(view.probe.leader) &&
       leaderSilence(view) === undefined

@@ -7,6 +7,7 @@ export * from './isKeptOut';
 export * from './isLive';
 export * from './isPrevented';
 export * from './isRefusal';
+export * from './observeAgent';
 export * from './seenSince';
 export * from './serverContainer';
 export * from './timeSince';

@@ -1,10 +1,12 @@
 import {
   AppInputs,
   ClaimedData,
+  DetectedApp,
   IdentityIncarnation,
   PodFacts,
 } from '../../model';
 import { asTextMap } from '../../raw';
+import { observeAgent } from '../context';
 import { claimedDirectory } from '../volumes';
 
 /** Only a server that has a leader knows who votes now. */
@@ -21,14 +23,18 @@ function votes({ probes }: AppInputs, nodeId: string): boolean {
 
 /** By the server's own word, as the pod template may be another by now. */
 function dataOf(
-  { claims, statefulSet, probes }: AppInputs,
+  { claims, probes }: AppInputs,
   pod: PodFacts,
+  { data, endpoint }: DetectedApp,
 ): ClaimedData | undefined {
   const probe = probes.get(pod.uid);
-  const path = probe?.kind === 'consul' && probe.config?.dataDir;
-  const container = statefulSet.app.endpoint?.container;
-  if (!path || !container) return undefined;
-  const directory = claimedDirectory(pod, { container, path });
+  const config = probe?.kind === 'consul' ? probe.config : undefined;
+  if (!config?.dataDir || config.devMode || !endpoint) return undefined;
+  const directory = claimedDirectory(pod, {
+    container: endpoint.container,
+    path: config.dataDir,
+    imageVolume: data?.imageVolume,
+  });
   const claim = claims.find(({ name }) => name === directory?.claim);
   return directory && claim && { ...directory, claimUid: claim.uid };
 }
@@ -47,6 +53,7 @@ function endingOf(
 export function incarnationOf(
   inputs: AppInputs,
   pod: PodFacts,
+  app: DetectedApp,
 ): IdentityIncarnation {
   const claimUids: Record<string, string> = {};
   for (const volume of pod.volumes) {
@@ -54,8 +61,13 @@ export function incarnationOf(
     if (claim) claimUids[volume.name] = claim.uid;
   }
   const probe = inputs.probes.get(pod.uid);
-  const nodeId = probe?.kind === 'consul' ? probe.nodeId : undefined;
-  const data = nodeId && dataOf(inputs, pod);
+  const nodeId =
+    probe?.kind === 'consul' && !probe.isClient ? probe.nodeId : undefined;
+  const data = nodeId && dataOf(inputs, pod, app);
+  const agent = observeAgent(inputs, { ordinal: pod.ordinal ?? -1, pod });
+  // The bare fact that a server is a server is only news if the template leaves it open.
+  const isNews =
+    agent?.config || agent?.role === 'client' || app.consul?.mayBeClient;
   return {
     podUid: pod.uid,
     ...(pod.nodeName && { nodeName: pod.nodeName }),
@@ -63,6 +75,7 @@ export function incarnationOf(
     ...(pod.volumes.some(volume => volume.claimName) && { hasClaims: true }),
     ...(nodeId && { nodeId }),
     ...(data && { data }),
+    ...(agent && isNews && { agent }),
     ...(nodeId && votes(inputs, nodeId) && { hasVoted: true }),
     ...endingOf(inputs, pod),
   };

@@ -4,6 +4,7 @@ import {
   IdentityIncarnation,
   IdentityIncarnations,
 } from '../../model';
+import { completedSet } from '../completedSet';
 import { incarnationOf } from './incarnationOf';
 
 /** What one observation adds to the history. @public */
@@ -23,7 +24,8 @@ function merge(
   before: IdentityIncarnation | undefined,
   seen: IdentityIncarnation,
 ): IdentityIncarnation {
-  if (before?.podUid !== seen.podUid) return seen;
+  const agent = seen.agent ?? before?.agent;
+  if (before?.podUid !== seen.podUid) return agent ? { ...seen, agent } : seen;
   const nodeName = seen.nodeName ?? before.nodeName;
   const nodeId = seen.nodeId ?? before.nodeId;
   const same = nodeId === before.nodeId ? before : undefined;
@@ -41,6 +43,7 @@ function merge(
     ...(seen.hasClaims && { hasClaims: true }),
     ...(nodeId && { nodeId }),
     ...(data && { data }),
+    ...(agent && { agent }),
     ...(hasVoted && { hasVoted }),
     ...(wasTerminating && { wasTerminating }),
   };
@@ -62,9 +65,18 @@ function isSame(
     a.hasVoted === b.hasVoted &&
     !a.wasTerminating === !b.wasTerminating &&
     a.goneAt === b.goneAt &&
+    JSON.stringify(a.agent) === JSON.stringify(b.agent) &&
     keys.length === Object.keys(a.claimUids).length &&
     keys.every(key => a.claimUids[key] === b.claimUids[key])
   );
+}
+
+/** Changes are kept by the hundred, and only the latest observation of an agent is needed. */
+function withoutAgent({
+  agent: _,
+  ...incarnation
+}: IdentityIncarnation): IdentityIncarnation {
+  return incarnation;
 }
 
 /** Notes of pods that are gone when that was first seen: the next ones may be long in coming. */
@@ -100,6 +112,7 @@ export function nextHistory(
   const pods = inputs.freshness.find(item => item.resource === 'pods');
   if (pods?.state !== 'live') return { incarnations: previous, changes: [] };
 
+  const { app } = completedSet(inputs);
   const changes: IdentityChange[] = [];
   let incarnations = previous;
   for (const pod of inputs.pods) {
@@ -108,18 +121,23 @@ export function nextHistory(
       continue;
     }
     const before = incarnations[ordinal];
-    const to = merge(before, incarnationOf(inputs, pod));
+    const to = merge(before, incarnationOf(inputs, pod, app));
     if (isSame(before, to)) continue;
     incarnations = { ...incarnations, [ordinal]: to };
     if (!before) continue;
     if (before.podUid !== to.podUid) {
-      changes.push({ ordinal, at: inputs.now, from: before, to });
+      changes.push({
+        ordinal,
+        at: inputs.now,
+        from: withoutAgent(before),
+        to: withoutAgent(to),
+      });
       continue;
     }
     const known = inputs.history.find(
       change => change.ordinal === ordinal && change.to.podUid === to.podUid,
     );
-    if (known) changes.push({ ...known, to });
+    if (known) changes.push({ ...known, to: withoutAgent(to) });
   }
   return { incarnations: withEnds(incarnations, inputs), changes };
 }

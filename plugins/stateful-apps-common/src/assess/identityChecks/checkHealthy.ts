@@ -1,8 +1,10 @@
+import { ANNOTATION_WEB_PATH } from '../../annotations';
 import { MemberView } from '../../model';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 
 function memberWords(member: MemberView): string {
+  if (member.role === 'client') return 'a client agent';
   return member.raft === 'leader' ? 'leads' : 'follows';
 }
 
@@ -11,6 +13,11 @@ export function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   const { member, page } = view;
   let sentence = 'Ready.';
   if (member) sentence = `Ready; ${memberWords(member)}.`;
+  if (page?.status === 403 || page?.status === 404) {
+    sentence = `Ready; answers ${page.path ?? '/'} with ${
+      page.status
+    }. To check a page, set the annotation ${ANNOTATION_WEB_PATH}.`;
+  }
   if (page?.sibling === 'same') {
     sentence = 'Ready; serves the same page as others.';
   }

@@ -106,6 +106,9 @@ export const checkMember: IdentityCheck = item => {
   if (!answered) {
     return isGone ? notAlive(item, member) : checkSilentMember(item);
   }
+  // A client agent among the servers has no part in Raft.
+  if (member.role === 'client')
+    return isGone ? notAlive(item, member) : undefined;
   const raft = checkRaftMember(item);
   if (raft?.state === 'needs-person') return raft;
   if (isGone) return notAlive(item, member);

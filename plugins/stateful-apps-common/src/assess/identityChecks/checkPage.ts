@@ -2,6 +2,7 @@ import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { PageView } from '../../model';
 import { evidence, personStep } from '../checks';
 import { seenSince } from '../context';
+import { expectsIndex } from '../web';
 import { whyEmpty } from '../web/whyEmpty';
 import { answerStep } from './answerStep';
 import { IdentityCase } from './IdentityCase';
@@ -21,7 +22,14 @@ const UNKNOWN = 'PageUnknown';
 
 function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
   const { name } = item.slot;
-  const facts = [evidence(`Pod/${name}`, 'GET /', 'no answer', page.probedAt)];
+  const facts = [
+    evidence(
+      `Pod/${name}`,
+      `GET ${page.path ?? '/'}`,
+      'no answer',
+      page.probedAt,
+    ),
+  ];
   if (isStarting(item)) {
     return {
       state: 'healing',
@@ -106,9 +114,14 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
 export const checkPage: IdentityCheck = item => {
   const { page } = item.view;
   if (!page) return undefined;
-  const { status } = page;
+  const { status, path = '/' } = page;
+  const { app } = item.context.set;
   if (status === undefined) return noAnswer(item, page);
-  if (NO_PAGE.has(status)) return noPage(item, page);
+  if (NO_PAGE.has(status)) {
+    if (expectsIndex(app)) return noPage(item, page);
+    // Nobody said that this path has a page: a proxy, for one, may have none.
+    if (!app.settings.some(({ name }) => name === 'web-path')) return undefined;
+  }
   if (status < 400 || status === WANTS_LOGIN) {
     return isMistakenlySame(item) ? samePage(item, page) : undefined;
   }
@@ -116,13 +129,13 @@ export const checkPage: IdentityCheck = item => {
     state: 'needs-person',
     mode: 'PageFails',
     reason: 'PageFails',
-    sentence: `It answers / with status ${status}.`,
+    sentence: `It answers ${path} with status ${status}.`,
     next: personStep(
       'Read its log.',
       `kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
     ),
     evidence: [
-      evidence(`Pod/${item.slot.name}`, 'GET /', status, page.probedAt),
+      evidence(`Pod/${item.slot.name}`, `GET ${path}`, status, page.probedAt),
     ],
   };
 };

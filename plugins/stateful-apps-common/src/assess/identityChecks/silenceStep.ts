@@ -1,5 +1,5 @@
 import { FailureMode, NextStep } from '../../model';
-import { accessStep, nextStep, personStep } from '../checks';
+import { accessStep, nextStep, personStep, reachStep } from '../checks';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 
@@ -29,9 +29,12 @@ export function silenceStep(
         THRESHOLDS.silence,
       );
     case 'MemberUnknown':
-      return personStep(
-        'Look at its log.',
-        `kubectl -n ${namespace} logs ${slot.name}`,
+      return (
+        reachStep(context, slot) ??
+        personStep(
+          'Look at its log.',
+          `kubectl -n ${namespace} logs ${slot.name}`,
+        )
       );
     default:
       return undefined;

@@ -32,6 +32,9 @@ export function whatIsMissing(
     if (probe.members?.length === 0) {
       add(slot.name, 'Access control hides the members: node:read is missing.');
     }
+    if (probe.omittedClients) {
+      add(slot.name, `${probe.omittedClients} client agents are not listed.`);
+    }
     if (!compared.includes(view)) {
       add(
         slot.name,

@@ -1,5 +1,6 @@
 import { ClaimFacts, Survival } from '../../model';
 import { AssessContext, hasData, whyUnknown } from '../context';
+import { listFirst } from '../listFirst';
 import { pinnedNodes } from './pinnedNodes';
 
 /** Sources whose data lie on the machine itself. */
@@ -36,7 +37,26 @@ export function claimSurvival(
     };
   }
   const nodes = pinnedNodes(context, volume);
-  if (ON_NODE.has(volume.source) || (nodes && nodes.length > 0)) {
+  const isLocal = ON_NODE.has(volume.source);
+  if (!isLocal && !nodes && volume.nodeSelectorTerms) {
+    const keys = new Set(volume.nodeSelectorTerms.flat().map(({ key }) => key));
+    const why = hasData(context, 'nodes')
+      ? `no node matches its node affinity (${listFirst([...keys])})`
+      : whyUnknown(context, 'nodes');
+    return {
+      survival: 'unknown',
+      sentence: `Survives the pod; whether it survives the node is not known: ${why}.`,
+    };
+  }
+  if (!isLocal && nodes && nodes.length > 1) {
+    return {
+      survival: 'survives-pod',
+      sentence: `Survives the pod and the node; usable on ${listFirst(
+        nodes,
+      )} only.`,
+    };
+  }
+  if (isLocal || (nodes && nodes.length > 0)) {
     const where = nodes && nodes.length > 0 ? nodes.join(', ') : 'its node';
     return {
       survival: 'dies-with-node',

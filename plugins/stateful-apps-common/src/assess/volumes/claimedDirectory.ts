@@ -1,4 +1,9 @@
-import { ClaimedData, PodVolumeFacts, VolumeMountFacts } from '../../model';
+import {
+  ClaimedData,
+  DataDirectory,
+  PodVolumeFacts,
+  VolumeMountFacts,
+} from '../../model';
 import { coveringMount } from './coveringMount';
 
 /**
@@ -12,11 +17,12 @@ export function claimedDirectory(
     volumes: readonly PodVolumeFacts[];
     mounts: readonly VolumeMountFacts[];
   },
-  directory: { container: string; path: string },
+  directory: DataDirectory,
 ): Omit<ClaimedData, 'claimUid'> | undefined {
   const mount = coveringMount(pod.mounts, directory);
   const volume = pod.volumes.find(({ name }) => name === mount?.volume);
-  if (!mount || !volume?.claimName) return undefined;
+  if (!mount || !volume?.claimName || mount.subPathPer === 'pod')
+    return undefined;
   const { subPath = '', mountPath } = mount;
   const inside = directory.path.slice(mountPath.length);
   const path = `${subPath}/${inside}`.split('/').filter(Boolean).join('/');

@@ -1,25 +1,50 @@
-import { VolumeMountFacts } from '../../model';
+import { DataDirectory, VolumeMountFacts } from '../../model';
 
 function withSlash(path: string): string {
   return path.endsWith('/') ? path : `${path}/`;
 }
 
-/** The mount of a container in which a directory lies: the deepest one above it. @internal */
+function isWithin(path: string, directory: string): boolean {
+  return withSlash(path).startsWith(withSlash(directory));
+}
+
+/** The deepest mount at or above the data directory. */
+function deepestMount(
+  mounts: readonly VolumeMountFacts[],
+  data: DataDirectory,
+): VolumeMountFacts | undefined {
+  // Consul's data is its `raft` subdirectory, which may have a mount of its own.
+  const path = `${withSlash(data.path)}raft`;
+  return mounts
+    .filter(
+      it => it.container === data.container && isWithin(path, it.mountPath),
+    )
+    .sort(
+      (a, b) => withSlash(b.mountPath).length - withSlash(a.mountPath).length,
+    )
+    .at(0);
+}
+
+/** The mount above the data directory that the image's `VOLUME` hides, or may hide. @internal */
+export function hiddenMount(
+  mounts: readonly VolumeMountFacts[],
+  data: DataDirectory,
+): VolumeMountFacts | undefined {
+  const { imageVolume } = data;
+  if (!imageVolume || !isWithin(data.path, imageVolume.path)) return undefined;
+  const mount = deepestMount(mounts, data);
+  return mount && !isWithin(mount.mountPath, imageVolume.path)
+    ? mount
+    : undefined;
+}
+
+/** The mount that holds the data, unless the data is certain to be in memory or in the container. @internal */
 export function coveringMount(
   mounts: readonly VolumeMountFacts[],
-  data: { container: string; path: string },
+  data: DataDirectory,
 ): VolumeMountFacts | undefined {
-  const path = withSlash(data.path);
-  let covering: VolumeMountFacts | undefined;
-  for (const mount of mounts) {
-    if (mount.container !== data.container) continue;
-    if (!path.startsWith(withSlash(mount.mountPath))) continue;
-    if (
-      !covering ||
-      withSlash(mount.mountPath).length > withSlash(covering.mountPath).length
-    ) {
-      covering = mount;
-    }
-  }
-  return covering;
+  if (data.inMemory) return undefined;
+  if (data.imageVolume?.isCertain && hiddenMount(mounts, data))
+    return undefined;
+  return deepestMount(mounts, data);
 }

@@ -5,4 +5,5 @@ export * from './explainClaim';
 export * from './identityVolumes';
 export * from './isPinnedTo';
 export * from './leftoverClaims';
+export * from './locateData';
 export * from './volumeViews';

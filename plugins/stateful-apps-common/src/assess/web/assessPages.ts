@@ -1,4 +1,4 @@
-import { PageView, WebProbe } from '../../model';
+import { DetectedApp, PageView, WebProbe } from '../../model';
 import {
   AssessContext,
   IdentitySlot,
@@ -57,11 +57,19 @@ export function assessPages(
   context: AssessContext,
 ): ReadonlyMap<number, PageView> {
   const pages = new Map<number, PageView>();
+  const { path = '/' } = context.set.app.endpoint ?? {};
   for (const slot of context.slots) {
     if (!slot.pod) continue;
     const { probe, why } = recentProbe(context, slot);
-    pages.set(slot.ordinal, probe ? pageOf(probe) : { error: why });
+    const page = probe ? pageOf(probe) : { error: why };
+    pages.set(slot.ordinal, path === '/' ? page : { path, ...page });
   }
-  compare(pages);
+  // A health endpoint answers the same everywhere, and should.
+  if (path === '/') compare(pages);
   return pages;
+}
+
+/** Whether the server should have an index page at the checked path: its document root is known. @internal */
+export function expectsIndex({ data, endpoint }: DetectedApp): boolean {
+  return data !== undefined && (endpoint?.path ?? '/') === '/';
 }

@@ -37,6 +37,9 @@ export interface ProbeQuestion {
   words: readonly string[];
   /** Path with query that it asks over HTTP. */
   httpPath?: string;
+  /** The port of that request, with a name resolved to its number. */
+  httpPort?: number;
+  httpScheme?: 'http' | 'https';
 }
 
 /** A probe whose failure ends the container. @public */

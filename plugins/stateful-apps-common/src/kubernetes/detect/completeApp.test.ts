@@ -1,6 +1,6 @@
 import { loadManifest } from '../../__fixtures__/loadManifest';
 import { ConsulConfigFacts, DetectedApp } from '../../model';
-import { completeApp } from './completeApp';
+import { completeApp, withoutStated } from './completeApp';
 import { detectApp } from './detectApp';
 
 /** As the config map of the consul-k8s chart has it. */
@@ -46,9 +46,21 @@ describe('completeApp', () => {
     });
   });
 
-  it('leaves a template alone that says everything', () => {
+  it('leaves a template alone that its servers confirm', () => {
     const app = detected('course-3');
-    expect(completeApp(app, [CHART])).toEqual(app);
+    const same = { dataDir: '/consul/data', bootstrapExpect: 3, acl: false };
+    const defaults = { minQuorum: 0, leavesOnTerminate: false, devMode: false };
+    expect(completeApp(app, [{ ...same, ...defaults }])).toEqual(app);
+  });
+
+  it('believes the servers over a template that seems to say everything', () => {
+    const app = detected('course-3');
+    const complete = completeApp(app, [{ ...CHART, bootstrapExpect: 5 }]);
+    expect(complete).toMatchObject({
+      bootstrapExpect: 5,
+      consul: { acl: true, minQuorum: 2, leavesOnTerminate: true },
+    });
+    expect(told(complete)).toContain('acl enabled');
   });
 
   it('knows what a script computes, and where data lie that a variable names', () => {
@@ -64,14 +76,17 @@ describe('completeApp', () => {
     expect(completeApp(app, [CHART]).data).toEqual(data);
   });
 
-  it('believes the servers on where their data lie, unless a flag says it', () => {
+  it('believes the servers on where their data lie, unless a new revision moves them', () => {
     const moved = { ...CHART, dataDir: '/srv/consul' };
     const complete = completeApp(detected('consul-k8s'), [moved, moved]);
     expect(complete.data).toEqual({ container: 'consul', path: '/srv/consul' });
     expect(told(complete)).toContain('data-dir /srv/consul');
 
     const app = detected('course-3');
-    expect(completeApp(app, [moved])).toEqual(app);
+    expect(completeApp(app, [moved]).data?.path).toBe('/srv/consul');
+    expect(completeApp(app, [withoutStated(app, moved)]).data).toEqual(
+      app.data,
+    );
   });
 
   it('says who signs certificates where only a configuration file does', () => {

@@ -28,7 +28,11 @@ const TOLD: ReadonlyArray<
   ['encrypt', ({ encrypt }) => (encrypt ? 'set' : undefined)],
   ['acl', ({ acl }) => switched(acl)],
   ['client', ({ client }) => client],
+  ['dev', ({ devMode }) => switched(devMode)],
 ];
+
+/** Defaults that are not worth a row, unless the template says or may say otherwise. */
+const DEFAULTS = new Set(['acl off', 'dev off']);
 
 /** One setting as all servers tell it, or what each says where they differ. */
 function toldSetting(
@@ -53,66 +57,116 @@ function agreed<K extends keyof ConsulConfigFacts>(
     : undefined;
 }
 
-/** Whether a flag says where the data lie. All else may be overruled where nobody reads it. */
-function hasFixedData({ data, settings }: DetectedApp): boolean {
-  const found = settings.find(({ name }) => name === 'data-dir');
-  return data !== undefined && found?.source === 'args';
+/** The value that the servers report. `otherwise` applies only if none of them reports one. */
+function observed<K extends keyof ConsulConfigFacts>(
+  configs: Configs,
+  name: K,
+  otherwise: ConsulConfigFacts[K],
+): ConsulConfigFacts[K] {
+  return configs.some(config => config[name] !== undefined)
+    ? agreed(configs, name)
+    : otherwise;
 }
 
-function isOpen(app: DetectedApp, name: string): boolean {
-  if (name === 'data-dir') return !hasFixedData(app);
-  if (name === 'bootstrap-expect') return app.bootstrapExpect === undefined;
-  const isRead = app.settings.some(each => each.name === name);
-  return !isRead && app.consul?.unread.length !== 0;
+function completeSettings(
+  app: DetectedApp,
+  configs: Configs,
+): DetectedSetting[] {
+  const isNews = ({ name, value }: DetectedSetting) => {
+    const read = app.settings.find(each => each.name === name);
+    if (read) return read.value !== value;
+    const mayBeSet = name !== 'dev' && app.consul?.unread.length !== 0;
+    return mayBeSet || !DEFAULTS.has(`${name} ${value}`);
+  };
+  const told = TOLD.flatMap(([name, tell]) =>
+    toldSetting(name, configs.map(tell)),
+  ).filter(isNews);
+  return [
+    ...app.settings.filter(({ name }) => !told.some(it => it.name === name)),
+    ...told,
+  ];
 }
 
-function completeTraits(traits: ConsulTraits, configs: Configs): ConsulTraits {
-  if (traits.unread.length === 0) return traits;
-  const { acl = agreed(configs, 'acl') } = traits;
-  const { minQuorum = agreed(configs, 'minQuorum') } = traits;
-  const leaves = agreed(configs, 'leavesOnTerminate');
+function completeTraits(
+  { acl: readAcl, minQuorum: readQuorum, ...traits }: ConsulTraits,
+  configs: Configs,
+): ConsulTraits {
+  const acl = observed(configs, 'acl', readAcl);
+  const minQuorum = observed(configs, 'minQuorum', readQuorum);
+  const leaves = observed(
+    configs,
+    'leavesOnTerminate',
+    traits.leavesOnTerminate || undefined,
+  );
   const isWhole =
     acl !== undefined && minQuorum !== undefined && leaves !== undefined;
+  const isDefaultQuorum =
+    minQuorum === 0 && readQuorum === undefined && traits.unread.length === 0;
   return {
     ...traits,
     ...(acl !== undefined && { acl }),
-    ...(minQuorum !== undefined && { minQuorum }),
-    leavesOnTerminate: traits.leavesOnTerminate || leaves === true,
-    // Nothing that traits tell is left to them.
+    ...(minQuorum !== undefined && !isDefaultQuorum && { minQuorum }),
+    leavesOnTerminate: leaves === true,
+    // The servers have answered every question that unread places left open.
     unread: isWhole ? [] : traits.unread,
   };
 }
 
 /**
- * What a pod template runs, with what it leaves open as the running servers
- * tell it: settings in config maps, Secrets and scripts. What the template says
- * itself counts, for it is how the servers are meant to be; of the directory of
- * their data only what it says by a flag.
+ * A server's configuration without the values that the template states. For a
+ * server of an earlier revision, those values are about to change.
  *
- * @param configs - of the servers that tell theirs.
+ * @internal
+ */
+export function withoutStated(
+  { settings, consul }: DetectedApp,
+  config: ConsulConfigFacts,
+): ConsulConfigFacts {
+  const isStated = (name: string) =>
+    settings.some(
+      it => it.name === name && ['args', 'config', 'env'].includes(it.source),
+    );
+  return {
+    ...config,
+    ...(isStated('data-dir') && { dataDir: undefined }),
+    ...(isStated('http-port') && { httpPort: undefined }),
+    ...(isStated('https-port') && { httpsPort: undefined }),
+    ...(isStated('bootstrap-expect') && { bootstrapExpect: undefined }),
+    ...(isStated('retry-join') && { retryJoin: undefined }),
+    ...(isStated('client') && { client: undefined }),
+    ...(isStated('acl') && { acl: undefined }),
+    ...(consul?.minQuorum !== undefined && { minQuorum: undefined }),
+    ...(consul?.leavesOnTerminate && { leavesOnTerminate: undefined }),
+  };
+}
+
+/**
+ * The app as its servers report it. Their answers outrank the pod template,
+ * which cannot show ConfigMaps, Secrets, scripts or the image's own files.
+ *
+ * @param configs - of the servers that report theirs.
  * @internal
  */
 export function completeApp(app: DetectedApp, configs: Configs): DetectedApp {
   const { consul, endpoint } = app;
   if (!consul || !endpoint || configs.length === 0) return app;
-  const isRead = ({ name, value }: DetectedSetting) =>
-    app.settings.some(each => each.name === name && each.value === value);
-  const told = TOLD.filter(([name]) => isOpen(app, name))
-    .flatMap(([name, tell]) => toldSetting(name, configs.map(tell)))
-    .filter(setting => !isRead(setting));
-  const { bootstrapExpect = agreed(configs, 'bootstrapExpect') } = app;
-  const path = agreed(configs, 'dataDir');
-  const data =
-    path && !hasFixedData(app)
-      ? { container: endpoint.container, path }
-      : app.data;
+  const bootstrapExpect =
+    agreed(configs, 'bootstrapExpect') ?? app.bootstrapExpect;
+  const inMemory = observed(configs, 'devMode', app.data?.inMemory);
+  const path =
+    agreed(configs, 'dataDir') ??
+    app.data?.path ??
+    (inMemory ? '/consul/data' : undefined);
   return {
     ...app,
-    settings: [
-      ...app.settings.filter(({ name }) => !told.some(it => it.name === name)),
-      ...told,
-    ],
-    ...(data && { data }),
+    settings: completeSettings(app, configs),
+    ...(path && {
+      data: {
+        container: endpoint.container,
+        path,
+        ...(inMemory && { inMemory }),
+      },
+    }),
     ...(bootstrapExpect !== undefined && { bootstrapExpect }),
     consul: completeTraits(consul, configs),
   };

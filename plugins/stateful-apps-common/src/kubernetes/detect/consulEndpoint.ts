@@ -1,5 +1,6 @@
 import { DetectedSetting } from '../../model';
 import { ConsulConfig } from './readConsulConfig';
+import { readHcl } from './readHcl';
 import { TemplateContainer } from './TemplateContainer';
 
 type Source = DetectedSetting['source'];
@@ -14,19 +15,6 @@ const HTTPS_PORT = 8501;
 
 /** Names of ports, as manifests have them. */
 const PORT_NAMES = { http: /^http$/, https: /^https(?:-|$)/ };
-
-/** The consul-k8s chart sets ports by `-hcl='ports { https = 8501 }'`. */
-function portInHcl(
-  flags: ReadonlyMap<string, readonly string[]>,
-  name: 'http' | 'https',
-): string | undefined {
-  const pattern = new RegExp(`ports\\s*\\{[^}]*\\b${name}\\s*=\\s*(-?\\d+)`);
-  for (const snippet of flags.get('hcl') ?? []) {
-    const match = pattern.exec(snippet);
-    if (match) return match[1];
-  }
-  return undefined;
-}
 
 function portOfAddress(
   address: string | undefined,
@@ -57,6 +45,16 @@ function declaredPort(
   )?.port;
 }
 
+/** The port at which the kubelet's probes request Consul's API. */
+function probedPort(
+  { readinessProbe, killingProbes }: TemplateContainer,
+  scheme: 'http' | 'https',
+): number | undefined {
+  return [readinessProbe, ...killingProbes].find(
+    probe => probe?.httpScheme === scheme && probe.httpPath?.startsWith('/v1/'),
+  )?.httpPort;
+}
+
 /** Where Consul's HTTP API listens. @internal */
 export interface ConsulEndpoint {
   scheme: 'http' | 'https';
@@ -77,18 +75,20 @@ export function consulEndpoint(
   flags: ReadonlyMap<string, readonly string[]>,
   config: ConsulConfig,
 ): ConsulEndpoint {
+  const hcl = readHcl(flags.get('hcl') ?? []);
   const address = container.env.get('CONSUL_HTTP_ADDR');
   const http = firstPort([
     ['args', flags.get('http-port')?.[0]],
-    ['args', portInHcl(flags, 'http')],
+    ['args', hcl.get('ports.http')],
     ['config', config.httpPort],
     ['env', container.env.get('CONSUL_HTTP_PORT_NUMBER')],
     ['env', portOfAddress(address, 'http')],
     ['ports', declaredPort(container, 'http', HTTP_PORT)],
+    ['ports', probedPort(container, 'http')],
   ]);
   const https = firstPort([
     ['args', flags.get('https-port')?.[0]],
-    ['args', portInHcl(flags, 'https')],
+    ['args', hcl.get('ports.https')],
     ['config', config.httpsPort],
     ['env', portOfAddress(address, 'https')],
     [
@@ -96,6 +96,7 @@ export function consulEndpoint(
       container.env.get('CONSUL_HTTP_SSL') === 'true' ? HTTPS_PORT : undefined,
     ],
     ['ports', declaredPort(container, 'https', HTTPS_PORT)],
+    ['ports', probedPort(container, 'https')],
   ]);
   const tls = https && https.port > 0 ? https : undefined;
   if (http && http.port > 0) return { scheme: 'http', ...http, tls };

@@ -1,19 +1,17 @@
 import { showJoin } from '../../consul/showJoin';
 import { DetectedSetting } from '../../model';
 import { cleanText } from '../../raw';
-import { aclInHcl } from './aclInHcl';
 import { ConsulEndpoint } from './consulEndpoint';
 import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
 import { hasToken } from './hasToken';
+import { aclInHcl, readHcl } from './readHcl';
 import { switched } from './switched';
-import { textInHcl } from './textInHcl';
 
 type Source = DetectedSetting['source'];
 type Candidate = [Source, string | number | boolean | undefined];
 
 const VALUE_LENGTH = 128;
 const COMPUTED = 'computed when the container starts';
-const HCL_TOKEN = /\btokens\s*=?\s*\{[^}]*=\s*"[^"]/;
 const USUAL_NAME = 'server.dc1.consul';
 const DNS_NAME =
   /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
@@ -59,7 +57,7 @@ export function consulSettings(options: ConsulSettingsOptions): {
   serverName?: string;
 } {
   const { container, flags, config, endpoint, unread, image } = options;
-  const hcl = flags.get('hcl') ?? [];
+  const hcl = readHcl(flags.get('hcl') ?? []);
   const env = (name: string) =>
     image === 'bitnami' ? container.env.get(name) : undefined;
   const hasEnv = (name: string) =>
@@ -84,19 +82,21 @@ export function consulSettings(options: ConsulSettingsOptions): {
     add('https-port', [[endpoint.tls.source, endpoint.tls.port]]);
   }
   add('ca-file', [
-    ['args', textInHcl(hcl, 'ca_file')],
+    ['args', hcl.get('tls.https.ca_file')],
+    ['args', hcl.get('tls.defaults.ca_file')],
+    ['args', hcl.get('ca_file')],
     ['config', config.caFile],
     ['env', container.env.get('CONSUL_CACERT')],
   ]);
   const datacenter = add('datacenter', [
     ['args', flags.get('datacenter')?.at(-1)],
-    ['args', textInHcl(hcl, 'datacenter')],
+    ['args', hcl.get('datacenter')],
     ['config', config.datacenter],
     ['env', env('CONSUL_DATACENTER')],
   ]);
   const domain = add('domain', [
     ['args', flags.get('domain')?.at(-1)],
-    ['args', textInHcl(hcl, 'domain')],
+    ['args', hcl.get('domain')],
     ['config', config.domain],
     ['env', env('CONSUL_DOMAIN')],
   ]);
@@ -110,6 +110,7 @@ export function consulSettings(options: ConsulSettingsOptions): {
   const expectFlag = flags.get('bootstrap-expect')?.at(-1);
   const expects: Array<[Source, number | undefined]> = [
     ['args', wholeNumber(expectFlag)],
+    ['args', wholeNumber(hcl.get('bootstrap_expect'))],
     ['config', config.bootstrapExpect],
     ['env', wholeNumber(env('CONSUL_BOOTSTRAP_EXPECT'))],
   ];
@@ -129,13 +130,17 @@ export function consulSettings(options: ConsulSettingsOptions): {
     ['args', switched(aclInHcl(hcl))],
     ['config', switched(config.acl)],
   ]);
+  const isTokenInHcl = [...hcl].some(
+    ([path, value]) => path.startsWith('acl.tokens.') && value !== '',
+  );
   add('token', [
-    ['args', hcl.some(text => HCL_TOKEN.test(text)) ? 'set' : undefined],
+    ['args', isTokenInHcl ? 'set' : undefined],
     ['config', config.token ? 'set' : undefined],
     ['env', hasToken(container) ? 'set' : undefined],
   ]);
   add('client', [
     ['args', flags.get('client')?.at(-1)],
+    ['args', hcl.get('client_addr')],
     ['config', config.client],
     ['env', env('CONSUL_CLIENT_LAN_ADDRESS')],
     ['image', image === 'bitnami' ? '0.0.0.0' : undefined],

@@ -1,10 +1,10 @@
 import { ArgumentFacts, ConsulCommandAccess, ConsulTraits } from '../../model';
 import { cleanText } from '../../raw';
-import { aclInHcl } from './aclInHcl';
 import { asksForLeader } from './asksForLeader';
 import { baseName } from './baseName';
 import { hasToken } from './hasToken';
 import { ConsulConfig } from './readConsulConfig';
+import { aclInHcl, hclFlag, readHcl } from './readHcl';
 import { TemplateContainer } from './TemplateContainer';
 
 const VALUE_LENGTH = 256;
@@ -30,15 +30,6 @@ function flagWords(
       { value, ...(path && isWhole && { argument: { path, value: whole } }) },
     ];
   });
-}
-
-function numberInHcl(snippets: readonly string[]): number | undefined {
-  for (const snippet of snippets) {
-    const match =
-      /\bautopilot\s*=?\s*\{[^}]*?\bmin_quorum\s*=\s*(\d{1,4})\b/.exec(snippet);
-    if (match) return Number(match[1]);
-  }
-  return undefined;
 }
 
 function joins(
@@ -120,10 +111,13 @@ export function consulTraits(options: {
   unread: string[];
 }): ConsulTraits {
   const { container, containers, flags, config, unread } = options;
-  const hcl = flags.get('hcl') ?? [];
+  const hcl = readHcl(flags.get('hcl') ?? []);
   const acl =
     aclInHcl(hcl) ?? config.acl ?? (unread.length > 0 ? undefined : false);
-  const minQuorum = numberInHcl(hcl) ?? config.minQuorum;
+  const quorum = hcl.get('autopilot.min_quorum') ?? '';
+  const minQuorum = /^\d{1,4}$/.test(quorum)
+    ? Number(quorum)
+    : config.minQuorum;
   const append = appendTo(container);
   const expect = flagWords(container, 'bootstrap-expect').at(-1)?.argument;
   const { readinessProbe, preStop } = container;
@@ -138,8 +132,7 @@ export function consulTraits(options: {
     ...(acl !== undefined && { acl }),
     ...(minQuorum !== undefined && { minQuorum }),
     leavesOnTerminate:
-      hcl.some(text => /\bleave_on_terminate\s*=\s*true\b/.test(text)) ||
-      config.leaveOnTerminate === true,
+      hclFlag(hcl, 'leave_on_terminate') ?? config.leaveOnTerminate === true,
     env: accessOf(container, []),
     ...(leaves(preStop) && { preStop: accessOf(container, preStop) }),
     ...(expect && { bootstrapExpect: expect }),

@@ -2,6 +2,7 @@ import { DetectedSetting } from '../../model';
 import { cleanText } from '../../raw';
 import { ConsulConfig } from './readConsulConfig';
 import { ConsulFlags } from './readConsulFlags';
+import { readHcl } from './readHcl';
 import { TemplateContainer } from './TemplateContainer';
 
 type Found = [source: DetectedSetting['source'], path: string];
@@ -49,6 +50,7 @@ export function dataDirectory({
   const candidates: Array<[Found[0], string | undefined]> = [
     ['args', flags.get('data-dir')?.at(-1)],
     ...(entryPoint === 'agent' ? [givenByEntryPoint(container)] : []),
+    ['args', readHcl(flags.get('hcl') ?? []).get('data_dir')],
     ['config', config.dataDir],
     ['image', image && IMAGE_DIRECTORIES[image]],
   ];

@@ -1,8 +1,14 @@
-import { DetectedApp } from '../../model';
+import { AppKindName, DetectedApp } from '../../model';
+import { annotated, AppAnnotations } from './appAnnotations';
 import { AppDetector } from './AppDetector';
-import { consulDetector } from './consulDetector';
+import {
+  consulDetector,
+  findConsulContainer,
+  readConsulApp,
+} from './consulDetector';
 import { readTemplateContainers } from './readTemplateContainers';
-import { webDetector } from './webDetector';
+import { TemplateContainer } from './TemplateContainer';
+import { readWebApp, runsNginx, webDetector } from './webDetector';
 
 /**
  * Who is asked, in this order; the first that recognises a template has it.
@@ -14,17 +20,55 @@ export const APP_DETECTORS: readonly AppDetector[] = [
   webDetector,
 ];
 
+function detect(
+  containers: readonly TemplateContainer[],
+  kind: AppKindName | undefined,
+  chosen: TemplateContainer | undefined,
+): DetectedApp {
+  const other: DetectedApp = { kind: 'other', settings: [] };
+  const eligible = chosen ? [chosen] : containers;
+  if (kind === 'other' || eligible.length === 0) return other;
+  if (kind === 'web')
+    return readWebApp(eligible.find(runsNginx) ?? eligible[0]);
+  const agent = findConsulContainer(eligible);
+  if (kind === 'consul') return readConsulApp(agent ?? eligible[0], containers);
+  for (const detector of APP_DETECTORS) {
+    const app = detector.detect(eligible);
+    if (!app) continue;
+    // Consul's traits include what the other containers do.
+    return app.consul && chosen ? readConsulApp(chosen, containers) : app;
+  }
+  if (!agent) return other;
+  return { ...other, candidate: readConsulApp(agent, containers) };
+}
+
 /**
- * What a pod template runs. Does not throw.
+ * What a pod template appears to run. Running agents may correct this, see
+ * {@link completedSet}. Does not throw.
  *
  * @param template - `.spec.template` of a StatefulSet, as parsed from JSON.
+ * @param annotations - its `.metadata.annotations`, which override detection.
  * @public
  */
-export function detectApp(template: unknown): DetectedApp {
+export function detectApp(
+  template: unknown,
+  annotations?: unknown,
+): DetectedApp {
   const containers = readTemplateContainers(template);
-  for (const detector of APP_DETECTORS) {
-    const app = detector.detect(containers);
-    if (app) return app;
-  }
-  return { kind: 'other', settings: [] };
+  const given = new AppAnnotations(annotations);
+  const kind = given.kind();
+  const container = given.container(containers);
+  const detected = detect(containers, kind, container);
+  const app = detected.candidate
+    ? { ...detected, candidate: given.applyTo(detected.candidate, containers) }
+    : given.applyTo(detected, containers);
+  return {
+    ...app,
+    settings: [
+      ...(kind ? [annotated('kind', kind)] : []),
+      ...(container ? [annotated('container', container.name)] : []),
+      ...app.settings,
+    ],
+    ...(given.errors.length > 0 && { annotationErrors: given.errors }),
+  };
 }

@@ -1,5 +1,5 @@
 export * from './AppDetector';
-export * from './consulDetector';
+export { consulDetector } from './consulDetector';
 export * from './detectApp';
 export * from './TemplateContainer';
-export * from './webDetector';
+export { webDetector } from './webDetector';

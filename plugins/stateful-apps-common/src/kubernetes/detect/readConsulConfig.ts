@@ -67,7 +67,8 @@ export function readConsulConfig(container: TemplateContainer): ConsulConfig {
     bootstrapExpect: asInteger(config?.bootstrap_expect),
     client: text(config?.client_addr),
     encrypt: text(config?.encrypt) !== undefined || undefined,
-    acl: asFlag(acl?.enabled),
+    acl:
+      asFlag(acl?.enabled) ?? (text(config?.acl_datacenter) ? true : undefined),
     token: Object.values(asRecord(acl?.tokens) ?? {}).some(text),
     ui: asFlag(asRecord(config?.ui_config)?.enabled) ?? asFlag(config?.ui),
     minQuorum: asInteger(asRecord(config?.autopilot)?.min_quorum),

@@ -3,6 +3,11 @@ import { TemplateContainer } from './TemplateContainer';
 
 const ENTRY_POINT = 'docker-entrypoint.sh';
 const IMAGE_NAMES = new Set(['consul', 'consul-enterprise']);
+const OFFICIAL_IMAGE =
+  /^(?:docker\.io\/)?consul(?:[:@]|$)|(?:^|\/)(?:hashicorp|library)\/consul(?:-enterprise)?(?:[:@]|$)/;
+
+/** The `CMD` of the official image. */
+const DEFAULT_ARGUMENTS = ['agent', '-dev', '-client', '0.0.0.0'];
 
 /** Flags of `consul agent`, each with its values; a flag without a value has `true`. @internal */
 export interface ConsulFlags {
@@ -14,6 +19,11 @@ export interface ConsulFlags {
 /** Whether the image is a build of Consul by its name. @internal */
 export function isConsulImage(container: TemplateContainer): boolean {
   return IMAGE_NAMES.has(container.imageName);
+}
+
+/** Whether the image is HashiCorp's own, or a mirror of it. @internal */
+export function isOfficialImage({ image }: TemplateContainer): boolean {
+  return OFFICIAL_IMAGE.test(image);
 }
 
 function parseFlags(words: readonly string[]): Map<string, string[]> {
@@ -31,7 +41,9 @@ function parseFlags(words: readonly string[]): Map<string, string[]> {
     else if (next !== undefined && next !== ';' && !/^[-$]/.test(next)) {
       value = next;
     }
-    flags.set(name, [...(flags.get(name) ?? []), value]);
+    const values = flags.get(name) ?? [];
+    values.push(value);
+    flags.set(name, values);
   }
   return flags;
 }
@@ -54,7 +66,10 @@ function toldToEntryPoint(
 export function readConsulFlags(
   container: TemplateContainer,
 ): ConsulFlags | undefined {
-  const { words } = container;
+  const words =
+    container.words.length === 0 && isOfficialImage(container)
+      ? DEFAULT_ARGUMENTS
+      : container.words;
   for (const [index, word] of words.entries()) {
     if (word !== 'agent') continue;
     const before = index > 0 ? baseName(words[index - 1]) : undefined;

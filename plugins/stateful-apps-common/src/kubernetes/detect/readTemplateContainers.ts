@@ -48,13 +48,25 @@ function readWords(
   };
 }
 
-function readProbe(value: unknown): ProbeQuestion | undefined {
-  const probe = asRecord(value);
+function readProbe(
+  container: Record<string, unknown>,
+  name: 'readinessProbe' | TemplateProbe['probe'],
+): ProbeQuestion | undefined {
+  const probe = asRecord(container[name]);
   if (!probe) return undefined;
-  const httpPath = asName(asRecord(probe.httpGet)?.path, 512);
+  const get = asRecord(probe.httpGet);
+  const httpPath = asName(get?.path, 512);
+  const httpPort =
+    asInteger(get?.port) ??
+    readPorts(container.ports).find(it => it.name && it.name === get?.port)
+      ?.port;
   return {
     words: commandWords(asRecord(probe.exec)?.command),
     ...(httpPath && { httpPath }),
+    ...(httpPort && {
+      httpPort,
+      httpScheme: get?.scheme === 'HTTPS' ? 'https' : 'http',
+    }),
   };
 }
 
@@ -62,7 +74,7 @@ function readKillingProbes(
   container: Record<string, unknown>,
 ): TemplateProbe[] {
   return (['livenessProbe', 'startupProbe'] as const).flatMap(name => {
-    const probe = readProbe(container[name]);
+    const probe = readProbe(container, name);
     return probe ? [{ probe: name, ...probe }] : [];
   });
 }
@@ -100,7 +112,7 @@ export function readTemplateContainers(template: unknown): TemplateContainer[] {
     if (!container || !name) return [];
     const image = asName(container.image, 512) ?? '';
     const preStop = asRecord(asRecord(container.lifecycle)?.preStop);
-    const readinessProbe = readProbe(container.readinessProbe);
+    const readinessProbe = readProbe(container, 'readinessProbe');
     return [
       {
         name,

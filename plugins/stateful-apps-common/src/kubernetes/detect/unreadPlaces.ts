@@ -1,28 +1,36 @@
 import { cleanText } from '../../raw';
 import { ConsulConfig } from './readConsulConfig';
+import { ConsulFlags, isOfficialImage } from './readConsulFlags';
 import { TemplateContainer } from './TemplateContainer';
 
 /** The official image's entry point reads configuration here without being told. */
 const CONFIG_DIRECTORY = '/consul/config';
 const VALUE_LENGTH = 256;
 
-/** Where further settings of the agent may stand that are not read. @internal */
+/** Where the agent may get settings that the pod template does not show. @internal */
 export function unreadPlaces(
   container: TemplateContainer,
-  flags: ReadonlyMap<string, readonly string[]>,
+  found: ConsulFlags | undefined,
   config: ConsulConfig,
   bitnami: boolean,
 ): string[] {
+  const hasEntryPoint = found?.entryPoint === 'agent';
   const places = [
-    ...(flags.get('config-dir') ?? []),
-    ...(flags.get('config-file') ?? []),
+    ...(found?.flags.get('config-dir') ?? []),
+    ...(found?.flags.get('config-file') ?? []),
     ...container.mountPaths.filter(
-      path => path === CONFIG_DIRECTORY || path.startsWith('/consul/config/'),
+      path =>
+        `${path}/`.startsWith(`${CONFIG_DIRECTORY}/`) ||
+        (hasEntryPoint && `${CONFIG_DIRECTORY}/`.startsWith(`${path}/`)),
     ),
     ...(config.unreadable ? ['CONSUL_LOCAL_CONFIG'] : []),
     ...(bitnami ? ['/opt/bitnami/consul/conf'] : []),
+    ...(!found && !bitnami ? ['the start command'] : []),
+    // The entry point writes CONSUL_LOCAL_CONFIG to a file, wherever it comes from.
+    ...(found?.entryPoint && container.envIsOpen ? ['envFrom'] : []),
+    ...(hasEntryPoint && !isOfficialImage(container) ? ['the image'] : []),
     // A variable among the flags may stand for any of them.
-    ...container.words.filter(word => /^\$\{?\w+\}?$/.test(word)),
+    ...container.words.filter(word => /^\$[{(]?\w+[})]?$/.test(word)),
   ];
   return [...new Set(places)].map(place => cleanText(place, VALUE_LENGTH));
 }

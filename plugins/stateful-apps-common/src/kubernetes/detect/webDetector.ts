@@ -1,4 +1,5 @@
 import { DetectedApp, DetectedSetting } from '../../model';
+import { isWebPath } from '../../web';
 import { AppDetector } from './AppDetector';
 import { baseName } from './baseName';
 import { TemplateContainer } from './TemplateContainer';
@@ -6,6 +7,8 @@ import { TemplateContainer } from './TemplateContainer';
 const IMAGE_NAMES = new Set(['nginx', 'nginx-unprivileged']);
 const PORT_NAMES = new Set(['http', 'web']);
 const TLS_PORTS = new Set([443, 8443]);
+const CONFIGURATION =
+  /\/etc\/nginx(?:\/?$|\/(?:conf\.d|templates|sites-|nginx\.conf))|\/nginx\/conf/;
 
 /** Where images serve from and listen when nothing else is said. */
 const IMAGE_DEFAULTS = [
@@ -20,7 +23,8 @@ const IMAGE_DEFAULTS = [
 
 type Port = TemplateContainer['ports'][number];
 
-function runsNginx(container: TemplateContainer): boolean {
+/** @internal */
+export function runsNginx(container: TemplateContainer): boolean {
   return (
     IMAGE_NAMES.has(container.imageName) ||
     container.words.some((word, index) => {
@@ -39,10 +43,36 @@ function hasTls(port: Port): boolean {
   return port.name === 'https' || (TLS_PORTS.has(port.port) && !isPlain(port));
 }
 
-function detectIn(container: TemplateContainer): DetectedApp {
-  const { ports } = container;
+/** Whether the manifest replaces the image's server configuration, which sets the document root. */
+function hasOwnConfiguration({
+  mountPaths,
+  words,
+}: TemplateContainer): boolean {
+  return (
+    words.includes('-c') ||
+    [...mountPaths, ...words].some(text => CONFIGURATION.test(text))
+  );
+}
+
+function isMounted({ mountPaths }: TemplateContainer, root: string): boolean {
+  return mountPaths.some(mountPath => {
+    const path = mountPath.endsWith('/') ? mountPath : `${mountPath}/`;
+    return path.startsWith(`${root}/`) || `${root}/`.startsWith(path);
+  });
+}
+
+/** Reads a container as a web server, whatever it looks like. @internal */
+export function readWebApp(container: TemplateContainer): DetectedApp {
+  const { ports, readinessProbe } = container;
+  const { httpPort, httpScheme, httpPath = '/' } = readinessProbe ?? {};
+  const isConfigured = hasOwnConfiguration(container);
+  const probed =
+    isConfigured && httpPort ? { port: httpPort, name: httpScheme } : undefined;
   const declared =
-    ports.find(isPlain) ?? ports.find(({ port }) => port === 80) ?? ports[0];
+    ports.find(isPlain) ??
+    ports.find(({ port }) => port === 80) ??
+    ports[0] ??
+    probed;
   const defaults = IMAGE_DEFAULTS.find(({ image }) =>
     image.test(container.image),
   );
@@ -54,20 +84,26 @@ function detectIn(container: TemplateContainer): DetectedApp {
   const settings: DetectedSetting[] = [
     { name: `${scheme}-port`, value: String(port), source: portSource },
   ];
-  if (defaults) {
-    settings.unshift({
-      name: 'document root',
-      value: defaults.directory,
-      source: 'image',
-    });
+  const root =
+    defaults && (!isConfigured || isMounted(container, defaults.directory))
+      ? defaults.directory
+      : undefined;
+  if (root) {
+    settings.unshift({ name: 'document root', value: root, source: 'image' });
   }
+  // A server without a known document root, such as a proxy, need not serve `/`.
+  const usesProbePath =
+    !root && httpPort === port && httpPath !== '/' && isWebPath(httpPath);
   return {
     kind: 'web',
     settings,
-    endpoint: { container: container.name, scheme, port },
-    ...(defaults && {
-      data: { container: container.name, path: defaults.directory },
-    }),
+    endpoint: {
+      container: container.name,
+      scheme,
+      port,
+      ...(usesProbePath && { path: httpPath }),
+    },
+    ...(root && { data: { container: container.name, path: root } }),
   };
 }
 
@@ -81,6 +117,8 @@ function detectIn(container: TemplateContainer): DetectedApp {
 export const webDetector: AppDetector = {
   kind: 'web',
   detect([container]) {
-    return container && runsNginx(container) ? detectIn(container) : undefined;
+    return container && runsNginx(container)
+      ? readWebApp(container)
+      : undefined;
   },
 };

@@ -1,6 +1,25 @@
 import { VolumeMountFacts } from '../../model';
 import { asList, asName, asRecord, asText } from '../../raw';
 
+const POD_FIELDS = ['metadata.uid', 'status.podIP', 'status.podIPs'];
+const NODE_FIELDS = ['spec.nodeName', 'status.hostIP', 'status.hostIPs'];
+
+/** Whether a `subPathExpr` uses a variable that differs in the next pod, or on another node. */
+function variesPer(
+  expression: string,
+  env: unknown,
+): VolumeMountFacts['subPathPer'] {
+  const fields = asList(env, 256).flatMap(item => {
+    const { name, valueFrom } = asRecord(item) ?? {};
+    const field = asRecord(asRecord(valueFrom)?.fieldRef)?.fieldPath;
+    const isUsed =
+      typeof name === 'string' && expression.includes(`$(${name})`);
+    return isUsed && typeof field === 'string' ? [field] : [];
+  });
+  if (fields.some(field => POD_FIELDS.includes(field))) return 'pod';
+  return fields.some(field => NODE_FIELDS.includes(field)) ? 'node' : undefined;
+}
+
 /** The volume mounts of the containers of a pod spec, init containers aside. @internal */
 export function projectMounts(
   podSpec: Record<string, unknown> | undefined,
@@ -22,6 +41,9 @@ export function projectMounts(
       };
       const subPath = asText(mount?.subPath ?? mount?.subPathExpr, 256);
       if (subPath) facts.subPath = subPath;
+      const expression = asText(mount?.subPathExpr, 256);
+      const per = expression && variesPer(expression, container.env);
+      if (per) facts.subPathPer = per;
       mounts.push(facts);
     }
   }

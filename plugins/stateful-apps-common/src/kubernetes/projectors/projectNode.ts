@@ -1,5 +1,5 @@
 import { NodeFacts } from '../../model';
-import { asInstant, asList, asName, asRecord } from '../../raw';
+import { asInstant, asList, asName, asRecord, asTextMap } from '../../raw';
 import { projectMeta } from './projectMeta';
 
 const READY_STATES = ['True', 'False', 'Unknown'] as const;
@@ -28,6 +28,8 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
     .find(condition => condition?.type === 'Ready');
   const facts: NodeFacts = {
     ...meta.facts,
+    // Feature discovery alone adds more than a hundred labels to a node.
+    labels: asTextMap(labels, { entries: 512, valueLength: 63 }),
     ready: READY_STATES.find(state => state === ready?.status) ?? 'Unknown',
     unschedulable: spec?.unschedulable === true,
     taints: projectTaints(spec?.taints),

@@ -40,8 +40,9 @@ export function projectPersistentVolume(
   if (reclaimPolicy) facts.reclaimPolicy = reclaimPolicy;
   const claim = projectClaimRef(spec?.claimRef);
   if (claim) facts.claim = claim;
-  const { nodes, zones } = projectVolumeAffinity(spec);
+  const { nodes, zones, terms } = projectVolumeAffinity(spec);
   if (nodes) facts.pinnedToNodes = nodes;
   if (zones) facts.pinnedToZones = zones;
+  if (terms) facts.nodeSelectorTerms = terms;
   return facts;
 }

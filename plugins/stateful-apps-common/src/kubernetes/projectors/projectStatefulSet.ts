@@ -115,7 +115,7 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
       labels: templateLabels,
     }),
     ...(initVolumes.length > 0 && { initVolumes }),
-    app: detectApp(template),
+    app: detectApp(template, meta.metadata.annotations),
     status: projectStatus(meta.object.status),
   };
 }

@@ -1,5 +1,5 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
-import { coveringMount, identityVolumes } from '../../assess/volumes';
+import { locateData } from '../../assess/volumes';
 import { PodVolumeFacts } from '../../model';
 
 /**
@@ -12,8 +12,5 @@ export function dataVolumeOf(
   context: AssessContext,
   slot: IdentitySlot,
 ): PodVolumeFacts | undefined {
-  const { data } = context.set.app;
-  const { volumes, mounts } = identityVolumes(context, slot);
-  const mount = data && coveringMount(mounts, data);
-  return volumes.find(({ name }) => name === mount?.volume);
+  return locateData(context, slot).volume;
 }

@@ -59,6 +59,29 @@ function fenceAfter(
   );
 }
 
+/** Without a survivor's member list, nothing shows that the server is not alive in gossip. */
+function withoutMemberList(views: readonly ServerView[]): Fence | undefined {
+  const survivors = views.filter(({ probe }) => probe.raft?.lastLogIndex);
+  if (survivors.some(({ probe }) => probe.members)) return undefined;
+  for (const { slot, probe } of survivors) {
+    const error = probe.errors.find(it => it.endpoint.endsWith('/members'));
+    if (!error) continue;
+    return {
+      state: 'waiting',
+      why: `may be alive: the member list of ${slot.name} could not be read`,
+      evidence: [
+        evidence(
+          `Consul/${slot.name}`,
+          error.endpoint,
+          error.message,
+          probe.at,
+        ),
+      ],
+    };
+  }
+  return undefined;
+}
+
 /**
  * Proves that a server that is left out cannot start again with its old raft
  * directory. If it could, raft would take it for one of its own, and two
@@ -106,6 +129,8 @@ export function fenceOf(
           evidence: [found],
         };
   }
+  const unlisted = withoutMemberList(views);
+  if (unlisted) return unlisted;
   const holder = holderOf(context, server);
   const ending =
     server.ending ?? (holder ? undefined : endingOf(context, server));

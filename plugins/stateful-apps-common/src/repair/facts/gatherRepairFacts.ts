@@ -3,10 +3,11 @@ import {
   createContext,
   serverContainer,
 } from '../../assess/context';
-import { assessConsul, ServerView } from '../../assess/consul';
+import { advertisedHost, assessConsul, ServerView } from '../../assess/consul';
 import { keepsData } from '../../assess/consul/keepsData';
 import { isAhead } from '../../assess/history/isAhead';
 import { planRollout } from '../../assess/identities';
+import { locateData } from '../../assess/volumes';
 import { findSource } from '../../advise/source';
 import { AppInputs } from '../../model';
 import { fenceOf } from './fenceOf';
@@ -37,12 +38,13 @@ function survivorOf(
   if (!slot.pod || !container?.containerId) return undefined;
   const port = own?.address.split(':').pop() ?? RAFT_PORT;
   const { protocolVersion } = raft;
+  const { data, isCertain } = locateData(context, slot);
   return {
     ordinal: slot.ordinal,
     name: slot.name,
     nodeId,
     nodeName: probe.nodeName ?? slot.name,
-    address: withPort(slot.pod.podIP ?? '', port),
+    address: withPort(advertisedHost({ slot, probe }) ?? '', port),
     lastTerm: raft.lastLogTerm,
     lastIndex: raft.lastLogIndex,
     ...(protocolVersion !== undefined && { protocolVersion }),
@@ -54,10 +56,11 @@ function survivorOf(
       container: container.name,
       containerId: container.containerId,
       nodeId,
-      dataPath: context.set.app.data?.path ?? '/consul/data',
+      dataPath: data?.path ?? '/consul/data',
     },
     image: container.image,
-    keepsData: keepsData(context, slot, nodeId, 'container'),
+    // A restart in place is safe only if the data is certain to survive it.
+    keepsData: isCertain && keepsData(context, slot, nodeId, 'container'),
     askedAt: at,
   };
 }

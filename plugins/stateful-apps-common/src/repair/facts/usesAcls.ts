@@ -1,10 +1,11 @@
+import { completedSet } from '../../assess/completedSet';
 import { AppInputs } from '../../model';
 
-/** Whether the manifest enables ACLs, or any running server reports or enforces them. @public */
-export function usesAcls({ statefulSet, probes }: AppInputs): boolean {
+/** Whether the servers enforce, report or last reported ACLs, or else the manifest enables them. @public */
+export function usesAcls(inputs: AppInputs): boolean {
   return (
-    statefulSet.app.consul?.acl === true ||
-    [...probes.values()].some(
+    completedSet(inputs).app.consul?.acl === true ||
+    [...inputs.probes.values()].some(
       probe =>
         probe.kind === 'consul' &&
         (probe.config?.acl || probe.errors.some(({ kind }) => kind === 'acl')),

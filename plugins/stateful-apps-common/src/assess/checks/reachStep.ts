@@ -1,0 +1,58 @@
+import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
+import { DetectedApp, NextStep } from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { personStep } from './personStep';
+
+const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
+
+function whyRefused(
+  { kind, settings, consul }: DetectedApp,
+  port: number,
+): string {
+  const otherPort = `If it uses another port, set the annotation ${ANNOTATION_PORT}.`;
+  if (kind !== 'consul') {
+    return `Nothing listens on port ${port} of the pod's IP. If the server listens on loopback only, make it listen on 0.0.0.0. ${otherPort}`;
+  }
+  const client = settings.find(({ name }) => name === 'client')?.value;
+  const cause = client?.split(' ').every(address => LOOPBACK.test(address))
+    ? `Consul's API listens on ${client} only, which the API server cannot reach. Start Consul with -client=0.0.0.0.`
+    : `Nothing listens on port ${port} of the pod's IP. Consul's API listens on loopback only unless client_addr is set, for example to 0.0.0.0. ${otherPort}`;
+  return consul?.mayBeClient
+    ? `${cause} If it is a client agent, set the annotation ${ANNOTATION_KIND} to other.`
+    : cause;
+}
+
+/**
+ * Why a replica's server cannot be reached, and how to fix that.
+ *
+ * @returns `undefined` if it answered, or if the error does not show a cause.
+ * @internal
+ */
+export function reachStep(
+  { set, inputs }: AssessContext,
+  { name, pod }: IdentitySlot,
+): NextStep | undefined {
+  const probe = pod && inputs.probes.get(pod.uid);
+  const port = set.app.endpoint?.port;
+  if (!probe || port === undefined) return undefined;
+  if (probe.kind === 'consul' && (probe.peers || probe.nodeId))
+    return undefined;
+  const [error] = probe.errors;
+  const logs = `kubectl -n ${set.namespace} logs ${name}`;
+  const isOtherProgram =
+    error?.kind === 'malformed' ||
+    (error?.kind === 'failed' && error.message.includes('with status 404'));
+  if (isOtherProgram) {
+    return personStep(
+      `Port ${port} of ${name} is not Consul's HTTP API. Name the right port in the annotation ${ANNOTATION_PORT}.`,
+    );
+  }
+  if (error?.kind === 'refused')
+    return personStep(whyRefused(set.app, port), logs);
+  if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
+    return undefined;
+  return personStep(
+    `Look at the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
+    logs,
+  );
+}

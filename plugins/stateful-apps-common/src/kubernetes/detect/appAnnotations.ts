@@ -1,0 +1,139 @@
+import {
+  ANNOTATION_CONTAINER,
+  ANNOTATION_KIND,
+  ANNOTATION_PORT,
+  ANNOTATION_WEB_PATH,
+} from '../../annotations';
+import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
+import { asRecord, cleanText } from '../../raw';
+import { isWebPath } from '../../web';
+import { TemplateContainer } from './TemplateContainer';
+
+const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
+const TLS_PORTS = new Set([443, 8443, 8501]);
+const SHOWN_LENGTH = 64;
+
+/** The annotations by which users describe an app. Collects an error for each invalid one. @internal */
+export class AppAnnotations {
+  readonly errors: string[] = [];
+  readonly #annotations: Record<string, unknown> | undefined;
+
+  constructor(annotations: unknown) {
+    this.#annotations = asRecord(annotations);
+  }
+
+  kind(): AppKindName | undefined {
+    const value = this.#read(ANNOTATION_KIND)?.toLowerCase();
+    if (value === undefined) return undefined;
+    return (
+      KINDS.find(kind => kind === value) ??
+      this.#reject(ANNOTATION_KIND, 'use consul, web or other')
+    );
+  }
+
+  container(
+    containers: readonly TemplateContainer[],
+  ): TemplateContainer | undefined {
+    const value = this.#read(ANNOTATION_CONTAINER)?.toLowerCase();
+    if (value === undefined) return undefined;
+    const names = containers.map(({ name }) => name).join(', ');
+    return (
+      containers.find(({ name }) => name === value) ??
+      this.#reject(ANNOTATION_CONTAINER, `the pod's containers are ${names}`)
+    );
+  }
+
+  /** The app with the annotated port and web path. */
+  applyTo(
+    app: DetectedApp,
+    containers: readonly TemplateContainer[],
+  ): DetectedApp {
+    return this.#withPath(this.#withPort(app, containers));
+  }
+
+  #withPort(
+    app: DetectedApp,
+    containers: readonly TemplateContainer[],
+  ): DetectedApp {
+    const value = this.#read(ANNOTATION_PORT)?.toLowerCase();
+    if (value === undefined) return app;
+    if (!app.endpoint) {
+      this.#reject(ANNOTATION_PORT, `set ${ANNOTATION_KIND} to consul or web`);
+      return app;
+    }
+    const { tlsPort, ...endpoint } = app.endpoint;
+    const prefix = (['http', 'https'] as const).find(scheme =>
+      value.startsWith(`${scheme}:`),
+    );
+    const name = value.slice(prefix ? prefix.length + 1 : 0).trim();
+    const port = /^\d{1,5}$/.test(name)
+      ? Number(name)
+      : containers
+          .find(it => it.name === endpoint.container)
+          ?.ports.find(it => it.name === name)?.port;
+    if (!port || port > 65535) {
+      this.#reject(
+        ANNOTATION_PORT,
+        `use a number from 1 to 65535, or the name of a port of container ${endpoint.container}`,
+      );
+      return app;
+    }
+    const isTls =
+      port === endpoint.port
+        ? endpoint.scheme === 'https'
+        : name === 'https' || port === tlsPort || TLS_PORTS.has(port);
+    const scheme = prefix ?? (isTls ? 'https' : 'http');
+    const replaced = ['scheme', `${scheme}-port`];
+    return {
+      ...app,
+      endpoint: {
+        ...endpoint,
+        scheme,
+        port,
+        ...(scheme === 'http' && tlsPort && { tlsPort }),
+      },
+      settings: [
+        ...app.settings.filter(it => !replaced.includes(it.name)),
+        annotated('scheme', scheme),
+        annotated(`${scheme}-port`, String(port)),
+      ],
+    };
+  }
+
+  #withPath(app: DetectedApp): DetectedApp {
+    const path = this.#read(ANNOTATION_WEB_PATH);
+    if (path === undefined) return app;
+    if (app.kind !== 'web' || !app.endpoint) {
+      this.#reject(ANNOTATION_WEB_PATH, `set ${ANNOTATION_KIND} to web`);
+      return app;
+    }
+    if (!isWebPath(path)) {
+      this.#reject(
+        ANNOTATION_WEB_PATH,
+        'use a path such as /healthz, without a query or dot segments',
+      );
+      return app;
+    }
+    return {
+      ...app,
+      endpoint: { ...app.endpoint, path },
+      settings: [...app.settings, annotated('web-path', path)],
+    };
+  }
+
+  #read(key: string): string | undefined {
+    const value = this.#annotations?.[key];
+    return typeof value === 'string' ? value.trim() : undefined;
+  }
+
+  #reject(key: string, fix: string): undefined {
+    const value = cleanText(this.#read(key) ?? '', SHOWN_LENGTH);
+    this.errors.push(`Annotation ${key}="${value}" is not applied: ${fix}.`);
+    return undefined;
+  }
+}
+
+/** A setting that an annotation made. @internal */
+export function annotated(name: string, value: string): DetectedSetting {
+  return { name, value, source: 'annotation' };
+}
