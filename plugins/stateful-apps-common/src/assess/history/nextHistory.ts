@@ -4,7 +4,8 @@ import {
   IdentityIncarnation,
   IdentityIncarnations,
 } from '../../model';
-import { completedSet } from '../completedSet';
+import { buildSlots } from '../context/buildSlots';
+import { completeSet } from '../context/completeSet';
 import { incarnationOf } from './incarnationOf';
 
 /** What one observation adds to the history. @public */
@@ -112,7 +113,7 @@ export function nextHistory(
   const pods = inputs.freshness.find(item => item.resource === 'pods');
   if (pods?.state !== 'live') return { incarnations: previous, changes: [] };
 
-  const { app } = completedSet(inputs);
+  const { app } = completeSet(inputs, buildSlots(inputs));
   const changes: IdentityChange[] = [];
   let incarnations = previous;
   for (const pod of inputs.pods) {
