@@ -82,6 +82,16 @@ describe('a container that only looks like Consul', () => {
   });
 });
 
+describe('ACLs that the template does not show', () => {
+  it('are enabled if a server enforces them, whatever it reported before', () => {
+    const inputs = running('consul-acl', SERVER);
+    const { uid: podUid } = inputs.pods[0];
+    const agent = { podUid, role: 'server', config: { acl: false } } as const;
+    inputs.incarnations = { 0: { podUid, claimUids: {}, agent } };
+    expect(completedSet(inputs).app.consul?.acl).toBe(true);
+  });
+});
+
 describe('the survival of data', () => {
   const mounted = (fields: object, mount: object) =>
     running('single', {

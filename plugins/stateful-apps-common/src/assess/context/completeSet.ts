@@ -45,6 +45,18 @@ function configsOf(
   );
 }
 
+/** A server that refuses a query for lack of a token has ACLs, whatever it reported before. */
+function withEnforcedAcls(
+  { probes }: AppInputs,
+  configs: ConsulConfigFacts[],
+): ConsulConfigFacts[] {
+  const isEnforced = [...probes.values()].some(({ errors }) =>
+    errors.some(({ kind }) => kind === 'acl'),
+  );
+  if (!isEnforced) return configs;
+  return firstOf(configs, [{}]).map(config => ({ ...config, acl: true }));
+}
+
 /** containerd and Docker put an empty directory over an image's `VOLUME`; CRI-O by default does not. */
 function withImageVolume(
   { statefulSet, pods }: AppInputs,
@@ -94,7 +106,8 @@ function observedApp(
     };
   }
   if (candidate && !hasServer) return inputs.statefulSet.app;
-  const complete = completeApp(app, configsOf(inputs, app, agents));
+  const configs = withEnforcedAcls(inputs, configsOf(inputs, app, agents));
+  const complete = completeApp(app, configs);
   return {
     ...withImageVolume(inputs, complete),
     ...(annotationErrors && { annotationErrors }),
