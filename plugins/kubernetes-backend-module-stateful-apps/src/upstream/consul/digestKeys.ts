@@ -47,7 +47,13 @@ async function read(
   const index = headers['x-consul-index'];
   // Without any key it is a 404, which the API server's own has no index with.
   const isAnswer = statusCode === 200 || (statusCode === 404 && index);
-  if (!isAnswer) return refusalOf(response);
+  if (!isAnswer) {
+    const refusal = await refusalOf(response);
+    // With `enable_key_list_policy`, a token that can read keys may be unable to list them.
+    return statusCode === 403 && refusal.stderr.includes('key:list')
+      ? ''
+      : refusal;
+  }
   const hash = createHash('sha256');
   for await (const chunk of response) hash.update(chunk);
   const isFiltered = headers['x-consul-results-filtered-by-acls'] === 'true';

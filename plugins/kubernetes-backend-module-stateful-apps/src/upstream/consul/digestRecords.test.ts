@@ -67,6 +67,14 @@ describe('digestRecords', () => {
     expect(await linesOf({ [path]: answer })).not.toEqual(await linesOf());
   });
 
+  it('does not fail if enable_key_list_policy keeps the token from listing keys', async () => {
+    const body =
+      "Permission denied: token with AccessorID 'a' lacks permission 'key:list' ";
+    expect(await linesOf({ 'kv/': { status: 403, body } })).toEqual(
+      await linesOf({ 'kv/': { body: [], isFiltered: true } }),
+    );
+  });
+
   it('names what the token may not see all of', async () => {
     const lines = await linesOf({
       'catalog/services': { body: {}, isFiltered: true },

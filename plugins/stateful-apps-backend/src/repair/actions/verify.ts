@@ -155,7 +155,7 @@ function requireSameRecords(seen: Seen[]): string {
   const keys = compared.find(({ kind }) => kind === KEYS);
   if (keys?.found === 'untold') {
     throw new UnfinishedError(
-      `${written}. Not verified: whether all of them have the same ${KEYS}, as the repairToken may not read all of them.`,
+      `${written}. Not verified: whether all of them have the same ${KEYS}, as the repairToken may not read all of them. With enable_key_list_policy, it requires key:list.`,
     );
   }
   const listed = (word: string) =>
