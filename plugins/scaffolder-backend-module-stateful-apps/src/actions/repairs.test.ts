@@ -26,7 +26,7 @@ describe('stateful-apps:pod:restart', () => {
     await rig.run(RESTART, { ...ref, ordinal: 1, reason });
     expect(rig.lines).toEqual([
       'Plan to restart consul-1:',
-      '  ok      No roll-out is under way, and no tool puts back the objects.',
+      '  ok      No roll-out is under way, and no marker of an operator, Argo CD or Flux was found.',
       '  ok      consul-0 leads.',
       '  ok      Writes go on all the time. Can lose 1 more server.',
       '  1. Delete consul-1.',

@@ -1508,15 +1508,21 @@ components:
       enum:
         - ManagedBySource
         - NoPersistence
+        - SharedVolume
         - LeaderProbeKillsSurvivors
+        - ProbeOnWrongPort
+        - ReadinessBlocksStart
+        - NoBootstrapExpect
         - BootstrapExpectUnlikeReplicas
         - JoinsOtherNamespace
+        - CannotRejoin
         - EvenServers
         - NotKeptApart
         - LeaveCannotWork
         - DoesNotLeave
         - LeaveCutShort
         - NoDisruptionBudget
+        - RetentionDeletesData
         - MinQuorumZero
         - NoBackup
         - ServiceNotHeadless
@@ -1580,7 +1586,7 @@ components:
           additionalProperties: false
           required: [tool, name]
           properties:
-            tool: { enum: [Argo CD, Flux, Helm] }
+            tool: { enum: [Argo CD, Flux, Helm, Operator] }
             name: { type: string }
         asOf: { $ref: '#/components/schemas/Instant' }
 

@@ -1,5 +1,6 @@
 import { AdviceSource, AppKindName, ConsulTraits, ObjectRef } from '../model';
 import { AssessContext } from '../assess/context';
+import { OutsideServer } from '../assess/consul';
 
 /** What every check looks at. @internal */
 export interface AdviceCase {
@@ -7,6 +8,11 @@ export interface AdviceCase {
   set: AssessContext['set'];
   /** Of Consul's servers, where the set runs them. */
   consul?: ConsulTraits;
+
+  /** Voters of the same Consul cluster that this StatefulSet does not run. */
+  outside: readonly OutsideServer[];
+  /** The size of the Consul cluster: the replicas that vote, and the outside servers. */
+  voters: number;
   source?: AdviceSource;
   /** The StatefulSet as the target of a patch. */
   object: ObjectRef;

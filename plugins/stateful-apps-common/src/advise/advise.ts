@@ -9,6 +9,11 @@ import { runChecks } from './runChecks';
 import { describeSource } from './source';
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
+  if (source?.isInferred) {
+    return `In ${describeSource(
+      source,
+    )} if that exists, else in the manifest of the StatefulSet.`;
+  }
   if (source) {
     return `In ${describeSource(
       source,
@@ -59,6 +64,8 @@ export function advise(inputs: AppInputs): Advice {
   return {
     items: findings.map(finding => toItem(subject, finding)),
     notChecked,
-    ...(subject.source && { source: subject.source }),
+    // Only the recommendation can say that a source is a guess.
+    ...(subject.source &&
+      !subject.source.isInferred && { source: subject.source }),
   };
 }

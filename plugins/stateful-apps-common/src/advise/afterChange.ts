@@ -1,8 +1,12 @@
 import { StatefulSetFacts } from '../model';
+import { updatesAtOnce } from '../assess/identities';
 
 /** What a change of the pod template does to the pods. @internal */
-export function afterChange({ updateStrategy }: StatefulSetFacts): string {
-  return updateStrategy === 'OnDelete'
+export function afterChange(set: StatefulSetFacts): string {
+  const atOnce = updatesAtOnce(set);
+  const pace =
+    atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one by one';
+  return set.updateStrategy === 'OnDelete'
     ? 'A pod gets it when it is deleted (update strategy OnDelete).'
-    : 'All pods are replaced one by one.';
+    : `All pods are replaced ${pace}.`;
 }

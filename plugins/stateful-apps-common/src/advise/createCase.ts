@@ -1,16 +1,31 @@
 import { AppInputs } from '../model';
-import { createContext } from '../assess/context';
+import { AssessContext, createContext } from '../assess/context';
 import { AdviceCase } from './AdviceCase';
 import { findSource } from './source';
+import { assessConsul, expectedVoters, outsideServers } from '../assess/consul';
+
+/** The common case, which saves a second assessment each time that advice is counted. */
+function isSelfContained({ inputs, slots }: AssessContext): boolean {
+  const voters = inputs.raft?.servers;
+  return (
+    voters?.every(({ node }) => slots.some(it => it.name === node)) ?? false
+  );
+}
 
 /** @internal */
 export function createCase(inputs: AppInputs): AdviceCase {
   const context = createContext(inputs);
   const { set } = context;
   const found = findSource(set);
+  const outside =
+    set.app.kind === 'consul' && !isSelfContained(context)
+      ? outsideServers(context, assessConsul(context))
+      : [];
   return {
     context,
     set,
+    outside,
+    voters: expectedVoters(context, outside),
     kind: set.app.kind,
     ...(set.app.consul && { consul: set.app.consul }),
     ...(found && { source: found.source }),

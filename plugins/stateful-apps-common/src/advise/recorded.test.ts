@@ -2,8 +2,17 @@ import { FixtureName, loadFixture } from '../__fixtures__';
 import { AdviceReason } from '../model';
 import { advise } from './advise';
 
+/** Tested in `traps.test.ts`, with recordings of their own. */
+type Trap =
+  | 'SharedVolume'
+  | 'ProbeOnWrongPort'
+  | 'ReadinessBlocksStart'
+  | 'NoBootstrapExpect'
+  | 'CannotRejoin'
+  | 'RetentionDeletesData';
+
 /** A recorded cluster for each reason, and what is said of it. */
-const RECORDED: Record<AdviceReason, [FixtureName, string]> = {
+const RECORDED: Record<Exclude<AdviceReason, Trap>, [FixtureName, string]> = {
   ManagedBySource: [
     'consul-two-leaders',
     'The StatefulSet is made from Argo CD’s Application course.',

@@ -45,6 +45,10 @@ export function replaceInTurn(
   if (missingAccess(set, consul?.env).length > 0) return commands;
   // A cluster that has not formed has no votes to wait for, and no data to lose.
   if (hasNeverFormed(subject)) return commands;
+  // Read replicas never vote, and their restart does not affect the quorum.
+  if (subject.voters === subject.outside.length) return commands;
+  const limit = set.maxUnavailable;
+  const maxUnavailable = limit?.endsWith('%') ? limit : Number(limit);
   const update = (updateStrategy: object) => mergeSpec(set, { updateStrategy });
   return [
     ...voteCommands(subject, data.path),
@@ -52,6 +56,7 @@ export function replaceInTurn(
     ...commands,
     `${replacePods(subject)} && ${update({
       type: 'RollingUpdate',
+      ...(limit && { rollingUpdate: { maxUnavailable } }),
     })}`,
   ];
 }

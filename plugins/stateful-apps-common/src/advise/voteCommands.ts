@@ -9,12 +9,12 @@ const LIST_PEERS = 'consul operator raft list-peers';
  * does in its place. One that has its data again is listed at its former
  * address until the leader takes it in.
  */
-function votes({ set }: AdviceCase, directory: string): string {
+function votes({ set, voters }: AdviceCase, directory: string): string {
   const nodeId = quote(`${directory}/node-id`);
   const script = [
     `peers=$(${LIST_PEERS})`,
     `echo "$peers" | grep -q "$(cat ${nodeId}) .*[[ ]\${1:?}[]:].* true "`,
-    `[ "$(echo "$peers" | grep -c " true ")" -eq ${set.replicas} ]`,
+    `[ "$(echo "$peers" | grep -c " true ")" -eq ${voters} ]`,
   ].join(' && ');
   const address = `$(kubectl -n ${set.namespace} get pod $1 -o jsonpath={.status.podIP})`;
   return execIn(set, '$1', `sh -c ${quote(script)} - "${address}"`);

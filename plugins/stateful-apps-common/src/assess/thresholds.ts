@@ -33,6 +33,8 @@ export const THRESHOLDS = {
   disagreement: 15_000,
   /** A server that stopped answering: by then gossip and Kubernetes have noticed if it is gone. */
   silence: 45_000,
+  /** A server whose settings keep it from joining. By then `retry-join` has been tried twice. */
+  misconfigured: 45_000,
   /** A new server without data is in raft after 80 s at the latest, and a voter soon after; new clusters form within 30 s. */
   notInRaft: 300_000,
 } as const;

@@ -1,5 +1,5 @@
 import { AppView, IdentityView } from '../model';
-import { ConsulFinding } from '../assess/consul';
+import { ConsulFinding, OutsideServer } from '../assess/consul';
 import { AssessContext } from '../assess/context';
 
 /** What a forecast starts from: the app as it is now. @internal */
@@ -10,4 +10,6 @@ export interface ForecastCase {
   identities: ReadonlyMap<number, IdentityView>;
   /** Consul as the assessment finds it; left out for other kinds. */
   consul?: ConsulFinding;
+  /** Voters of the same Consul cluster that this StatefulSet does not run. */
+  outside: readonly OutsideServer[];
 }

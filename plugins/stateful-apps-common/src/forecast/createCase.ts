@@ -1,6 +1,6 @@
 import { AppInputs } from '../model';
 import { assessApp } from '../assess/assessApp';
-import { assessConsul } from '../assess/consul';
+import { assessConsul, outsideServers } from '../assess/consul';
 import { createContext } from '../assess/context';
 import { ForecastCase } from './ForecastCase';
 
@@ -8,10 +8,12 @@ import { ForecastCase } from './ForecastCase';
 export function createCase(inputs: AppInputs): ForecastCase {
   const context = createContext(inputs);
   const view = assessApp(inputs, 0);
+  const consul = view.kind === 'consul' ? assessConsul(context) : undefined;
   return {
     context,
     view,
     identities: new Map(view.identities.map(each => [each.ordinal, each])),
-    ...(view.kind === 'consul' && { consul: assessConsul(context) }),
+    ...(consul && { consul }),
+    outside: consul ? outsideServers(context, consul) : [],
   };
 }

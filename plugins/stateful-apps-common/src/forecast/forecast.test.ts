@@ -310,7 +310,9 @@ describe('forecast', () => {
       }
       const result = forecast(inputs, lose(1));
       expect(result.outcome).toBe('data-lost');
-      expect(result.sentence).toMatch(/^What web-1 had on disk/);
+      expect(result.sentence).toMatch(
+        /^The data that web-1 had on disk is lost/,
+      );
       statefulSet.initVolumes = ['www'];
       expect(forecast(inputs, lose(1)).outcome).toBe('interrupted');
     });

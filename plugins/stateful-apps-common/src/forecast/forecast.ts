@@ -16,5 +16,10 @@ export function forecast(
   inputs: AppInputs,
   question: ForecastQuestion,
 ): Forecast {
-  return answerQuestion(createCase(inputs), question);
+  const answer = answerQuestion(createCase(inputs), question);
+  const { owner } = inputs.statefulSet;
+  if (!owner || question.type !== 'scale' || answer.steps.length === 0)
+    return answer;
+  const warning = `${owner.kind} ${owner.name} controls the StatefulSet, and its operator may revert the change.`;
+  return { ...answer, sentence: `${answer.sentence} ${warning}` };
 }

@@ -15,15 +15,21 @@ export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
 export const ADVICE_REASONS = [
   'ManagedBySource',
   'NoPersistence',
+  'SharedVolume',
   'LeaderProbeKillsSurvivors',
+  'ProbeOnWrongPort',
+  'ReadinessBlocksStart',
+  'NoBootstrapExpect',
   'BootstrapExpectUnlikeReplicas',
   'JoinsOtherNamespace',
+  'CannotRejoin',
   'EvenServers',
   'NotKeptApart',
   'LeaveCannotWork',
   'DoesNotLeave',
   'LeaveCutShort',
   'NoDisruptionBudget',
+  'RetentionDeletesData',
   'MinQuorumZero',
   'NoBackup',
   'ServiceNotHeadless',
@@ -78,9 +84,12 @@ export interface AdviceItem {
 
 /** What the app's objects are made from, so that changes belong there. @public */
 export interface AdviceSource {
-  tool: 'Argo CD' | 'Flux' | 'Helm';
-  /** Its Application, Kustomization, HelmRelease or release. */
+  /** `Operator` stands for whatever sets a controlling `ownerReference`. */
+  tool: 'Argo CD' | 'Flux' | 'Helm' | 'Operator';
+  /** Its Application, Kustomization, HelmRelease or release, or the owner as `Kind/name`. */
   name: string;
+  /** Set if the only marker is a label that other tools can set too. */
+  isInferred?: true;
 }
 
 /** How many advices there are of each severity. @public */

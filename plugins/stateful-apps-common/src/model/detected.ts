@@ -128,6 +128,11 @@ export interface ConsulTraits {
     /** What it asks, for example `consul operator raft list-peers`. */
     asks: string;
   }>;
+  /** Liveness and startup probes that query Consul's API on another port than the template gives it. */
+  wrongPortProbes?: Array<{
+    probe: 'livenessProbe' | 'startupProbe';
+    port: number;
+  }>;
   /** What the servers' readiness probe asks, where it fails without a leader: pods are not ready then. */
   readyBy?: string;
   /** The container that runs `consul snapshot agent`. */

@@ -86,6 +86,10 @@ export interface StatefulSetFacts extends ObjectFacts {
   podManagementPolicy: 'OrderedReady' | 'Parallel';
   updateStrategy: 'RollingUpdate' | 'OnDelete';
   partition: number;
+  /** `.spec.updateStrategy.rollingUpdate.maxUnavailable`: a number or a percentage. */
+  maxUnavailable?: string;
+  /** The resource that controls it, usually an operator's custom resource. */
+  owner?: OwnerFacts;
   minReadySeconds: number;
   /** `.spec.selector.matchLabels`. */
   matchLabels: Readonly<Record<string, string>>;

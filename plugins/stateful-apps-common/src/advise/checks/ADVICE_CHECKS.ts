@@ -15,20 +15,33 @@ import { noPersistence } from './noPersistence';
 import { notKeptApart } from './notKeptApart';
 import { samePage } from './samePage';
 import { serviceNotHeadless } from './serviceNotHeadless';
+import { retentionDeletesData, sharedVolume } from './claimTraps';
+import {
+  cannotRejoin,
+  noBootstrapExpect,
+  probeOnWrongPort,
+  readinessBlocksStart,
+} from './clusterStart';
 
 /** All checks; among those of one severity the first stands first. @internal */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
   noPersistence,
+  sharedVolume,
   leaderProbe,
+  probeOnWrongPort,
+  readinessBlocksStart,
+  noBootstrapExpect,
   bootstrapExpect,
   joinsOtherNamespace,
+  cannotRejoin,
   evenServers,
   notKeptApart,
   leaveCannotWork,
   doesNotLeave,
   leaveCutShort,
   noDisruptionBudget,
+  retentionDeletesData,
   minQuorumZero,
   noBackup,
   serviceNotHeadless,

@@ -3,21 +3,48 @@ import { afterChange } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { expectOperations } from '../expectOperations';
 import { patchFields } from '../patch';
+import { outsideJoins } from '../../assess/consul';
+import { lacksBootstrapExpect } from './clusterStart';
 
 /** Servers that wait for another number of servers than there are to be. @internal */
 export const bootstrapExpect: AdviceCheck = {
   reason: 'BootstrapExpectUnlikeReplicas',
   check(subject) {
-    const { consul, set, name } = subject;
+    const { consul, set, name, context, outside, voters } = subject;
     if (!consul || set.replicas === 0) return undefined;
     const expected = set.app.bootstrapExpect;
     if (expected === undefined) {
+      if (lacksBootstrapExpect(subject)) return undefined;
       return {
         notChecked:
           'Not known for how many servers Consul waits: bootstrap-expect is not told in the pod template.',
       };
     }
-    if (expected === set.replicas) return undefined;
+    if (expected === voters) return undefined;
+    if (outside.length > 0 || voters !== set.replicas) {
+      return {
+        severity: expected > voters ? 'high' : 'medium',
+        sentence: `Consul waits for ${expected} servers before it forms a cluster, and the cluster has ${voters} voters, ${outside.length} of them outside this StatefulSet.`,
+        risk: 'If all servers start empty, they form no cluster, or more than one.',
+        remedy: `If ${voters} is the intended size, set bootstrap-expect to ${voters} on every server, also outside this StatefulSet.`,
+        evidence: [
+          evidence(name, 'bootstrap-expect', expected),
+          evidence(
+            name,
+            'servers outside',
+            outside.map(it => it.name).join(', '),
+          ),
+        ],
+      };
+    }
+    const joins = outsideJoins(context);
+    if (expected > voters && joins.length > 0) {
+      return {
+        notChecked: `The size of the cluster is unknown: retry-join names ${joins.join(
+          ', ',
+        )}, which may be servers outside this StatefulSet.`,
+      };
+    }
     const operations = expectOperations(consul, set.replicas);
     return {
       severity: expected > set.replicas ? 'high' : 'medium',

@@ -8,14 +8,17 @@ import { patchFields } from '../patch';
 export const evenServers: AdviceCheck = {
   reason: 'EvenServers',
   check(subject) {
-    const { consul, set, name } = subject;
-    const { replicas } = set;
-    if (!consul || replicas === 0 || replicas % 2 === 1) return undefined;
+    const { consul, set, name, voters: replicas, outside } = subject;
+    if (!consul || set.replicas === 0 || replicas === 0 || replicas % 2 === 1)
+      return undefined;
+    const isWhole = outside.length === 0 && replicas === set.replicas;
     const wanted = replicas + 1;
     const canLose = replicas / 2 - 1;
     return {
       severity: 'medium',
-      sentence: `${replicas} servers are an even number.`,
+      sentence: isWhole
+        ? `${replicas} servers are an even number.`
+        : `The cluster has ${replicas} voters, ${outside.length} of them outside this StatefulSet: an even number.`,
       risk: `${replicas} servers bear the loss of ${countServers(
         canLose,
       )}, no more than ${
@@ -24,15 +27,17 @@ export const evenServers: AdviceCheck = {
         canLose + 1
       }.`,
       remedy: `Run ${wanted} servers. There must be a node for each, where they are kept apart.`,
-      evidence: [evidence(name, 'spec.replicas', replicas)],
-      patch: patchFields(subject, [
-        { op: 'test', path: '/spec/replicas', value: replicas },
-        { op: 'replace', path: '/spec/replicas', value: wanted },
-        // One that is wrong has an advice of its own.
-        ...(set.app.bootstrapExpect === replicas
-          ? expectOperations(consul, wanted)
-          : []),
-      ]),
+      evidence: [evidence(name, 'spec.replicas', set.replicas)],
+      ...(isWhole && {
+        patch: patchFields(subject, [
+          { op: 'test', path: '/spec/replicas', value: replicas },
+          { op: 'replace', path: '/spec/replicas', value: wanted },
+          // One that is wrong has an advice of its own.
+          ...(set.app.bootstrapExpect === replicas
+            ? expectOperations(consul, wanted)
+            : []),
+        ]),
+      }),
     };
   },
 };

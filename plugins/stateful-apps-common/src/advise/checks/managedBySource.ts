@@ -8,10 +8,24 @@ export const managedBySource: AdviceCheck = {
     const found = findSource(set);
     if (!found) return undefined;
     const { source } = found;
+    if (source.tool === 'Operator') {
+      const owner = describeSource(source);
+      return {
+        severity: 'low',
+        sentence: `The StatefulSet is controlled by ${owner}.`,
+        risk: 'Its operator can revert changes to the StatefulSet at any time, also during a repair.',
+        remedy: `Make the recommended changes in ${owner}. Pause its operator before a manual repair.`,
+        evidence: [found.evidence],
+      };
+    }
     const isHelm = source.tool === 'Helm';
     return {
       severity: 'low',
-      sentence: `The StatefulSet is made from ${describeSource(source)}.`,
+      sentence: source.isInferred
+        ? `The StatefulSet is probably made from ${describeSource(
+            source,
+          )}: it has the label that Argo CD tracks resources by.`
+        : `The StatefulSet is made from ${describeSource(source)}.`,
       risk: isHelm
         ? 'What is changed in the cluster is undone by the next upgrade of the release, or keeps it from being made.'
         : 'What is changed in the cluster is undone, at once or with the next synchronisation, also in the middle of a repair.',

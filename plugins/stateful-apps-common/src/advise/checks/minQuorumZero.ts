@@ -11,8 +11,8 @@ const FEWEST = 3;
 export const minQuorumZero: AdviceCheck = {
   reason: 'MinQuorumZero',
   check(subject) {
-    const { consul, set, name } = subject;
-    if (!consul || set.replicas < FEWEST) return undefined;
+    const { consul, set, name, voters } = subject;
+    if (!consul || set.replicas === 0 || voters < FEWEST) return undefined;
     if ((consul.minQuorum ?? 0) > 0) return undefined;
     if (consul.minQuorum === undefined && consul.unread.length > 0) {
       return {
@@ -21,7 +21,7 @@ export const minQuorumZero: AdviceCheck = {
         )} may set it and is not read.`,
       };
     }
-    const wanted = Math.floor(set.replicas / 2) + 1;
+    const wanted = Math.floor(voters / 2) + 1;
     // A second autopilot block beside one that says 0 would leave it to their order.
     const operations =
       consul.minQuorum === undefined
@@ -32,7 +32,7 @@ export const minQuorumZero: AdviceCheck = {
       sentence: `Servers are started with autopilot's min_quorum 0${
         consul.minQuorum === undefined ? ', which is Consul’s default' : ''
       }.`,
-      risk: `Autopilot removes dead servers one after another and the quorum shrinks with them: a cluster of ${set.replicas} may go on with a single one, which then alone has what is written.`,
+      risk: `Autopilot removes dead servers one after another and the quorum shrinks with them: a cluster of ${voters} may go on with a single one, which then alone has what is written.`,
       remedy: `Have it keep ${wanted}. A cluster that has formed keeps the value that it has: set it there with consul operator autopilot set-config -min-quorum=${wanted}, if that has not been done; the manifest does not show it. ${afterChange(
         set,
       )}`,

@@ -75,7 +75,7 @@ function consulRisk(servers: number, restartLoses: boolean): string {
 }
 
 /** The words that depend on what runs there. */
-function wordsFor({ kind, set }: AdviceCase) {
+function wordsFor({ kind, voters }: AdviceCase) {
   if (kind !== 'consul') {
     return {
       save: 'the files',
@@ -87,7 +87,7 @@ function wordsFor({ kind, set }: AdviceCase) {
     save: 'a snapshot',
     back: 'votes again',
     then:
-      set.replicas > 1
+      voters > 1
         ? 'Each new one starts empty and copies from the others, so that all have to vote before you begin.'
         : 'The new one starts empty: restore the snapshot.',
   };
@@ -110,7 +110,7 @@ function finding(
   data: { container: string; path: string },
   volume: { name: string; source: string } | undefined,
 ): AdviceFinding {
-  const { set, kind, name } = subject;
+  const { set, kind, name, voters } = subject;
   const isConsul = kind === 'consul';
   const patch = hasOtherClaims(subject)
     ? undefined
@@ -121,7 +121,7 @@ function finding(
       ? `${data.path} lies on a volume of source ${volume.source}, which goes with the pod.`
       : `${data.path} lies on no volume: it is part of the container and goes with it.`,
     risk: isConsul
-      ? consulRisk(set.replicas, volume === undefined)
+      ? consulRisk(voters, volume === undefined)
       : 'A restart of the container costs nothing; the loss of the pod and the loss of its node each lose what the identity serves.',
     remedy: remedyOf(subject),
     evidence: [
@@ -148,7 +148,7 @@ function finding(
 
 /** Data that misses a volume which exists. There is no patch: the restart that applies one loses the data. */
 function bypassesVolume(
-  { set, name }: AdviceCase,
+  { set, name, voters }: AdviceCase,
   data: DataDirectory,
 ): AdviceFinding | undefined {
   const found = (
@@ -159,7 +159,7 @@ function bypassesVolume(
   ) => ({
     severity: 'high' as const,
     sentence,
-    risk: consulRisk(set.replicas, true),
+    risk: consulRisk(voters, true),
     remedy: `Save a snapshot first, because the change restarts the servers empty. ${fix} Then restore the snapshot.`,
     evidence: [evidence(name, field, value)],
   });
@@ -190,7 +190,7 @@ function bypassesVolume(
       mounts,
       `subPathExpr ${mount.subPath}`,
     ),
-    risk: consulRisk(set.replicas, false),
+    risk: consulRisk(voters, false),
   };
 }
 

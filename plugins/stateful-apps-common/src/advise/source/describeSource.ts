@@ -1,6 +1,6 @@
 import { AdviceSource } from '../../model';
 
-const KINDS: Record<AdviceSource['tool'], string> = {
+const KINDS: Record<Exclude<AdviceSource['tool'], 'Operator'>, string> = {
   'Argo CD': 'Application',
   Flux: 'source',
   Helm: 'release',
@@ -8,6 +8,7 @@ const KINDS: Record<AdviceSource['tool'], string> = {
 
 /** For example "Argo CD's Application shop". @internal */
 export function describeSource({ tool, name }: AdviceSource): string {
+  if (tool === 'Operator') return name.replace('/', ' ');
   const owner = tool === 'Flux' ? 'Flux’s' : `${tool}’s`;
   return `${owner} ${KINDS[tool]} ${name}`;
 }

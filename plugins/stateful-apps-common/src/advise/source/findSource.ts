@@ -1,5 +1,10 @@
 import { AdviceSource, Evidence, StatefulSetFacts } from '../../model';
 import { evidence } from '../../assess/checks';
+import {
+  LABEL_INSTANCE,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+} from '../../create/marks';
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';
@@ -35,6 +40,7 @@ const MARKS: ReadonlyArray<{
       return namespace ? `${namespace}/${value}` : value;
     },
   })),
+  { tool: 'Argo CD', on: 'labels', key: LABEL_INSTANCE, name: value => value },
   {
     tool: 'Helm',
     on: 'annotations',
@@ -42,6 +48,28 @@ const MARKS: ReadonlyArray<{
     name: value => value,
   },
 ];
+
+/**
+ * Argo CD's label tracking writes the Application's name into a label that
+ * charts and people set too. Unlike them, it leaves the pod template alone,
+ * and it renders charts without Helm's release annotations.
+ */
+function isTrackedByLabel({
+  labels,
+  templateLabels,
+  annotations,
+}: StatefulSetFacts): boolean {
+  const inTemplate = templateLabels[LABEL_INSTANCE];
+  const manager = labels[LABEL_MANAGED_BY];
+  if (!labels[LABEL_INSTANCE]) return false;
+  if (inTemplate && inTemplate !== labels[LABEL_INSTANCE]) return true;
+  if (
+    Object.keys(annotations).some(key => key.startsWith('argocd.argoproj.io/'))
+  )
+    return true;
+  if (annotations[HELM_RELEASE] || manager === MANAGED_BY) return false;
+  return !inTemplate || manager === 'Helm';
+}
 
 /**
  * Which tool makes the set from a source of its own, by the marks that the
@@ -52,11 +80,28 @@ const MARKS: ReadonlyArray<{
 export function findSource(
   set: StatefulSetFacts,
 ): { source: AdviceSource; evidence: Evidence } | undefined {
+  // An operator copies the labels of its custom resource, so the owner comes first.
+  if (set.owner) {
+    const name = `${set.owner.kind}/${set.owner.name}`;
+    return {
+      source: { tool: 'Operator', name },
+      evidence: evidence(
+        `StatefulSet/${set.name}`,
+        'metadata.ownerReferences',
+        name,
+      ),
+    };
+  }
   for (const { tool, on, key, name } of MARKS) {
     const value = set[on][key];
-    if (!value) continue;
+    const isInferred = key === LABEL_INSTANCE;
+    if (!value || (isInferred && !isTrackedByLabel(set))) continue;
     return {
-      source: { tool, name: name(value, set) },
+      source: {
+        tool,
+        name: name(value, set),
+        ...(isInferred && { isInferred }),
+      },
       evidence: evidence(
         `StatefulSet/${set.name}`,
         `metadata.${on}['${key}']`,

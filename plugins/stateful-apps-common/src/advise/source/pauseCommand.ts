@@ -4,7 +4,7 @@ import { quote } from '../../shell';
 /**
  * The line by which a tool leaves alone what it makes.
  *
- * @param source - as `findSource` gives it for the set; Helm is none that acts by itself.
+ * @param source - as `findSource` gives it for the set; only Argo CD and Flux have such a command.
  * @internal
  */
 export function pauseCommand(

@@ -3,6 +3,7 @@ import { seenSince } from '../context';
 import { APP_CHECKS } from './APP_CHECKS';
 import { AppCase } from './AppCase';
 import { checkHealthy } from './checkHealthy';
+import { withCause } from './withCause';
 
 function findVerdict(item: AppCase): AppVerdict {
   for (const { check } of APP_CHECKS) {
@@ -16,7 +17,7 @@ function findVerdict(item: AppCase): AppVerdict {
 
 /** The one verdict on an app. It names invalid annotations, because it may rest on a wrong guess then. @internal */
 export function assessVerdict(item: AppCase): AppVerdict {
-  const verdict = findVerdict(item);
+  const verdict = withCause(item, findVerdict(item));
   const errors = item.context.set.app.annotationErrors;
   if (!errors) return verdict;
   return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };

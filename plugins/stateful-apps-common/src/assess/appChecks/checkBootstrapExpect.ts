@@ -1,5 +1,6 @@
 import { evidence, personStep } from '../checks';
 import { AppCheck } from './AppCheck';
+import { hasHadTime, outsideJoins, outsideServers, selfFact } from '../consul';
 
 /** Empty servers that wait for more than there will ever be. @internal */
 export const checkBootstrapExpect: AppCheck = {
@@ -8,6 +9,26 @@ export const checkBootstrapExpect: AppCheck = {
     const { replicas, name, namespace, app } = context.set;
     const expected = app.bootstrapExpect ?? 0;
     if (!consul?.empty || expected <= replicas) return undefined;
+    const outside = outsideServers(context, consul);
+    const joins = outsideJoins(context);
+    if (outside.length > 0 || joins.length > 0) {
+      if (!consul.views.every(view => hasHadTime(context, view)))
+        return undefined;
+      const found = consul.views.length + outside.length;
+      const [view] = consul.views;
+      const hosts =
+        joins.length > 0 ? ` (retry-join: ${joins.join(', ')})` : '';
+      return {
+        state: 'needs-person',
+        reason: 'BootstrapExpectUnmet',
+        sentence: `No cluster has formed. Consul waits for ${expected} servers and has found ${found}; this StatefulSet runs ${replicas}.`,
+        next: personStep(
+          `Check that the servers outside this StatefulSet${hosts} run, are reachable and have the same bootstrap-expect. If there are none, scale to ${expected}.`,
+          `kubectl -n ${namespace} logs ${view.slot.name}`,
+        ),
+        evidence: [selfFact(view, 'bootstrap-expect', expected)],
+      };
+    }
     return {
       state: 'needs-person',
       reason: 'BootstrapExpectUnmet',

@@ -1,22 +1,174 @@
 import { evidence, personStep } from '../checks';
-import { failsToForm } from '../consul';
-import { seenSince } from '../context';
+import {
+  ConsulFinding,
+  expectedVoters,
+  failsToForm,
+  findConflict,
+  hasHadTime,
+  isAlone,
+  JoinCause,
+  outsideJoins,
+  outsideServers,
+  selfFact,
+  ServerView,
+  whyAlone,
+} from '../consul';
+import { AssessContext, seenSince } from '../context';
+import { isReady } from '../identities';
 import { AppCheck } from './AppCheck';
 
-/** Empty servers that are all there, and do not find each other. @internal */
+function serversSeen({ probe }: ServerView): number {
+  const alive = probe.members?.filter(
+    it => it.role === 'server' && it.status === 'alive',
+  );
+  return alive?.length ?? 0;
+}
+
+function wrongExpect(
+  context: AssessContext,
+  consul: ConsulFinding,
+): JoinCause | undefined {
+  const { views } = consul;
+  if (!views.every(({ probe }) => probe.config && !probe.config.isReadReplica))
+    return undefined;
+  const expects = views.map(({ probe }) => probe.config?.bootstrapExpect);
+  const values = [...new Set(expects)].filter(it => it !== undefined);
+  const outside = outsideServers(context, consul);
+  const found = {
+    fix: `Set -bootstrap-expect=${expectedVoters(
+      context,
+      outside,
+    )} on every server.`,
+    evidence: views
+      .slice(0, 3)
+      .map((view, i) =>
+        selfFact(view, 'bootstrap-expect', expects[i] ?? 'not set'),
+      ),
+  };
+  if (values.length > 1) {
+    const sentence = `The servers disagree on bootstrap-expect (${values.join(
+      ', ',
+    )}).`;
+    return { sentence, ...found };
+  }
+  // Servers that are meant to join an existing cluster must not bootstrap their own.
+  const isAddition =
+    outside.length > 0 ||
+    (outsideJoins(context).length > 0 && views.every(isAlone));
+  if (
+    values.length > 0 ||
+    isAddition ||
+    views.length < context.inputs.pods.length
+  )
+    return undefined;
+  const seen =
+    views.length > 1 && views.every(it => serversSeen(it) >= views.length);
+  const sentence = seen
+    ? 'The servers see each other, but none has bootstrap-expect, so none starts an election.'
+    : 'No server has bootstrap-expect, so none starts an election.';
+  return { sentence, ...found };
+}
+
+/** With `OrderedReady`, a first pod that is ready only with a leader waits for pods that wait for it. */
+function blockedStart(
+  { set, slots, inputs }: AssessContext,
+  { views }: ConsulFinding,
+): JoinCause | undefined {
+  const next = slots.find(({ role, pod }) => role === 'replica' && !pod);
+  const blocker = views.find(({ slot }) => !isReady(slot.pod!))?.slot;
+  const expected = set.app.bootstrapExpect ?? 0;
+  if (set.podManagementPolicy !== 'OrderedReady' || !next || !blocker)
+    return undefined;
+  const readyBy = set.app.consul?.readyBy;
+  const keepsFailing = inputs.events.some(
+    ({ involved, message, count }) =>
+      involved.uid === blocker.pod?.uid &&
+      message.startsWith('Readiness probe failed') &&
+      count > 2,
+  );
+  if (views.length >= expected || !(readyBy || keepsFailing)) return undefined;
+  return {
+    sentence: `Consul waits for ${expected} servers, but ${
+      next.name
+    } is not created until ${
+      blocker.name
+    } is ready (OrderedReady), and the readiness probe ${
+      readyBy ? 'needs a leader' : 'keeps failing'
+    }.`,
+    fix: `Recreate the StatefulSet with podManagementPolicy: Parallel. Or use a readiness probe that passes without a leader, and then delete pod ${blocker.name}.`,
+    evidence: [
+      evidence(
+        `StatefulSet/${set.name}`,
+        'spec.podManagementPolicy',
+        'OrderedReady',
+      ),
+      evidence(`Pod/${blocker.name}`, 'readinessProbe', readyBy ?? 'fails'),
+    ],
+  };
+}
+
+function findCause(
+  context: AssessContext,
+  consul: ConsulFinding,
+): JoinCause | undefined {
+  const { views, empty } = consul;
+  if (!empty || !views.every(view => hasHadTime(context, view)))
+    return undefined;
+  // A server that runs and does not answer may be part of a cluster.
+  const running = context.slots.filter(({ pod }) => pod?.phase === 'Running');
+  if (views.length < running.length) return undefined;
+  const { replicas, app } = context.set;
+  const hasEnough = (app.bootstrapExpect ?? replicas) <= replicas;
+  const conflict = views
+    .map(view =>
+      findConflict(
+        view,
+        views.filter(it => it !== view),
+      ),
+    )
+    .find(Boolean);
+  // One server that finds the others brings them all together.
+  const apart =
+    hasEnough && views.length > 1 && views.every(isAlone)
+      ? views.map(it => whyAlone(context, it))
+      : [];
+  return (
+    conflict ??
+    wrongExpect(context, consul) ??
+    blockedStart(context, consul) ??
+    (apart.every(Boolean) ? apart.at(-1) : undefined)
+  );
+}
+
+/** Empty servers that do not form a cluster: at once if the cause is visible, else after minutes. @internal */
 export const checkFormed: AppCheck = {
   modes: ['NoLeader'],
   check({ context, consul }) {
-    if (!consul || !failsToForm(context, consul)) return undefined;
+    if (!consul) return undefined;
+    const cause = findCause(context, consul);
+    if (!cause && !failsToForm(context, consul)) return undefined;
     const { views } = consul;
-    return {
+    const verdict = {
       state: 'needs-person',
       reason: 'NoLeader',
       since: seenSince(context, ['Forming', 'NoLeader']),
+    } as const;
+    if (cause) {
+      return {
+        ...verdict,
+        sentence: `No cluster has formed. ${cause.sentence}`,
+        next: personStep(cause.fix),
+        evidence: cause.evidence,
+      };
+    }
+    return {
+      ...verdict,
       sentence:
         'No cluster has formed, though enough servers run: all of them are empty, and none leads.',
       next: personStep(
-        'Look at what retry-join names, and at the logs of the servers: mostly a wrong name, another gossip key or a network policy keeps them apart.',
+        views.length > 1 && views.every(it => serversSeen(it) >= views.length)
+          ? 'The servers see each other in gossip. Check their logs, and that they reach each other on the server RPC port (8300) with matching TLS settings.'
+          : 'Look at what retry-join names, and at the logs of the servers: mostly a wrong name, another gossip key or a network policy keeps them apart.',
         `kubectl -n ${context.set.namespace} logs ${views[0].slot.name}`,
       ),
       evidence: views

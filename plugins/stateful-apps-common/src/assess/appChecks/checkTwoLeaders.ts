@@ -8,10 +8,15 @@ export const checkTwoLeaders: AppCheck = {
     const claimants = consul?.leader.claimants ?? [];
     if (claimants.length < 2) return undefined;
     const names = claimants.map(view => view.slot.name).join(' and ');
+    const cause = claimants.every(
+      ({ probe }) => probe.config?.bootstrapExpect === 1,
+    )
+      ? ' Each has bootstrap-expect 1 or -bootstrap, which lets it form a cluster alone.'
+      : '';
     return {
       state: 'needs-person',
       reason: 'TwoLeaders',
-      sentence: `${names} both say that they lead: the cluster is split, and each part may take writes of its own.`,
+      sentence: `${names} both say that they lead: the cluster is split, and each part may take writes of its own.${cause}`,
       next: personStep(
         'Find out which of them has the data that count before you repair anything; what only the other one has is lost when they are joined.',
       ),

@@ -4,7 +4,7 @@ import { isLeaderless } from './isLeaderless';
 import { leaderSilence } from './leaderSilence';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
-import { TRAILING_LOGS } from './TRAILING_LOGS';
+import { trailingLogs } from './trailingLogs';
 
 /** By its own word, by the address at which the others look for it, or by what it lacks. */
 function isCutOff(
@@ -15,7 +15,8 @@ function isCutOff(
   if (entry.gossip.knownAt) return true;
   if (own && (isLeaderless(own) || leaderSilence(own))) return true;
   return (
-    leader !== undefined && entriesBehind(entry.nodeId, leader) > TRAILING_LOGS
+    leader !== undefined &&
+    entriesBehind(entry.nodeId, leader) > trailingLogs(leader)
   );
 }
 

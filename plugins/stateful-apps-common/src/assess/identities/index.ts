@@ -8,3 +8,4 @@ export * from './planRollout';
 export * from './podReason';
 export * from './podView';
 export * from './replacementView';
+export * from './updatesAtOnce';

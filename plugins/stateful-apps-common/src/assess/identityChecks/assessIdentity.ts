@@ -20,6 +20,10 @@ import { checkTerminating } from './checkTerminating';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
 import { withRollout } from './withRollout';
+import { checkJoin } from './checkJoin';
+import { checkProbeKills } from './checkProbeKills';
+import { checkSharedVolume } from './checkSharedVolume';
+import { withRejoinAge } from './withRejoinAge';
 
 /** From what makes all else unknown, over what keeps a pod from running, to what the app in it says. */
 const IDENTITY_CHECKS: readonly IdentityCheck[] = [
@@ -32,10 +36,13 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkLeftData,
   checkMissing,
   checkTerminating,
+  checkSharedVolume,
+  checkProbeKills,
   checkContainers,
   checkScheduled,
   checkMounts,
   checkStart,
+  checkJoin,
   checkPodReady,
   checkPage,
   checkMember,
@@ -43,8 +50,9 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
 
 /** The one verdict on an identity. @internal */
 export function assessIdentity(item: IdentityCase): IdentityVerdict {
-  const found = firstVerdict(IDENTITY_CHECKS, item);
-  if (!found) return checkHealthy(item);
+  const first = firstVerdict(IDENTITY_CHECKS, item);
+  if (!first) return checkHealthy(item);
+  const found = withRejoinAge(item, first);
   const { context, slot } = item;
   return {
     since: seenSince(context, [found.reason], slot.ordinal),

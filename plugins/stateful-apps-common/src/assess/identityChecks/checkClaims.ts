@@ -1,6 +1,6 @@
 import { personStep } from '../checks';
 import { isLive } from '../context';
-import { explainClaim } from '../volumes';
+import { explainClaim, namedClaims } from '../volumes';
 import { IdentityCheck } from './IdentityVerdict';
 
 /** What a person does about a claim, by why it is not bound. */
@@ -33,7 +33,10 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
       reason: explanation.reason,
       sentence: `Claim ${claim.name} is not bound: ${explanation.why}`,
       next: personStep(
-        REMEDIES.get(explanation.reason) ??
+        (namedClaims(context.set).includes(claim.name) &&
+        REMEDIES.has(explanation.reason)
+          ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
+          : REMEDIES.get(explanation.reason)) ??
           'Look at what provides the volumes.',
         `kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
       ),

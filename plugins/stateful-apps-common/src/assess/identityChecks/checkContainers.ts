@@ -56,11 +56,13 @@ const LOOP = 'CrashLoopBackOff';
 /** What a person looks for first; the runtime's own words are among the facts. */
 function detailsOf(
   mode: FailureMode,
-  { image, message, exitCode, lastTermination }: ContainerFacts,
+  { image, message, exitCode, lastTermination, reason }: ContainerFacts,
 ): string {
   const code = exitCode ?? lastTermination?.exitCode;
   switch (mode) {
     case LOOP:
+      if ([reason, lastTermination?.reason].includes('OOMKilled'))
+        return ', the last time because it ran out of memory (OOMKilled)';
       return code === undefined ? '' : `, the last time with exit code ${code}`;
     case 'ImagePullBackOff':
       return `: ${image}`;
@@ -82,7 +84,9 @@ function troubleOf(
   const last = context.inputs.previous?.identities.find(
     ({ ordinal }) => ordinal === slot.ordinal,
   );
-  if (last?.reason !== LOOP || container.restartCount === 0) return undefined;
+  const wasLooping =
+    last?.reason === LOOP || last?.reason === 'RejoinAgeExceeded';
+  if (!wasLooping || container.restartCount === 0) return undefined;
   const runs = timeSince(context, startedAt) ?? 0;
   return state === 'terminated' || runs < THRESHOLDS.stable ? LOOP : undefined;
 }

@@ -1,5 +1,5 @@
 import { evidence, nextStep, personStep } from '../checks';
-import { entriesBehind, TRAILING_LOGS } from '../consul';
+import { entriesBehind, trailingLogs } from '../consul';
 import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
@@ -14,7 +14,7 @@ export const checkLogBehind: IdentityCheck = item => {
   const told = consul?.views.find(({ slot: its }) => its === leader?.slot);
   if (!leader || !told) return undefined;
   const behind = entriesBehind(view.member?.nodeId, told);
-  if (behind <= TRAILING_LOGS || behind === -Infinity) return undefined;
+  if (behind <= trailingLogs(told) || behind === -Infinity) return undefined;
   const since = seenSince(context, [REASON], slot.ordinal);
   const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.notInRaft;
   return {

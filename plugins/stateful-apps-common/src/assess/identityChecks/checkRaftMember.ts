@@ -4,6 +4,7 @@ import {
   configurationFact,
   failsToForm,
   gossipFacts,
+  isReadReplica,
   leaderFacts,
 } from '../consul';
 import { isNamedAs } from '../consul/isNamedAs';
@@ -181,7 +182,8 @@ function conclude(
     const own = consul.views.filter(view => view.slot === slot);
     return { ...withoutLeader(item), evidence: leaderFacts(own) };
   }
-  if (member.voter !== false) return undefined;
+  if (member.voter !== false || isReadReplica(context, slot.ordinal))
+    return undefined;
   const fact = configurationFact(context, consul, `${slot.name}, no voter`);
   return { ...nonVoter(item, member), evidence: [fact] };
 }

@@ -4,6 +4,7 @@ import { AssessContext, IdentitySlot, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
+import { namedClaims } from '../volumes';
 
 const BRING_BACK =
   'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';
@@ -47,6 +48,19 @@ function isLeftOut(
   return leftOut?.includes(last?.from.nodeId ?? '') ?? false;
 }
 
+/** Deleting a PVC helps only if the StatefulSet recreates it, and is safe only if no other pod uses it. */
+function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
+  const { set } = context;
+  const remedy = isLeftOut(context, slot) ? LEFT_OUT : BRING_BACK;
+  const named = namedClaims(set).join(', ');
+  if (!named) return remedy;
+  const keep = `Do not delete PVC ${named}: the pod template names it, so other pods may use it and nothing recreates it.`;
+  if (set.claimTemplates.length > 0) return `${remedy} ${keep}`;
+  return remedy === LEFT_OUT
+    ? `Do not bring back the node of its volume: a repair has excluded the server that has its data there. Give the pod an empty volume. ${keep}`
+    : `Check that PVC ${named} exists and is bound, and that the node of its volume takes pods. ${keep}`;
+}
+
 /** A pod for which there is no node. @internal */
 export const checkScheduled: IdentityCheck = item => {
   const { context, slot } = item;
@@ -68,9 +82,7 @@ export const checkScheduled: IdentityCheck = item => {
     reason: condition.reason ?? 'Unschedulable',
     sentence: `${trouble}: ${firstSentence(message)}`,
     next: isStuck
-      ? personStep(
-          remedy === BRING_BACK && isLeftOut(context, slot) ? LEFT_OUT : remedy,
-        )
+      ? personStep(remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy)
       : nextStep(hope, condition.lastTransitionTime, THRESHOLDS.unschedulable),
     evidence: [
       evidence(

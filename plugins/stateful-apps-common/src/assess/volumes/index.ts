@@ -7,3 +7,4 @@ export * from './isPinnedTo';
 export * from './leftoverClaims';
 export * from './locateData';
 export * from './volumeViews';
+export * from './sharedVolumes';

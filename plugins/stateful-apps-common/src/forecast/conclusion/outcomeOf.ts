@@ -19,7 +19,7 @@ export function outcomeOf(course: Course): ForecastOutcome {
   const { marks, raft, replicas, steps, subject } = course;
   if (steps.length === 0) return 'unaffected';
   if (marks.has('emptied')) return 'data-lost';
-  if (course.isConsul && replicas > 0) {
+  if (course.isConsul && replicas + subject.outside.length > 0) {
     if (!raft) return 'unknown';
     if (quorumOf(raft).lost) return 'quorum-lost';
     if (!hasQuorum(raft)) return 'unknown';

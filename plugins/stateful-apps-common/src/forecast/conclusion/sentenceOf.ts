@@ -81,7 +81,7 @@ function consulSentences(course: Course, outcome: ForecastOutcome): string[] {
     case 'blocked':
       return [...writesOf(course), ...counted];
     case 'reduced':
-      return course.replicas === 0
+      return course.replicas + course.subject.outside.length === 0
         ? ['Nothing runs any more; the data stay in the claims.']
         : [...writesOf(course), ...absentees(course), ...counted];
     case 'at-risk':

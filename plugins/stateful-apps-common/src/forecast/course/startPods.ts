@@ -1,6 +1,5 @@
 import { IdentityView } from '../../model';
 import { keepsData } from '../facts';
-import { nameAll } from '../nameAll';
 import { advance, hasNoData, hasQuorum, quorumOf, startServers } from '../raft';
 import { staysAway } from '../staysAway';
 import { TYPICAL } from '../TYPICAL';
@@ -8,6 +7,8 @@ import { bootstrap } from './bootstrap';
 import { Course } from './Course';
 import { describeStart } from './describeStart';
 import { placePods } from './placePods';
+import { lostOnDisk } from '../lostOnDisk';
+import { isReadReplica } from '../../assess/consul';
 
 const [START] = TYPICAL.start;
 
@@ -38,7 +39,7 @@ function lostWithOldPods(
   keep: boolean,
 ): string[] {
   if (keep) return [];
-  if (!isConsul) return [`What ${nameAll(names)} had on disk.`];
+  if (!isConsul) return [lostOnDisk(names)];
   if (!raft || hasNoData(raft)) return [];
   const { aliveVoters, needed } = quorumOf(raft).view;
   // A write is acknowledged by a majority, which may have been these alone.
@@ -83,7 +84,10 @@ function startTogether(course: Course, sorted: readonly number[]): void {
   if (started.length > 0) {
     const keep = haveData(course, started);
     const names = started.map(ordinal => course.nameOf(ordinal));
-    if (course.raft) course.raft = startServers(course.raft, started, keep);
+    const voting = started.filter(
+      it => !isReadReplica(course.subject.context, it),
+    );
+    if (course.raft) course.raft = startServers(course.raft, voting, keep);
     if (!keep && !course.isConsul) course.marks.add('emptied');
     course.tell(
       {

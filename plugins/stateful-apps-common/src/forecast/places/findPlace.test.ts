@@ -114,7 +114,7 @@ describe('the place of the next pod', () => {
       expect(forecast(inputs, lose(1)).outcome).toBe('interrupted');
       const result = forecast(inputs, drain('node-2'));
       expect(result.outcome).toBe('data-lost');
-      expect(result.sentence).toBe('What web-1 had on disk.');
+      expect(result.sentence).toBe('The data that web-1 had on disk is lost.');
     });
   });
 });

@@ -3,6 +3,7 @@ import { keepsData } from '../facts';
 import { nameAll } from '../nameAll';
 import { hasNoData } from '../raft';
 import { podsOn } from './podsOn';
+import { lostOnDisk } from '../lostOnDisk';
 
 /** What would be gone with the machine: for Consul only what no other server has. */
 function lostWithNode(course: Course, ordinals: readonly number[]): string[] {
@@ -17,11 +18,7 @@ function lostWithNode(course: Course, ordinals: readonly number[]): string[] {
   course.marks.add('emptied');
   return isConsul
     ? ['All that Consul held: keys, services, sessions, tokens.']
-    : [
-        `What ${nameAll(
-          emptied.map(each => course.nameOf(each)),
-        )} had on disk.`,
-      ];
+    : [lostOnDisk(emptied.map(each => course.nameOf(each)))];
 }
 
 /** A machine is gone for good. Its pods are not replaced before somebody says so. @internal */

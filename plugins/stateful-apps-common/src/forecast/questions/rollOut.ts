@@ -3,6 +3,7 @@ import { advance } from '../raft';
 import { Course, endPods, settle, startPods } from '../course';
 import { nameAll } from '../nameAll';
 import { heldUpBy } from './heldUpBy';
+import { updatesAtOnce } from '../../assess/identities';
 
 function hold(
   course: Course,
@@ -31,18 +32,22 @@ function notReady({ set }: Course, ordinal: number): ForecastBlocker {
   };
 }
 
-/** Servers are replaced one by one: each that is ready lets the next one go, whether it votes or not (consul-k8s#1929). */
+/** Servers are replaced `maxUnavailable` at a time: each that is ready lets the next one go, whether it votes or not (consul-k8s#1929). */
 function replaceServers(course: Course, ordinals: readonly number[]): void {
-  course.remedy =
-    'With minReadySeconds: 60 each server votes before the next one goes.';
-  for (const [index, ordinal] of ordinals.entries()) {
-    endPods(course, [ordinal], 'deleted');
-    startPods(course, [ordinal]);
-    const blocker =
-      course.waiting.get(ordinal) ??
-      (course.pods.has(ordinal) ? undefined : notReady(course, ordinal));
-    if (blocker) {
-      hold(course, ordinals.slice(index + 1), blocker);
+  const atOnce = updatesAtOnce(course.set);
+  course.remedy = `With ${
+    atOnce > 1 ? 'maxUnavailable: 1 and ' : ''
+  }minReadySeconds: 60 each server votes before the next one goes.`;
+  for (let index = 0; index < ordinals.length; index += atOnce) {
+    const batch = ordinals.slice(index, index + atOnce);
+    endPods(course, batch, 'deleted');
+    startPods(course, batch);
+    const stuck = batch.findLast(
+      it => course.waiting.has(it) || !course.pods.has(it),
+    );
+    if (stuck !== undefined) {
+      const blocker = course.waiting.get(stuck) ?? notReady(course, stuck);
+      hold(course, ordinals.slice(index + atOnce), blocker);
       return;
     }
     if (course.raft) {
@@ -75,11 +80,13 @@ export function rollOut(course: Course): void {
   if (course.isConsul) replaceServers(course, moving);
   else if (moving.length > 0) {
     const names = nameAll(moving.map(ordinal => course.nameOf(ordinal)));
+    const atOnce = updatesAtOnce(set);
+    const pace =
+      atOnce > 1
+        ? `${atOnce} at a time (maxUnavailable)`
+        : 'one after the other';
     course.marks.add('stopped');
-    course.tell(
-      { sentence: `${names} are replaced, one after the other.` },
-      moving,
-    );
+    course.tell({ sentence: `${names} are replaced, ${pace}.` }, moving);
     startPods(course, moving);
   }
   hold(

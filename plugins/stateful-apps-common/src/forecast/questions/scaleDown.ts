@@ -3,13 +3,40 @@ import { keepsData } from '../facts';
 import { agree } from '../agree';
 import { nameAll } from '../nameAll';
 import { heldUpBy } from './heldUpBy';
+import { lostOnDisk } from '../lostOnDisk';
+import { StatefulSetFacts } from '../../model';
+
+/** The PVCs that Kubernetes deletes when these replicas are removed. @internal */
+export function claimsDeletedByScaling(
+  { name, claimRetention, claimTemplates }: StatefulSetFacts,
+  ordinals: readonly number[],
+): string[] {
+  if (claimRetention.whenScaled !== 'Delete') return [];
+  return ordinals.flatMap(ordinal =>
+    claimTemplates.map(it => `${it.name}-${name}-${ordinal}`),
+  );
+}
 
 /** What becomes of the data of pods that are not made again. */
 function tellData(course: Course, ordinals: number[], replicas: number): void {
   const { set, isConsul } = course;
+  const hasOtherCopy = isConsul && replicas + course.subject.outside.length > 0;
+  const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
+  if (claims.length > 0) {
+    const pvcs = `${agree(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;
+    if (!hasOtherCopy) course.marks.add('emptied');
+    course.tell(
+      {
+        sentence: `Kubernetes deletes ${pvcs}, because persistentVolumeClaimRetentionPolicy.whenScaled is Delete.`,
+        lost: [`The data on ${pvcs} is deleted.`],
+      },
+      ordinals,
+    );
+    return;
+  }
   const gone = ordinals.filter(ordinal => {
     const view = course.identity(ordinal)!;
-    if (set.claimRetention.whenScaled === 'Delete') return true;
+
     const why = `It is not known whether the data of ${view.name} outlive its pod.`;
     return !course.assume(keepsData(set, view, 'pod'), why);
   });
@@ -22,7 +49,7 @@ function tellData(course: Course, ordinals: number[], replicas: number): void {
       },
       ordinals,
     );
-  } else if (!isConsul || replicas === 0) {
+  } else if (!hasOtherCopy) {
     course.marks.add('emptied');
     course.tell(
       {
@@ -35,7 +62,7 @@ function tellData(course: Course, ordinals: number[], replicas: number): void {
           'pod',
           'pods',
         )}.`,
-        lost: [`What ${nameAll(names)} had on disk.`],
+        lost: [lostOnDisk(names)],
       },
       gone,
     );

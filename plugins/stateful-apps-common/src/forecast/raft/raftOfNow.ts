@@ -1,4 +1,4 @@
-import { ConsulFinding } from '../../assess/consul';
+import { ConsulFinding, isReadReplica } from '../../assess/consul';
 import { isNamedAs } from '../../assess/consul/isNamedAs';
 import { TYPICAL } from '../TYPICAL';
 import { keepsData } from '../facts';
@@ -57,7 +57,10 @@ export function raftOfNow(subject: ForecastCase): Raft | undefined {
   const voting = new Set(voters.map(({ ordinal }) => ordinal));
   const comes = [...identities.values()].filter(
     ({ ordinal, role, state }) =>
-      role === 'replica' && state === 'healing' && !voting.has(ordinal),
+      role === 'replica' &&
+      state === 'healing' &&
+      !voting.has(ordinal) &&
+      !isReadReplica(context, ordinal),
   );
   const joining = comes.map(({ ordinal, member }): RaftServer => {
     const votesAt = member?.raft === 'follower' ? VOTE : REJOIN;

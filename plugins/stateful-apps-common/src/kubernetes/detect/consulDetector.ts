@@ -13,6 +13,7 @@ import {
 import { hclFlag, readHcl } from './readHcl';
 import { TemplateContainer } from './TemplateContainer';
 import { unreadPlaces } from './unreadPlaces';
+import { wrongPortProbes } from './wrongPortProbes';
 
 /** Flags that only a server is given. */
 const SERVER_FLAGS = ['bootstrap-expect', 'bootstrap', 'dev'];
@@ -144,6 +145,7 @@ export function readConsulApp(
     ...(bootstrapExpect !== undefined && { bootstrapExpect }),
     consul: {
       ...consulTraits({ container, containers, flags, config, unread }),
+      ...wrongPortProbes(container, [endpoint.port, endpoint.tls?.port]),
       ...(roleOf(container) !== 'server' && { mayBeClient: true as const }),
       ...(isOfficialImage(container) && { isOfficialImage: true as const }),
     },

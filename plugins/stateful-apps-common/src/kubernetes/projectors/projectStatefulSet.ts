@@ -17,6 +17,7 @@ import { projectMounts } from './projectMounts';
 import { projectSeparation } from './projectSeparation';
 import { projectSelector } from './projectSelector';
 import { projectVolumes } from './projectVolumes';
+import { projectOwner } from './projectOwner';
 
 const ANNOTATION_PREFIXES = [
   'stateful-apps.io/',
@@ -84,6 +85,9 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
   const updateStrategy = asRecord(spec.updateStrategy);
   const templateLabels = projectLabels(asRecord(template?.metadata)?.labels);
   const initVolumes = projectInitVolumes(podSpec);
+  const owner = projectOwner(meta.metadata);
+  const limit = asRecord(updateStrategy?.rollingUpdate)?.maxUnavailable;
+  const maxUnavailable = asInteger(limit)?.toString() ?? asName(limit, 8);
   return {
     ...meta.facts,
     generation: asCount(meta.metadata.generation),
@@ -97,6 +101,8 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
     updateStrategy:
       updateStrategy?.type === 'OnDelete' ? 'OnDelete' : 'RollingUpdate',
     partition: asCount(asRecord(updateStrategy?.rollingUpdate)?.partition),
+    ...(maxUnavailable && { maxUnavailable }),
+    ...(owner && { owner }),
     minReadySeconds: asCount(spec.minReadySeconds),
     ...selector,
     templateLabels,

@@ -31,6 +31,10 @@ export function pausedSource(
   const say = sayOnSet(set, ANNOTATION_SOURCE_PAUSED, words);
   return {
     ...(counts && { saidBy: who }),
-    command: `${pauseCommand(set, source)} && ${say}`,
+    // No command pauses every operator, and an inferred Application may not exist.
+    command:
+      source.tool === 'Operator' || source.isInferred
+        ? say
+        : `${pauseCommand(set, source)} && ${say}`,
   };
 }

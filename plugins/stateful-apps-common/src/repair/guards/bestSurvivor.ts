@@ -4,6 +4,7 @@ import { RepairFacts } from '../facts';
 import { Guard } from './Guard';
 import { leftOutBefore } from './leftOutBefore';
 import { showSet } from './showSet';
+import { isReadReplica } from '../../assess/consul';
 
 /** Before it, `peers.json` has addresses and no ids. */
 const RAFT_PROTOCOL = 3;
@@ -51,6 +52,13 @@ export const bestSurvivor: Guard = {
         outcome: 'fail',
         sentence:
           'No server that is left has data. Restore a backup into the cluster that forms anew.',
+        ...found,
+      };
+    }
+    if (isReadReplica(context, best.ordinal)) {
+      return {
+        outcome: 'fail',
+        sentence: `${best.name} has the newest data and is a read replica, which cannot become the leader. Follow Consul’s guide for a lost quorum.`,
         ...found,
       };
     }

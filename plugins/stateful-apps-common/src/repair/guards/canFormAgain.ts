@@ -5,6 +5,7 @@ import { changedTemplate } from './changedTemplate';
 import { Guard } from './Guard';
 import { showSet } from './showSet';
 import { whyAway } from './whyAway';
+import { outsideJoins } from '../../assess/consul';
 
 /** Asked only where the survivors' data go with their containers. @internal */
 export const canFormAgain: Guard = {
@@ -91,6 +92,11 @@ export const canFormAgain: Guard = {
       return refuse(
         'Consul is joined with other datacenters, and what they share would not fit a new cluster. Follow Consul’s guide for a lost quorum.',
         `${members} -wan`,
+      );
+    }
+    if (bootstrapExpect > replicas && outsideJoins(context).length > 0) {
+      return refuse(
+        `Consul waits for ${bootstrapExpect} servers, and retry-join names servers outside this StatefulSet. A rebuild covers only one StatefulSet: follow Consul’s guide for a lost quorum.`,
       );
     }
     if (bootstrapExpect !== replicas) {

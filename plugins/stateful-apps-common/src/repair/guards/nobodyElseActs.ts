@@ -1,13 +1,18 @@
 import { evidence } from '../../assess/checks';
-import { describeSource } from '../../advise/source';
+import { describeSource, findSource, pauseCommand } from '../../advise/source';
 import { isTakenIn } from '../../assess/identities/isTakenIn';
-import { GuardResult, StatefulSetFacts } from '../../model';
+import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
 import { RepairFacts } from '../facts';
 import { pausedSource } from '../facts/pausedSource';
 import { cordonedSurvivor } from './cordonedSurvivor';
 import { Guard } from './Guard';
 import { holdRollout } from './holdRollout';
 import { showSet } from './showSet';
+import {
+  LABEL_INSTANCE,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+} from '../../create/marks';
 
 /** Without Consul and its survivors for a small repair: the forecast knows what its pods can bear. */
 type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &
@@ -21,6 +26,34 @@ function afterwards({ partition }: StatefulSetFacts): string {
   return partition > 0
     ? ` Partition ${partition} holds roll-outs back. If it was raised for this repair, set it back to what it was before, once all is well, and the template too.`
     : '';
+}
+
+function whyNotPaused(set: StatefulSetFacts, source: AdviceSource): string {
+  const tool = describeSource(source);
+  if (source.tool === 'Operator') {
+    return `The StatefulSet is controlled by ${tool}, whose operator can revert changes. Make the change in ${tool}. Or pause the operator first, and confirm that with the command.`;
+  }
+  return source.isInferred
+    ? `The label ${LABEL_INSTANCE} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pauseCommand(
+        set,
+        source,
+      )}". Then confirm with the command.`
+    : `${tool} puts back what its source says. Pause it and say so by the command, or repair from there.`;
+}
+
+/** A missing marker does not prove that nothing manages the StatefulSet. */
+function markersOf(set: StatefulSetFacts): string {
+  const source = findSource(set)?.source;
+  if (source?.tool === 'Helm')
+    return `${describeSource(
+      source,
+    )} changes the StatefulSet only when it is upgraded`;
+  if (source)
+    return `this operation does not conflict with ${describeSource(source)}`;
+  return set.labels[LABEL_INSTANCE] &&
+    set.labels[LABEL_MANAGED_BY] !== MANAGED_BY
+    ? `no marker of an operator or of Flux was found. Argo CD may track the StatefulSet by its label ${LABEL_INSTANCE}`
+    : 'no marker of an operator, Argo CD or Flux was found';
 }
 
 /** @internal */
@@ -52,8 +85,8 @@ export const nobodyElseActs = {
     const paused = active && pausedSource(context, active);
     if (active && paused && !paused.saidBy) {
       return {
-        outcome: 'fail',
-        sentence: `${tool} puts back what its source says. Pause it and say so by the command, or repair from there.`,
+        outcome: active.isInferred ? 'unknown' : 'fail',
+        sentence: whyNotPaused(context.set, active),
         evidence: [
           evidence(object, 'managed by', `${active.tool} ${active.name}`),
         ],
@@ -86,7 +119,7 @@ export const nobodyElseActs = {
     if (cordoned) return cordoned;
     const others = paused
       ? `${tool} is paused by the word of ${paused.saidBy}`
-      : 'no tool puts back the objects';
+      : markersOf(context.set);
     const letGo = consul ? afterwards(context.set) : '';
     return {
       outcome: 'pass',

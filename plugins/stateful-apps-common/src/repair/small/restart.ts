@@ -65,7 +65,8 @@ export function restart(subject: SmallCase): SmallAnswer {
   if (view.kind === 'consul') return restartServers(subject);
   return {
     guards: [
-      nobodyActs(subject),
+      // GitOps tools ignore the restart annotation; an operator may remove it.
+      nobodyActs(subject, context.set.owner ? 'set' : 'pods'),
       forecastAllows(subject, { type: 'roll-out' }),
     ],
     why: 'Each pod is replaced by another one of the same name, with its claims.',

@@ -4,6 +4,8 @@ import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
 import { awaitWhole, changeSet, handOver, warnOfElection } from './steps';
+import { sharedDataVolume } from '../../assess/volumes';
+import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
 
 /** Another number of replicas. @internal */
 export function scale(subject: SmallCase, replicas: number): SmallAnswer {
@@ -15,7 +17,20 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
   if (view.kind === 'consul' && replicas === 0) {
     return refuse(
       'QuorumKept',
-      'Without a server there is no quorum. Delete the app if it is not needed any more.',
+      subject.outside.length > 0
+        ? `The Consul cluster also has servers outside this StatefulSet (${subject.outside
+            .map(it => it.name)
+            .join(
+              ', ',
+            )}). Removing all of its servers is not supported: add their replacements first, and run consul leave on each.`
+        : 'Without a server there is no quorum. Delete the app if it is not needed any more.',
+    );
+  }
+  const shared = sharedDataVolume(context)?.claimName;
+  if (shared && replicas > Math.max(before, 1)) {
+    return refuse(
+      'Applies',
+      `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
     );
   }
   const question = { type: 'scale', replicas } as const;
@@ -26,10 +41,16 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
   const lost = runQuestion(subject, question, false).steps.flatMap(
     step => step.lost,
   );
+  const deletesClaims = claimsDeletedByScaling(context.set, leaving).length > 0;
+  const hasOtherCopy = deletesClaims && view.quorum?.leader !== undefined;
   const loss: LossStatement | undefined =
     lost.length > 0
       ? {
-          sentence: lost.join(' '),
+          sentence: [
+            ...lost,
+            ...(hasOtherCopy ? ['The remaining servers have a copy.'] : []),
+          ].join(' '),
+          ...(hasOtherCopy && { hasOtherCopy }),
           atLeast: 0,
           replicas: leaving.map(ordinal => `${name}-${ordinal}`),
         }
@@ -46,23 +67,27 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
     ),
     ...(loss && { loss }),
     untouched: [
-      isLess
-        ? 'the claims of the pods that go, for when there are as many again'
-        : 'the pods that are there',
+      (deletesClaims && 'the remaining pods and their PVCs') ||
+        (isLess
+          ? 'the claims of the pods that go, for when there are as many again'
+          : 'the pods that are there'),
     ],
     steps: () => [
       ...handOver(subject, leaving),
-      changeSet(
-        subject,
-        { replicas },
-        {
-          sentence: `Scale ${name} to ${replicas}.`,
-          command: `scale statefulset/${name} --replicas=${replicas}`,
-          expects: isLess
-            ? 'The pods with the highest ordinals end.'
-            : 'More pods are made.',
-        },
-      ),
+      {
+        ...changeSet(
+          subject,
+          { replicas },
+          {
+            sentence: `Scale ${name} to ${replicas}.`,
+            command: `scale statefulset/${name} --replicas=${replicas}`,
+            expects: isLess
+              ? 'The pods with the highest ordinals end.'
+              : 'More pods are made.',
+          },
+        ),
+        ...(deletesClaims && { isPointOfNoReturn: true }),
+      },
       awaitWhole(subject, { replicas }),
     ],
   };

@@ -1,4 +1,4 @@
-import { entriesBehind, ServerView, TRAILING_LOGS } from '../../consul';
+import { entriesBehind, ServerView, trailingLogs } from '../../consul';
 import { DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';
 
@@ -22,14 +22,16 @@ export const logBehind: DifferenceCheck = ({ views, reference }) => {
   if (!reference) return [];
   return views.flatMap(view => {
     const behind = lacks(view, reference);
-    if (behind <= TRAILING_LOGS || isEmpty(view)) return [];
+    if (behind <= trailingLogs(reference) || isEmpty(view)) return [];
     return [
       {
         reason: 'LogBehind',
         servers: [view.slot.ordinal],
         fields: ['log'],
         sentence: `${view.slot.name} is ${behind} entries behind ${reference.slot.name}.`,
-        explanation: `Up to ${TRAILING_LOGS} are usual while there is much to write. More than that and Consul does not call the server healthy.`,
+        explanation: `Up to ${trailingLogs(
+          reference,
+        )} are usual while there is much to write. More than that and Consul does not call the server healthy.`,
       },
     ];
   });

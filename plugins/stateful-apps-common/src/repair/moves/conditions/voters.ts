@@ -1,4 +1,9 @@
-import { assessConsul } from '../../../assess/consul';
+import {
+  assessConsul,
+  expectedVoters,
+  isReadReplica,
+  outsideServers,
+} from '../../../assess/consul';
 import { createContext } from '../../../assess/context';
 import { ConsulProbe } from '../../../model';
 import { Condition } from './Condition';
@@ -35,8 +40,17 @@ export const voters: Condition = {
   limitMs: 10 * 60_000,
   check(inputs, run) {
     const context = createContext(inputs);
-    const { views, leader: found } = assessConsul(context);
-    const leading = views.find(({ slot }) => slot === found.entry?.slot);
+    const consul = assessConsul(context);
+    const { views, leader: found } = consul;
+    // After a quorum repair, a voter outside the StatefulSet is one that was to be excluded.
+    const outside =
+      run.request.repair === 'quorum'
+        ? []
+        : outsideServers(context, consul).filter(it => it.isAlive);
+    // Followers forward the queries to a leader that runs outside the StatefulSet.
+    const leading = outside.some(it => it.nodeId === found.entry?.nodeId)
+      ? views.find(view => view.probe.leader && view.probe.autopilot)
+      : views.find(({ slot }) => slot === found.entry?.slot);
     if (!leading || found.claimants.length > 1) {
       return { isMet: false, sentence: 'There is not one leader.' };
     }
@@ -50,17 +64,24 @@ export const voters: Condition = {
     if (without) return without;
     const missing = context.slots.filter(slot => {
       const nodeId = views.find(view => view.slot === slot)?.probe.nodeId;
-      return slot.role === 'replica' && !(nodeId && voting.has(nodeId));
+      const isIn = isReadReplica(context, slot.ordinal)
+        ? probe.raftServers?.some(server => server.nodeId === nodeId)
+        : nodeId && voting.has(nodeId);
+      return slot.role === 'replica' && !isIn;
     });
     if (missing.length > 0) {
       const names = missing.map(({ name }) => name).join(' and ');
       return { isMet: false, sentence: `Not a voter yet: ${names}.` };
     }
-    const { replicas } = context.set;
+    const replicas = expectedVoters(context, outside);
     if (voting.size !== replicas) {
       return {
         isMet: false,
-        sentence: `${voting.size} servers vote, and the set has ${replicas}.`,
+        sentence: `${voting.size} servers vote, and ${
+          replicas === context.set.replicas
+            ? 'the set has'
+            : 'the cluster should have'
+        } ${replicas}.`,
       };
     }
     if (!probe.autopilot?.healthy) {

@@ -1,6 +1,7 @@
 import { RepairStep } from '../../../model';
 import { execIn } from '../../../shell';
 import { SmallCase } from '../SmallCase';
+import { expectedVoters } from '../../../assess/consul';
 
 /**
  * Waits until the app is as it is wanted: Consul's servers all vote and have
@@ -10,9 +11,13 @@ import { SmallCase } from '../SmallCase';
  * @internal
  */
 export function awaitWhole(
-  { context: { set }, view }: SmallCase,
-  { replicas = set.replicas, pod = `${set.name}-${set.startOrdinal}` } = {},
+  { context, view, outside }: SmallCase,
+  options: { replicas?: number; pod?: string } = {},
 ): RepairStep {
+  const { set } = context;
+  const { replicas = set.replicas, pod = `${set.name}-${set.startOrdinal}` } =
+    options;
+  const voters = expectedVoters(context, outside, replicas);
   const kubectl = `kubectl -n ${set.namespace}`;
   const isConsul = view.kind === 'consul';
   const watch =
@@ -28,12 +33,12 @@ export function awaitWhole(
       watch,
       ...(isConsul
         ? [
-            `until [ "$(${peers} | grep -c ' true ')" -eq ${replicas} ]; do sleep 2; done`,
+            `until [ "$(${peers} | grep -c ' true ')" -eq ${voters} ]; do sleep 2; done`,
           ]
         : []),
     ],
     expects: isConsul
-      ? `${replicas} servers vote. A new one votes some 10 s after it has caught up.`
+      ? `${voters} servers vote. A new one votes some 10 s after it has caught up.`
       : `${replicas} of ${replicas} pods are ready.`,
     action: { type: 'await', until: isConsul ? 'voters' : 'ready' },
   };

@@ -1,6 +1,6 @@
 import {
   canTransferLeadership,
-  TRAILING_LOGS,
+  trailingLogs,
   whyNoTransfer,
 } from '../../../assess/consul';
 import { RepairStep } from '../../../model';
@@ -19,12 +19,15 @@ function findSuccessor(
     ([{ slot, raft }, alive]) =>
       slot && raft && alive ? [{ ...slot, ...raft }] : [],
   );
+  const allowed = trailingLogs(
+    consul?.views.find(({ slot }) => slot.ordinal === leader.ordinal),
+  );
   const own = voters.find(({ nodeId }) => nodeId === leader.nodeId);
   return voters
     .filter(
       ({ ordinal, lastIndex = Infinity }) =>
         !leaving.includes(ordinal) &&
-        lastIndex + TRAILING_LOGS >= (own?.lastIndex ?? 0),
+        lastIndex + allowed >= (own?.lastIndex ?? 0),
     )
     .sort((a, b) => a.ordinal - b.ordinal)[0];
 }

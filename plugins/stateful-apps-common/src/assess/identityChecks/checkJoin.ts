@@ -1,0 +1,62 @@
+import { StatefulSetFacts } from '../../model';
+import { execIn, quote } from '../../shell';
+import { personStep } from '../checks';
+import {
+  advertisedHost,
+  findConflict,
+  hasHadTime,
+  isAlone,
+  ServerView,
+  whyAlone,
+} from '../consul';
+import { IdentityCheck } from './IdentityVerdict';
+
+function gossipAddress(view: ServerView): string | undefined {
+  const host = advertisedHost(view);
+  const { members, nodeId } = view.probe;
+  const port = members?.find(it => it.nodeId === nodeId)?.port || 8301;
+  return host && (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`);
+}
+
+/** The `consul` command uses port 8500 unless it is told otherwise. */
+function joinArguments({ app }: StatefulSetFacts, address: string): string {
+  const { scheme, port = 8500 } = app.endpoint ?? {};
+  const api =
+    scheme === 'http' && port !== 8500 ? `-http-addr=127.0.0.1:${port} ` : '';
+  return `${api}${quote(address)}`;
+}
+
+/** A server that stays outside a running cluster because of its settings. @internal */
+export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
+  const own = consul?.views.find(view => view.slot === slot);
+  if (!consul || !own || own.probe.leader || own.probe.isClient)
+    return undefined;
+  const joined = consul.views.filter(({ probe }) => probe.leader);
+  if (joined.length === 0 || consul.quorumLost || !hasHadTime(context, own))
+    return undefined;
+  // A server that a repair has excluded must not be brought back.
+  if (context.inputs.leftOut?.includes(own.probe.nodeId ?? ''))
+    return undefined;
+  const cause =
+    findConflict(own, joined) ??
+    (isAlone(own) ? whyAlone(context, own) : undefined);
+  if (!cause) return undefined;
+  const address = cause.canJoinByHand && gossipAddress(joined[0]);
+  return {
+    state: 'needs-person',
+    mode: 'MemberFailed',
+    reason: 'JoinMisconfigured',
+    sentence: `Its server cannot join the cluster. ${cause.sentence}`,
+    next: address
+      ? personStep(
+          `Run consul join to add it now. Then prevent a repeat: ${cause.fix}`,
+          execIn(
+            context.set,
+            slot.name,
+            `consul join ${joinArguments(context.set, address)}`,
+          ),
+        )
+      : personStep(cause.fix),
+    evidence: cause.evidence,
+  };
+};
