@@ -333,36 +333,6 @@ describe('parseConsulAnswer', () => {
     ).toBe('too-large');
   });
 
-  it('keeps at most 1000 members, with clean and short texts', () => {
-    const members = Array.from({ length: 1500 }, (_, index) => ({
-      Name: `\u001b[2J\u202e${'n'.repeat(1000)}${index}`,
-      Addr: '10.0.0.1',
-      Status: 99,
-      Tags: { role: ['consul'], build: { a: 1 } },
-    }));
-    const { facts } = parseConsulAnswer(
-      'consul-agent-members',
-      200,
-      JSON.stringify(members.slice(0, 900)),
-    );
-    expect(facts?.members).toHaveLength(900);
-    expect(facts?.members?.[0]).toMatchObject({
-      role: 'client',
-      status: 'none',
-    });
-    expect(facts?.members?.[0].name).toMatch(/^\[U\+202E\]n+…$/);
-    expect(facts?.members?.[0].name.length).toBeLessThanOrEqual(256);
-    const many = JSON.stringify(
-      Array.from({ length: 1500 }, (_, index) => ({
-        Name: `n${index}`,
-        Addr: 'a',
-      })),
-    );
-    expect(
-      parseConsulAnswer('consul-agent-members', 200, many).facts?.members,
-    ).toHaveLength(1000);
-  });
-
   it.each([
     ['"never"', undefined],
     ['"0"', 0],

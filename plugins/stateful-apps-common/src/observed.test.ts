@@ -1,16 +1,16 @@
-import { FixtureName, loadFixture } from '../__fixtures__';
-import { advise } from '../advise';
-import { detectApp, projectObject, resolveNodeAffinity } from '../kubernetes';
-import { projectMounts } from '../kubernetes/projectors/projectMounts';
-import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from '../model';
-import { planRepair } from '../repair';
-import { gatherRepairFacts } from '../repair/facts';
-import { replacePods } from './__testUtils__/replacePods';
-import { assessApp } from './assessApp';
-import { completedSet } from './completedSet';
-import { nextHistory } from './history';
-import { sentView, wholeView } from './sentView';
-import { summarizeApp } from './summarizeApp';
+import { FixtureName, loadFixture } from './__fixtures__';
+import { advise } from './advise';
+import { detectApp, projectObject, resolveNodeAffinity } from './kubernetes';
+import { projectMounts } from './kubernetes/projectors/projectMounts';
+import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
+import { planRepair } from './repair';
+import { gatherRepairFacts } from './repair/facts';
+import { replacePods } from './assess/__testUtils__/replacePods';
+import { assessApp } from './assess/assessApp';
+import { completedSet } from './assess/completedSet';
+import { nextHistory } from './assess/history';
+import { sentView, wholeView } from './assess/sentView';
+import { summarizeApp } from './assess/summarizeApp';
 
 // Constructed cases: each is a recording with another template or other answers.
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { advise } from '../advise';
-import { AppInputs, MemberProbe } from '../model';
-import { assessApp } from './assessApp';
-import { completedSet } from './completedSet';
-import { summarizeApp } from './summarizeApp';
+import { advise } from './advise';
+import { AppInputs, MemberProbe } from './model';
+import { assessApp } from './assess/assessApp';
+import { completedSet } from './assess/completedSet';
+import { summarizeApp } from './assess/summarizeApp';
 
 /** Recorded on a real cluster with Consul 1.14.11; see the README of the fixtures. */
 function recorded(name: string): AppInputs {
-  const file = join(__dirname, '../__fixtures__/observed', `${name}.json`);
+  const file = join(__dirname, '__fixtures__/observed', `${name}.json`);
   const inputs = JSON.parse(readFileSync(file, 'utf8'));
   const probes: MemberProbe[] = inputs.probes;
   return { ...inputs, probes: new Map(probes.map(it => [it.podUid, it])) };
