@@ -8,6 +8,8 @@ const SETTING = 'statefulApps.clusters[].consul';
 const UNKNOWN_TOKEN = /ACL not found|token does not exist/i;
 /** What it says of one that it knows. */
 const WEAK_TOKEN = /token with AccessorID/i;
+/** Consul 1.14 names the anonymous token by its fixed accessor ID. */
+const ANONYMOUS_ACCESSOR = '00000000-0000-0000-0000-000000000002';
 
 /** Read rights that each endpoint needs where ACLs are on. */
 const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
@@ -24,7 +26,7 @@ function messageFor(rule: string, said: string): string {
   if (UNKNOWN_TOKEN.test(said)) {
     return `Consul does not know the token of ${SETTING}; it is wrong or was revoked.`;
   }
-  if (WEAK_TOKEN.test(said)) {
+  if (WEAK_TOKEN.test(said) && !said.includes(ANONYMOUS_ACCESSOR)) {
     return `The token of ${SETTING} lacks ${rule}.`;
   }
   return said

@@ -284,6 +284,12 @@ describe('parseConsulAnswer', () => {
       "Permission denied: token with AccessorID '1f2e' lacks permission 'operator:read'",
       /^The token of .* lacks operator:read\.$/,
     ],
+    // As Consul 1.14.11 says it if there is no token.
+    [
+      'consul-raft-configuration',
+      "Permission denied: token with AccessorID '00000000-0000-0000-0000-000000000002' lacks permission 'operator:read'",
+      /^Consul wants a token with operator:read;/,
+    ],
     ['consul-agent-members', 'ACL not found', /does not know the token of/],
     [
       'consul-agent-self',
