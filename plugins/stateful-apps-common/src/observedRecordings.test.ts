@@ -1,18 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { advise } from './advise';
-import { AppInputs, MemberProbe } from './model';
+import { AppInputs } from './model';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
 import { summarizeApp } from './assess/summarizeApp';
-
-/** Recorded on a real cluster with Consul 1.14.11; see the README of the fixtures. */
-function recorded(name: string): AppInputs {
-  const file = join(__dirname, '__fixtures__/observed', `${name}.json`);
-  const inputs = JSON.parse(readFileSync(file, 'utf8'));
-  const probes: MemberProbe[] = inputs.probes;
-  return { ...inputs, probes: new Map(probes.map(it => [it.podUid, it])) };
-}
+import { readRecording } from './__testUtils__/readRecording';
 
 const adviceOn = (inputs: AppInputs) =>
   advise(inputs).items.map(({ reason }) => reason);
@@ -26,7 +17,7 @@ describe('recordings of Consul 1.14.11 and nginx', () => {
     ['lone-client', 'other', 'Healthy'],
     ['caching-proxy', 'web', 'Healthy'],
   ])('%s is %s and %s', (name, kind, reason) => {
-    const view = assessApp(recorded(name), 1);
+    const view = assessApp(readRecording(name), 1);
     expect([view.kind, view.verdict.reason]).toEqual([kind, reason]);
   });
 
@@ -39,7 +30,7 @@ describe('recordings of Consul 1.14.11 and nginx', () => {
     ['dev-mode', 'dies-with-container', /in memory/],
     ['sub-path', 'dies-with-pod', /subPathExpr/],
   ])('%s loses its data despite a PVC', (name, survival, cause) => {
-    const inputs = recorded(name);
+    const inputs = readRecording(name);
     const view = assessApp(inputs, 1);
     expect(summarizeApp(view).storage).toBe(survival);
     expect(view.identities[0].volumes[0].sentence).toMatch(cause);
@@ -47,23 +38,24 @@ describe('recordings of Consul 1.14.11 and nginx', () => {
   });
 
   it('driver-key loses its data with its node', () => {
-    const [volume] = assessApp(recorded('driver-key'), 1).identities[0].volumes;
+    const [volume] = assessApp(readRecording('driver-key'), 1).identities[0]
+      .volumes;
     expect(volume.sentence).toBe('Survives the pod; lost with node-1.');
   });
 
   it('start-script keeps its data directory while no server answers', () => {
-    const inputs = { ...recorded('start-script'), probes: new Map() };
+    const inputs = { ...readRecording('start-script'), probes: new Map() };
     expect(inputs.statefulSet.app.data).toBeUndefined();
     expect(completedSet(inputs).app.data?.path).toBe('/srv/consul');
   });
 
   it('host-ports accepts writes once new servers vote at the old addresses', () => {
-    const { quorum } = assessApp(recorded('host-ports'), 1);
+    const { quorum } = assessApp(readRecording('host-ports'), 1);
     expect(quorum).toMatchObject({ leader: 'consul-0', aliveVoters: 2 });
   });
 
   it('host-ports may recover while it has no leader', () => {
-    const { verdict } = assessApp(recorded('host-ports-electing'), 1);
+    const { verdict } = assessApp(readRecording('host-ports-electing'), 1);
     expect(verdict.next?.sentence).toMatch(
       /new servers may restore the quorum/,
     );
@@ -73,6 +65,6 @@ describe('recordings of Consul 1.14.11 and nginx', () => {
     ['client-sidecar', 'EvenServers'],
     ['caching-proxy', 'NoIndexPage'],
   ])('%s gets no %s advice', (name, reason) => {
-    expect(adviceOn(recorded(name))).not.toContain(reason);
+    expect(adviceOn(readRecording(name))).not.toContain(reason);
   });
 });

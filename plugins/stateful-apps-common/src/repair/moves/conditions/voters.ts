@@ -1,10 +1,15 @@
 import {
   assessConsul,
   expectedVoters,
+  hasHadTime,
+  isLeaderless,
   isReadReplica,
+  leaderSilence,
   outsideServers,
+  ServerView,
+  trailingLogs,
 } from '../../../assess/consul';
-import { createContext } from '../../../assess/context';
+import { AssessContext, createContext } from '../../../assess/context';
 import { ConsulProbe } from '../../../model';
 import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
@@ -35,6 +40,18 @@ function isStable(
   return stableMs >= wantedMs || stableMs < -APART_MS;
 }
 
+/** Only the leader is asked for autopilot's health. If it runs outside the StatefulSet, each server's own state has to do. */
+function follows(context: AssessContext, view: ServerView): boolean {
+  const { raft } = view.probe;
+  const unapplied = (raft?.commitIndex ?? Infinity) - (raft?.appliedIndex ?? 0);
+  return (
+    !isLeaderless(view) &&
+    leaderSilence(view) === undefined &&
+    unapplied <= trailingLogs(view) &&
+    hasHadTime(context, view, stableTimeOf(view.probe))
+  );
+}
+
 /** The name of a lost server is free after 30 s, and a new one votes 20 s after it has joined. */
 export const voters: Condition = {
   limitMs: 10 * 60_000,
@@ -47,9 +64,9 @@ export const voters: Condition = {
       run.request.repair === 'quorum'
         ? []
         : outsideServers(context, consul).filter(it => it.isAlive);
-    // Followers forward the queries to a leader that runs outside the StatefulSet.
-    const leading = outside.some(it => it.nodeId === found.entry?.nodeId)
-      ? views.find(view => view.probe.leader && view.probe.autopilot)
+    const isLedOutside = outside.some(it => it.nodeId === found.entry?.nodeId);
+    const leading = isLedOutside
+      ? consul.countedBy
       : views.find(({ slot }) => slot === found.entry?.slot);
     if (!leading || found.claimants.length > 1) {
       return { isMet: false, sentence: 'There is not one leader.' };
@@ -83,6 +100,16 @@ export const voters: Condition = {
             : 'the cluster should have'
         } ${replicas}.`,
       };
+    }
+    if (isLedOutside) {
+      return views.every(view => follows(context, view)) &&
+        consul.cutOff.size === 0 &&
+        consul.deadVoters.length === 0
+        ? {
+            isMet: true,
+            sentence: `All ${replicas} servers vote, and those of this StatefulSet follow the leader.`,
+          }
+        : { isMet: false, sentence: 'Not all servers have caught up.' };
     }
     if (!probe.autopilot?.healthy) {
       return { isMet: false, sentence: 'Not all servers have caught up.' };
