@@ -41,9 +41,9 @@ describe('the end of a repair', () => {
   ) {
     const inputs = quorumLostInputs();
     Object.assign(inputs.statefulSet.app, change);
-    // Counts where the pod template leaves it open.
+    // The servers outrank the pod template, so the TLS-only case must report no ACLs.
     for (const probe of inputs.probes.values()) {
-      Object.assign(probe, { config: { acl: true } });
+      Object.assign(probe, { config: { acl: !change.endpoint } });
     }
     rig = await RepairRig.open(inputs);
     rig.gateway.answer = (command, pod) => {
