@@ -10,24 +10,6 @@ interface OptionProblem {
   message: string;
 }
 
-const CRON_FIELDS = [
-  { name: 'minute', min: 0, max: 59 },
-  { name: 'hour', min: 0, max: 23 },
-  { name: 'day of the month', min: 1, max: 31 },
-  {
-    name: 'month',
-    min: 1,
-    max: 12,
-    names: /^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)$/,
-  },
-  {
-    name: 'day of the week',
-    min: 0,
-    max: 7,
-    names: /^(sun|mon|tue|wed|thu|fri|sat)$/,
-  },
-];
-
 function leaveProblems(options: ConsulOptions): OptionProblem[] {
   const { enabled, gracePeriodSeconds } = options.leave;
   if (!enabled || gracePeriodSeconds > LEAVE_SECONDS) return [];
@@ -58,32 +40,8 @@ function quorumProblems(options: ConsulOptions): OptionProblem[] {
 function scheduleProblems({ backupSchedule }: ConsulOptions): OptionProblem[] {
   if (backupSchedule === undefined) return [];
   const schedule = parseBackupSchedule(backupSchedule);
-  const path = ['backupSchedule'];
-  if (schedule.type === 'invalid') return [{ path, message: schedule.error }];
-  if (schedule.type !== 'cron') return [];
-  const fields = schedule.expression.split(' ');
-  const at = fields.findIndex(
-    (field, i) => !isCronField(field, CRON_FIELDS[i]),
-  );
-  if (at < 0) return [];
-  const { name, min, max } = CRON_FIELDS[at];
-  const message = `"${fields[at]}" is not a valid ${name} (${min} to ${max}) of a cron expression such as 0 3 * * *.`;
-  return [{ path, message }];
-}
-
-/** The backend's cron library decides in the end; this catches typos while the form is still open. */
-function isCronField(
-  field: string,
-  { min, max, names }: (typeof CRON_FIELDS)[number],
-): boolean {
-  const isValue = (value?: string) =>
-    value === undefined ||
-    names?.test(value) ||
-    (Number(value) >= min && Number(value) <= max);
-  return field.split(',').every(item => {
-    const range = /^(?:\*|(\w+)(?:-(\w+))?)(?:\/0*[1-9]\d*)?$/.exec(item);
-    return range && isValue(range[1]) && isValue(range[2]);
-  });
+  if (schedule.type !== 'invalid') return [];
+  return [{ path: ['backupSchedule'], message: schedule.error }];
 }
 
 function resourceProblems(resources: ResourceOptions): OptionProblem[] {
