@@ -252,7 +252,8 @@ export const serverCommands = {
   load: {
     data: (dataPath: string): Words => sh(LOAD_DATA, dataPath),
     license: (dataPath: string): Words =>
-      sh('cat > "$1/consul.hclic"', dataPath),
+      // As the only command, `cat` would close the exec's output and lose input.
+      sh('cat > "$1/consul.hclic" && test -s "$1/consul.hclic"', dataPath),
     snapshot: (): Words => sh(LOAD_SNAPSHOT),
   },
 };

@@ -69,7 +69,7 @@ export function proveCopy(facts: RepairFacts): RepairStep {
     set,
     best.name,
     `sh -c ${quote(PRINT_LICENSE)}`,
-  )} | ${run('cat > /tmp/consul.hclic', '-i ')}`;
+  )} | ${run('cat > /tmp/consul.hclic && test -s /tmp/consul.hclic', '-i ')}`;
   const token = usesAcls(inputs)
     ? ' The last command, and later ones, need the acl.tokens.initial_management token in CONSUL_HTTP_TOKEN.'
     : '';
