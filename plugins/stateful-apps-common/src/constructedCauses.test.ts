@@ -168,12 +168,13 @@ describe('a probe that kills a container', () => {
 });
 
 describe('a server that was offline for long (Consul 1.15 or later)', () => {
-  function offline(days: number, leftOut: string[] = []) {
+  function offline(days: number, leftOut: string[] = [], container = {}) {
     const inputs = loadFixture('single');
     Object.assign(inputs.pods[0].containers[0], {
       state: 'waiting',
       reason: 'CrashLoopBackOff',
       restartCount: 3,
+      ...container,
     });
     inputs.claims[0].creationTimestamp = ago(inputs, 30 * DAY);
     const { nodeId = '', raftServers = [] } = probeOf(inputs, 0);
@@ -197,6 +198,14 @@ describe('a server that was offline for long (Consul 1.15 or later)', () => {
     const [identity] = offline(1).identities;
     expect(identity.reason).toBe('CrashLoopBackOff');
     expect(identity.next?.sentence).toContain('do not wipe the data directory');
+  });
+
+  it.each([
+    { state: 'running', reason: undefined, startedAt: '2020-01-01T00:00:00Z' },
+    { lastTermination: { reason: 'OOMKilled' } },
+  ])('is not suspected if its container is %j', container => {
+    const view = offline(8, [], container);
+    expect(JSON.stringify(view)).not.toContain('server_metadata');
   });
 
   it('is not brought back after a repair has excluded servers', () => {

@@ -5,6 +5,8 @@ import { projectMounts } from './kubernetes/projectors/projectMounts';
 import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
 import { planRepair } from './repair';
 import { gatherRepairFacts } from './repair/facts';
+import { canFormAgain } from './repair/guards/canFormAgain';
+import { giveUpCommand } from './repair/guards/giveUpCommand';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
@@ -142,7 +144,17 @@ describe('the survival of data', () => {
     const inputs = mounted(SERVER, PARENT);
     inputs.pods[0].containers[0].containerId = 'cri-o://1';
     expect(summarizeApp(assessApp(inputs, 1)).storage).toBe('unknown');
-    expect(gatherRepairFacts(inputs)!.survivors[0].keepsData).toBe(false);
+    const facts = gatherRepairFacts(inputs)!;
+    expect(facts.survivors[0].keepsData).toBe(false);
+    expect(canFormAgain.check(facts)).toMatchObject({
+      outcome: 'unknown',
+      sentence: expect.stringContaining('neither a restart nor a rebuild'),
+    });
+  });
+
+  it('prints no command to delete a PVC that is only a guess', () => {
+    const { context } = gatherRepairFacts(mounted(SCRIPT, DATA))!;
+    expect(giveUpCommand(context, context.slots)).toBeUndefined();
   });
 
   it("follows the server's own directory, in repairs too", () => {

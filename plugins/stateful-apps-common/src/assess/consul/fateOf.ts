@@ -51,7 +51,15 @@ function isForgotten(
   views: readonly ServerView[],
   { nodeId }: RosterEntry,
 ): boolean {
-  const listing = views.filter(({ probe }) => probe.members);
+  // Without an answer for the Raft configuration, its names are from the filtered list too.
+  const listing = views.filter(
+    ({ probe: { members, config, errors } }) =>
+      members &&
+      !(
+        config?.acl &&
+        errors.some(it => it.endpoint.includes('raft/configuration'))
+      ),
+  );
   return (
     listing.length > 0 &&
     !listing.some(({ probe }) =>

@@ -1,6 +1,6 @@
-import { NodeFacts } from '../../model';
+import { NodeFacts, PodVolumeFacts } from '../../model';
 import { AssessContext, IdentitySlot, isLive } from '../context';
-import { isPinnedTo, locateData } from '../volumes';
+import { identityVolumes, isPinnedTo, locateData } from '../volumes';
 import { lastSeenWith } from './lastSeenWith';
 
 /**
@@ -17,10 +17,25 @@ export function keepsData(
   nodeId: string | undefined,
   lost: 'container' | 'pod',
 ): boolean {
-  const { volume, mount } = locateData(context, slot);
+  const { data, volume, mount } = locateData(context, slot);
   if (!volume) return false;
   if (lost === 'container') return true;
   if (mount?.subPathPer === 'pod') return false;
+  // Without a known data directory, any of the pod's PVCs may hold the data.
+  const candidates = data
+    ? [volume]
+    : identityVolumes(context, slot).volumes.filter(
+        it => it.claimName || it.source === 'hostPath',
+      );
+  return candidates.some(it => outlivesPodOn(it, context, slot, nodeId));
+}
+
+function outlivesPodOn(
+  volume: PodVolumeFacts,
+  context: AssessContext,
+  slot: IdentitySlot,
+  nodeId: string | undefined,
+): boolean {
   if (volume.source !== 'persistentVolumeClaim' || !volume.claimName) {
     return volume.source !== 'emptyDir' && volume.source !== 'ephemeral';
   }

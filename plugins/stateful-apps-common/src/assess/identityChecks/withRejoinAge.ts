@@ -2,11 +2,15 @@ import { FailureMode } from '../../model';
 import { execIn, quote } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { observeAgent, serverContainer, timeSince } from '../context';
+import { locateData } from '../volumes';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 
 const DAY_MS = 86_400_000;
 const DEFAULT_MAX_MS = 7 * DAY_MS;
+
+/** A server that has run for longer has not refused to start. */
+const REFUSAL_MS = 2 * 60_000;
 
 /** A server that refuses to rejoin logs that for a minute without opening its API, and then exits. */
 const SYMPTOMS: readonly FailureMode[] = [
@@ -23,7 +27,10 @@ function lastSeenAt({
   consul,
 }: IdentityCase): string | undefined {
   const change = inputs.history.find(({ to }) => to.podUid === slot.pod?.uid);
-  if (change?.from.goneAt && !change.to.nodeId) return change.from.goneAt;
+  // If the former pod never answered either, the missing node ID proves nothing.
+  if (change?.from.goneAt && change.from.nodeId && !change.to.nodeId) {
+    return change.from.goneAt;
+  }
   return consul?.views.length === 0 ? inputs.raft?.highest.at : undefined;
 }
 
@@ -41,7 +48,12 @@ export function withRejoinAge(
   const { set, inputs } = context;
   if (!consul || !set.app.data || !SYMPTOMS.includes(verdict.mode))
     return verdict;
-  if (!serverContainer(context, slot)?.restartCount) return verdict;
+  const container = serverContainer(context, slot);
+  if (!container?.restartCount) return verdict;
+  const runningMs =
+    container.state === 'running' ? timeSince(context, container.startedAt) : 0;
+  const isOutOfMemory = container.lastTermination?.reason === 'OOMKilled';
+  if ((runningMs ?? 0) > REFUSAL_MS || isOutOfMemory) return verdict;
   if (consul.views.some(it => it.slot === slot)) return verdict;
   const config = observeAgent(inputs, slot)?.config;
   const maxMs = config ? config.rejoinAgeMaxMs : DEFAULT_MAX_MS;
@@ -53,7 +65,9 @@ export function withRejoinAge(
     timeSince(context, claim?.creationTimestamp) ??
     (volume?.source === 'hostPath' ? offlineMs : 0);
   if (!maxMs || dataAgeMs <= maxMs) return verdict;
-  const file = `${set.app.data.path}/server_metadata.json`;
+  const file = `${
+    (locateData(context, slot).data ?? set.app.data).path
+  }/server_metadata.json`;
   // After a recovery or a data loss, the old log may have diverged from the cluster's.
   const fix =
     inputs.leftOut?.length || inputs.raft?.lost

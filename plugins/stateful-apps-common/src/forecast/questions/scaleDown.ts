@@ -20,7 +20,8 @@ export function claimsDeletedByScaling(
 /** What becomes of the data of pods that are not made again. */
 function tellData(course: Course, ordinals: number[], replicas: number): void {
   const { set, isConsul } = course;
-  const hasOtherCopy = isConsul && replicas + course.subject.outside.length > 0;
+  const hasOtherCopy =
+    isConsul && (replicas > 0 || course.subject.outside.some(it => it.isAlive));
   const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
   if (claims.length > 0) {
     const pvcs = `${agree(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;

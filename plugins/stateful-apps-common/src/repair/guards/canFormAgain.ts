@@ -1,4 +1,5 @@
 import { evidence } from '../../assess/checks';
+import { locateData } from '../../assess/volumes';
 import { execIn } from '../../shell';
 import { usesAcls } from '../facts/usesAcls';
 import { changedTemplate } from './changedTemplate';
@@ -31,6 +32,20 @@ export const canFormAgain: Guard = {
     });
     const members = execIn(context.set, survivors[0].name, 'consul members');
     const { inputs } = context;
+    // A server that comes back with its data would keep the new cluster from forming.
+    const uncertain = context.slots.find(slot => {
+      const { isCertain, volume } = locateData(context, slot);
+      const isSurvivor = survivors.some(it => it.name === slot.name);
+      return isSurvivor && !isCertain && volume !== undefined;
+    });
+    if (uncertain) {
+      return {
+        ...refuse(
+          `It is unknown whether the data directory of ${uncertain.name} is on its volume or in its container, so neither a restart nor a rebuild is safe. Save its data, then follow Consul’s guide for a lost quorum.`,
+        ),
+        outcome: 'unknown',
+      };
+    }
     const hasAcls = usesAcls(inputs);
     const best = inputs.probes.get(survivors[0].pin.podUid);
     if (hasAcls && best?.kind === 'consul' && best.config?.acl === false) {

@@ -1,5 +1,6 @@
 import { LeftBehind } from '../../assess/consul';
 import { AssessContext, IdentitySlot } from '../../assess/context';
+import { locateData } from '../../assess/volumes';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
 import { isOnLostNode } from '../facts/isOnLostNode';
 import { isRemade } from '../facts/isRemade';
@@ -22,6 +23,8 @@ export function giveUpCommand(
   slots: readonly IdentitySlot[],
   left: readonly LeftBehind[] = [],
 ): string | undefined {
+  // Without a known data directory the PVC is a guess, and may hold other data.
+  if (slots.some(slot => !locateData(context, slot).data)) return undefined;
   const volumes = [
     ...slots.map(slot => ({ slot, volume: dataVolumeOf(context, slot) })),
     ...left.map(({ slot, claim: claimName }) => ({

@@ -49,7 +49,7 @@ export function goOnWithout({ plan }: RepairRun, inputs: AppInputs): string {
   );
   const others = listNames(alone);
   // A `peers.json` that is left lying is read at the next start, whenever that is.
-  const recover = recoverCommands(context.set, alone, peers).join(
+  const recover = recoverCommands(context.set, left, peers).join(
     '”, and at once “',
   );
   return `${why} Else delete ${its} data first: “${giveUp}”. Wait until that has ended, as nobody may ever start on them again. Only then have ${others} go on without ${it}: “${recover}”.`;

@@ -4,7 +4,7 @@ import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
 import { awaitWhole, changeSet, handOver, warnOfElection } from './steps';
-import { sharedDataVolume } from '../../assess/volumes';
+import { locateData, sharedDataVolume } from '../../assess/volumes';
 import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
 
 /** Another number of replicas. @internal */
@@ -41,8 +41,17 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
   const lost = runQuestion(subject, question, false).steps.flatMap(
     step => step.lost,
   );
-  const deletesClaims = claimsDeletedByScaling(context.set, leaving).length > 0;
-  const hasOtherCopy = deletesClaims && view.quorum?.leader !== undefined;
+  const deleted = claimsDeletedByScaling(context.set, leaving);
+  const deletesClaims = deleted.length > 0;
+  // Raft replicates only the data directory, not the server's other PVCs.
+  const replicated = context.slots.flatMap(slot => {
+    const { isCertain, volume } = locateData(context, slot);
+    return isCertain ? volume?.claimName ?? [] : [];
+  });
+  const hasOtherCopy =
+    deletesClaims &&
+    view.quorum?.leader !== undefined &&
+    deleted.every(claim => replicated.includes(claim));
   const loss: LossStatement | undefined =
     lost.length > 0
       ? {

@@ -1,4 +1,4 @@
-import { RaftPeer, StatefulSetFacts } from '../../model';
+import { RaftPeer, ServerPin, StatefulSetFacts } from '../../model';
 import { execIn, quote } from '../../shell';
 
 /**
@@ -16,21 +16,23 @@ const END =
  * The lines by which servers are told that they are all there is, and start
  * again with it: first a line for each, then one for all.
  *
- * @param pods - that run these peers.
+ * @param servers - that run these peers.
  * @internal
  */
 export function recoverCommands(
   set: StatefulSetFacts,
-  pods: readonly string[],
+  servers: ReadonlyArray<Pick<ServerPin, 'pod' | 'dataPath'>>,
   peers: readonly RaftPeer[],
 ): string[] {
-  const folder = quote(set.app.data?.path ?? '/consul/data');
+  const pods = servers.map(({ pod }) => pod);
   const content = quote(JSON.stringify(peers));
-  const stage = `sh -c ${quote(`cd ${folder} && ${STAGE}`)}`;
+  const stage = (dataPath: string) =>
+    `sh -c ${quote(`cd ${quote(dataPath)} && ${STAGE}`)}`;
   const restart = pods.map(pod => execIn(set, pod, END)).join(' & ');
   return [
-    ...pods.map(
-      pod => `printf '%s' ${content} | ${execIn(set, pod, stage, true)}`,
+    ...servers.map(
+      ({ pod, dataPath }) =>
+        `printf '%s' ${content} | ${execIn(set, pod, stage(dataPath), true)}`,
     ),
     pods.length > 1 ? `${restart} & wait` : restart,
   ];

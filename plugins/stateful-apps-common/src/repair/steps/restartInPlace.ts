@@ -26,7 +26,11 @@ export function restartInPlace(facts: RepairFacts): RepairStep[] {
       sentence: `Tell ${names.join(
         ' and ',
       )} who is left in raft, and restart Consul at once where it is. The pods stay: deleting one would have it leave.${votes}`,
-      commands: recoverCommands(context.set, names, peers),
+      commands: recoverCommands(
+        context.set,
+        survivors.map(({ pin }) => pin),
+        peers,
+      ),
       expects: `The containers start again, and their logs say “found peers.json file, recovering Raft configuration”. Do not stop in between: the file raft/peers.json is read at the next start, whenever that is. If you have to, remove it again.`,
       isPointOfNoReturn: true,
       action: {

@@ -7,12 +7,12 @@ import { dataFile } from './fileName';
 export function saveData(facts: RepairFacts): RepairStep {
   const { context, survivors } = facts;
   const { set } = context;
-  const folder = quote(set.app.data?.path ?? '/consul/data');
   return {
     sentence: `Save the data of ${survivors
       .map(({ name }) => name)
       .join(' and ')} outside of the cluster.`,
-    commands: survivors.flatMap(({ name, nodeId }) => {
+    commands: survivors.flatMap(({ name, nodeId, pin }) => {
+      const folder = quote(pin.dataPath);
       const file = dataFile(facts, name);
       const save = `tar -C ${folder} -czf - raft node-id`;
       // With a configured `node_id`, Consul writes no such file.
