@@ -113,7 +113,9 @@ describe('the fields by which apps are created', () => {
       offer([bare]);
       await show();
       await screen.findByRole('button', { name: /^Namespace/ });
-      expect(data().place).toEqual({ cluster: 'bare', namespace: 'course' });
+      await waitFor(() =>
+        expect(data().place).toEqual({ cluster: 'bare', namespace: 'course' }),
+      );
     });
 
     it('says that it is loading', async () => {
@@ -206,7 +208,8 @@ describe('the fields by which apps are created', () => {
       const { container } = await show('east');
       const choices = await screen.findAllByRole('radio');
       expect(choices).toHaveLength(4);
-      expect(choices[0]).toBeChecked();
+      // An effect selects the default after the first render.
+      await waitFor(() => expect(choices[0]).toBeChecked());
       expect(data().storage).toEqual({
         type: 'claim',
         storageClass: 'standard',
