@@ -56,6 +56,16 @@ describe('actions on the practice cluster', () => {
   });
 
   it('backs up, rehearses, and restores two keys once the plan is approved', async () => {
+    // After the restart changed the Raft peers, Consul takes no snapshot until the next write.
+    const written = await fetch(
+      `${cluster.url}/api/v1/namespaces/course/pods/consul-0:8500/proxy/v1/kv/written`,
+      {
+        method: 'PUT',
+        headers: { Authorization: `Bearer ${cluster.tokens.repair}` },
+        body: 'value',
+      },
+    );
+    expect(written.status).toBe(200);
     await rig.run('stateful-apps:consul:backup', ref);
     const { backupId } = rig.outputs;
     await rig.run('stateful-apps:consul:rehearse', {
