@@ -5,7 +5,6 @@ import {
   RootConfigService,
   SchedulerService,
 } from '@backstage/backend-plugin-api';
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   BackupStore,
   RepairGateway,
@@ -34,7 +33,7 @@ import { AuthorizedBackupService } from './service/AuthorizedBackupService';
 import { BackupAccess } from './service/BackupAccess';
 import { BackupService } from './service/BackupService';
 import { DefaultBackupService } from './service/DefaultBackupService';
-import { BackupSettings, whyDisabled } from './settings';
+import { BackupSettings } from './settings';
 import { RestoreSource } from './types';
 
 interface Options {
@@ -88,7 +87,7 @@ export async function createBackups(options: Options): Promise<Backups> {
 async function startBackups(
   options: Options,
 ): Promise<Omit<Backups, 'service'> & { inner: BackupService }> {
-  const { settings, store, knex, clock, config, logger } = options;
+  const { settings, knex, clock, config, logger } = options;
   const storage = await createBackupStorage({
     ...options,
     store: options.backupStore,
@@ -113,7 +112,7 @@ async function startBackups(
       inputs: ref => options.inputs.inputsOf(ref),
     }),
   };
-  const { access, rehearsals, snapshots } = parts;
+  const { access, rehearsals } = parts;
   const delayMs = readNotificationDelay(config);
   const monitor = new BackupMonitor({ ...parts, delayMs });
   const runner = new BackupRunner({
@@ -141,12 +140,9 @@ async function startBackups(
   return {
     inner: new DefaultBackupService({ ...parts, runner, monitor }),
     forRestore: {
-      whyDisabled: (ref: AppRef) =>
-        whyDisabled(settings, ref, store.get(ref)?.statefulSet),
       repository,
       taker: runner,
       resolveBackup: (...parameters) => access.resolve(...parameters),
-      liveSnapshot: (...parameters) => snapshots.read(...parameters),
     },
     memories: [parts.runs, parts.states],
     async stop() {

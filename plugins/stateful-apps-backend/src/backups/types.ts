@@ -80,8 +80,6 @@ export interface BackupTaker {
 
 /** What a restore needs of backups. */
 export interface RestoreSource {
-  /** Why backups are disabled for the app, or `undefined` if they are enabled. */
-  whyDisabled(ref: AppRef): string | undefined;
   repository: BackupRepository;
   taker: BackupTaker;
   /**
@@ -96,9 +94,4 @@ export interface RestoreSource {
     id: string,
     credentials: BackstageCredentials,
   ): Promise<BackupView>;
-  /** The app's current snapshot, without storing it. */
-  liveSnapshot(
-    ref: AppRef,
-    options?: { signal?: AbortSignal },
-  ): AsyncIterable<Uint8Array>;
 }

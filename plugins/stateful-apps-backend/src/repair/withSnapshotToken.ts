@@ -1,7 +1,7 @@
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { NodeLeases } from './NodeLeases';
 
-/** Adds `hasSnapshotToken` to the inputs of plans that restore a snapshot. Only the gateway reads that setting. */
+/** Adds `hasSnapshotToken` to the inputs of quorum repairs, which may rebuild the cluster. Only the gateway reads that setting. */
 export function withSnapshotToken(
   source: Pick<NodeLeases, 'addTo'>,
   gateway: Pick<Gateway, 'listClusters'>,
@@ -9,7 +9,7 @@ export function withSnapshotToken(
   return {
     async addTo(known, request) {
       const inputs = await source.addTo(known, request);
-      if (!['quorum', 'restore'].includes(request.repair)) return inputs;
+      if (request.repair !== 'quorum') return inputs;
       const { cluster, namespace, name } = inputs.ref;
       // If the gateway does not answer, the fact stays unknown and the plan waits.
       const clusters = await gateway.listClusters().catch(() => undefined);
