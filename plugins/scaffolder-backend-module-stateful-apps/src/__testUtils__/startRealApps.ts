@@ -19,6 +19,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PracticeCluster } from 'practice-cluster';
+// The backend does not export its test keys.
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { testKey } from '../../../stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 
