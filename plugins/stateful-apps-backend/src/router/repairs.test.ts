@@ -267,9 +267,10 @@ describe('the API of repairs', () => {
 
   it('knows no repair of another name', async () => {
     const { body } = await approve();
+    const otherDigit = body.id.startsWith('0') ? '1' : '0';
     for (const [path, status] of [
       [`/repairs/${body.id.replace(/^./, 'x')}`, 400],
-      [`/repairs/${body.id.replace(/.$/, 'f').replace(/^./, '0')}`, 404],
+      [`/repairs/${body.id.replace(/^./, otherDigit)}`, 404],
     ] as const) {
       expect((await request(app.url).get(path)).status).toBe(status);
     }
