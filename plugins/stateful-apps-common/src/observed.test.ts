@@ -251,6 +251,17 @@ describe('a voter that is missing from the member list', () => {
     expect(outcome).toBe('pass');
   });
 
+  it('may be alive if ACLs also deny the Raft configuration', () => {
+    const outcome = withoutThird((probe, nodeId) => {
+      probe.members = probe.members!.filter(it => it.nodeId !== nodeId);
+      probe.raftServers!.find(it => it.nodeId === nodeId)!.node = '(unknown)';
+      probe.config = { acl: true };
+      const endpoint = 'GET /v1/operator/raft/configuration';
+      probe.errors.push({ kind: 'acl', endpoint, message: 'Denied.' });
+    });
+    expect(outcome).toBe('unknown');
+  });
+
   it('is not excluded from a repair while there is no list', () => {
     const inputs = loadFixture('consul-quorum-lost');
     for (const probe of probesOf(inputs)) {
