@@ -5,9 +5,24 @@ export interface Config {
       name: string;
 
       /**
+       * The credential that lists and watches this cluster. Required if the cluster uses per-user
+       * authentication (`oidc`, `google`, `aks`). Default: the Kubernetes plugin's credential.
+       */
+      read?: {
+        /**
+         * Token of a ServiceAccount with the role in docs/rbac/read.yaml.
+         * @visibility secret
+         */
+        serviceAccountToken?: string;
+
+        /** File with that token. It is read again when the token is rejected, and each minute. */
+        serviceAccountTokenFile?: string;
+      };
+
+      /**
        * The credential that members are asked with, through the API server's
-       * pods/proxy, and that logs are read with. Without it, plugin-kubernetes'
-       * own credential is used.
+       * pods/proxy, and that logs are read with. Default: the
+       * credential that reads the cluster.
        */
       probe?: {
         /**
@@ -109,11 +124,17 @@ export interface Config {
         /** The name that plugin-kubernetes has for the cluster. */
         name: string;
 
-        /** Each namespace by its name; there are no patterns. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
 
         /** Whether those of these namespaces that do not exist may be created. */
         createNamespaces?: boolean;
+
+        /**
+         * Lets the gateway read the ACL token and CA of Consul clusters created here from their
+         * Secrets (`<name>-acl`, `<name>-tls`), for health checks and backups. Default: `false`.
+         */
+        useAppSecrets?: boolean;
 
         /**
          * Token of a ServiceAccount with the role of docs/rbac/create.yaml.
@@ -137,8 +158,8 @@ export interface Config {
         /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
-        /** Namespace names; patterns are not supported. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
 
         /**
          * Token of the ServiceAccount in docs/rbac/backup.yaml.
@@ -161,8 +182,8 @@ export interface Config {
         /** The name that plugin-kubernetes has for the cluster. */
         name: string;
 
-        /** Each namespace by its name; there are no patterns. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
 
         /**
          * Token of a ServiceAccount with the role of docs/rbac/repair.yaml.

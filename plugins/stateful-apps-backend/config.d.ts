@@ -8,9 +8,9 @@ export interface Config {
 
       /**
        * Namespaces that are read one by one where the cluster's credential
-       * may not list all of them at once.
+       * may not list all of them at once. Exact names only.
        */
-      namespaces?: string[];
+      namespaces?: string[] | string;
     }>;
 
     /** Creating and deleting apps. The gateway module has its tokens. */
@@ -18,16 +18,29 @@ export interface Config {
       /** Off unless said otherwise, and wherever permission.enabled is not true. */
       enabled?: boolean;
 
+      /**
+       * Images that created apps may use. An entry is an exact image reference, or a pattern in
+       * which `*` matches any text except `/`. A final `/*` matches any path, as in
+       * `registry.example.com/*`. Default: any image.
+       */
+      allowedImages?: string[] | string;
+
       /** Where apps may be created; nowhere else. */
       clusters?: Array<{
         /** The name that plugin-kubernetes has for the cluster. */
         name: string;
 
-        /** Each namespace by its name; there are no patterns. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
 
         /** Whether those of these namespaces that do not exist may be created. */
         createNamespaces?: boolean;
+
+        /**
+         * Lets the gateway read the ACL token and CA of Consul clusters created here from their
+         * Secrets (`<name>-acl`, `<name>-tls`), for health checks and backups. Default: `false`.
+         */
+        useAppSecrets?: boolean;
       }>;
     };
 
@@ -67,8 +80,8 @@ export interface Config {
         /** The name that plugin-kubernetes has for the cluster. */
         name: string;
 
-        /** Each namespace by its name; there are no patterns. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
       }>;
     };
 
@@ -82,8 +95,8 @@ export interface Config {
         /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
-        /** Exact names; patterns are not supported. */
-        namespaces: string[];
+        /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
+        namespaces: string[] | string;
       }>;
 
       /**

@@ -1,3 +1,4 @@
+import { didYouMean } from '../input';
 import { BackupStatus } from '../model';
 
 /** A parsed backup schedule. Cron expressions are in UTC. @public */
@@ -71,15 +72,32 @@ export function parseBackupSchedule(input: string): BackupSchedule {
   if (input.length > MAX_LENGTH) {
     return invalid(`The schedule is longer than ${MAX_LENGTH} characters.`);
   }
-  const text = input.trim().toLowerCase().replace(/\s+/g, ' ');
+  const text = input
+    .trim()
+    .replace(/^(["'])(.*)\1$/s, '$2')
+    .toLowerCase()
+    .replace(/\s+/g, ' ')
+    .replace(/ ?, ?/g, ',')
+    .replace(/[,;. ]+$/, '')
+    .trim();
   if (OFF.includes(text)) return { type: 'off' };
   const preset = PRESETS.get(text.replace(/^@/, ''));
   if (preset) return { type: 'cron', expression: preset };
-  const ms = parseInterval(text.replace(/^@?every /, ''));
+  const ms = parseInterval(
+    text
+      .replace(/^@?every (?=[a-oq-z])/, '1 ')
+      .replace(/^@?every /, '')
+      .replace(/([a-z])(?:,| and )/g, '$1 '),
+  );
   if (ms === undefined) {
     return text.split(' ').length === 5
       ? parseCron(text)
-      : invalid(`"${input.trim()}" is not a schedule.`);
+      : invalid(
+          `"${input.trim()}" is not a schedule.${didYouMean(
+            text.replace(/^@/, ''),
+            [...PRESETS.keys(), ...OFF],
+          )}`,
+        );
   }
   if (ms < MINUTE_MS) return invalid('The shortest interval is 1 minute.');
   if (ms > MAX_INTERVAL_MS) return invalid('The longest interval is 366 days.');

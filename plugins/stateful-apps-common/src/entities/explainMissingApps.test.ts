@@ -59,6 +59,19 @@ describe('explainMissingApps', () => {
     expect(explain({ [OURS]: 'test/course/a' }, [])).toEqual([]);
   });
 
+  it('names an unreadable namespace as a possible cause', () => {
+    const notLive = [{ resource: 'statefulsets', state: 'forbidden' }];
+    const prod = {
+      name: 'prod',
+      state: 'partial',
+      message: 'No RBAC.',
+      notLive,
+    };
+    expect(
+      explain({ [OURS]: 'shop/a' }, [], [prod as ClusterStatusView]),
+    ).toEqual([expect.stringContaining('only partly readable. No RBAC.')]);
+  });
+
   it('blames no name that could be looked for nowhere', () => {
     const named = { [OURS]: 'course/a' };
     expect(explain(named, [], CLUSTERS.slice(1))).toEqual([]);

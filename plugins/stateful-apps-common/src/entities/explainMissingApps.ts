@@ -1,3 +1,8 @@
+import {
+  ANNOTATION_STATEFULSET,
+  KUBERNETES_CLUSTER_ANNOTATION,
+} from '../annotations';
+import { didYouMean } from '../input';
 import { AppRef, ClusterStatusView } from '../model';
 import { asText } from '../raw';
 import { EntityLike } from './EntityLike';
@@ -7,21 +12,45 @@ import { refersTo } from './refersTo';
 
 const CLUSTER_LENGTH = 253;
 
-function describeUnknown(cluster: string): string {
+function describeUnknown(
+  cluster: string,
+  wanted: Wanted,
+  known: string[],
+): string {
   const shown = asText(cluster, CLUSTER_LENGTH) ?? '';
-  return `There is no cluster "${shown}", or you may not see it. The fleet page names those that you may see.`;
+  const key = wanted.references?.some(it => it.cluster === cluster)
+    ? ANNOTATION_STATEFULSET
+    : KUBERNETES_CLUSTER_ANNOTATION;
+  const hint = didYouMean(cluster, known);
+  return hint
+    ? `There is no cluster "${shown}" (annotation ${key}).${hint}`
+    : `There is no cluster "${shown}" (annotation ${key}), or you may not see it. The fleet page names those that you may see.`;
 }
 
 function describeFailed(cluster: string): string {
   return `Cluster "${cluster}" cannot be read, so apps in it may be missing here. The fleet page tells why.`;
 }
 
-function describeNotFound({
-  cluster,
-  namespace,
-  name,
-}: StatefulSetReference): string {
+function describeNotFound(
+  { cluster, namespace, name }: StatefulSetReference,
+  clusters: readonly ClusterStatusView[],
+): string {
   const named = [cluster, namespace, name].filter(Boolean).join('/');
+  const partial = clusters.find(
+    it =>
+      it.name === (cluster ?? it.name) &&
+      it.state !== 'failed' &&
+      it.notLive.some(
+        ({ resource, state }) =>
+          resource === 'statefulsets' &&
+          (state === 'forbidden' || state === 'failed'),
+      ),
+  );
+  if (partial) {
+    return `StatefulSet ${named} was not found, but cluster "${
+      partial.name
+    }" is only partly readable. ${partial.message ?? ''}`.trim();
+  }
   return `StatefulSet ${named} was not found, or you may not see it. Check the name with kubectl get statefulsets -n ${namespace}.`;
 }
 
@@ -50,7 +79,8 @@ export function explainMissingApps(
   found: readonly AppRef[],
   clusters: readonly ClusterStatusView[],
 ): string[] {
-  const wanted = readAnnotations(entity);
+  const known = clusters.map(({ name }) => name);
+  const wanted = readAnnotations(entity, known);
   const states = new Map(clusters.map(({ name, state }) => [name, state]));
   const empty = searchedClusters(wanted, clusters).filter(
     name => !found.some(app => app.cluster === name),
@@ -66,10 +96,10 @@ export function explainMissingApps(
       !found.some(app => refersTo(reference, app)),
   );
   const sentences = [
-    ...unknown.map(describeUnknown),
+    ...unknown.map(name => describeUnknown(name, wanted, known)),
     // In place of no app at all the clusters themselves are shown, with their reasons.
     ...(found.length > 0 ? failed.map(describeFailed) : []),
-    ...notFound.map(describeNotFound),
+    ...notFound.map(reference => describeNotFound(reference, clusters)),
   ];
   return [...new Set(sentences)];
 }

@@ -5,4 +5,5 @@ export * from './explainMissingApps';
 export * from './parseStatefulSetAnnotation';
 export * from './pointBackCommand';
 export * from './pointsBackAt';
+export { findAnnotationErrors } from './readAnnotations';
 export * from './selectAppsForEntity';

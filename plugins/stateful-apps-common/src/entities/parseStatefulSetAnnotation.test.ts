@@ -22,10 +22,11 @@ describe('parseStatefulSetAnnotation', () => {
 
   it.each([
     ['', '""'],
-    ['consul', '"consul" has not two or three parts'],
-    ['a/b/c/d', '"a/b/c/d" has not two or three parts'],
-    ['course/consul,', '"" has not two or three parts'],
-    ['Course/consul', '"Course" is no name of a namespace'],
+    ['consul', '"consul" has no namespace'],
+    [' ,\n', '"" names no StatefulSet'],
+    ['course/web, consul', '"consul" has no namespace'],
+    ['course/web consul', '"web consul" is no name of a StatefulSet'],
+    ['my course/consul', '"my course" is no name of a namespace'],
     ['course/con_sul', '"con_sul" is no name of a StatefulSet'],
     ['course/../x', '".." is no name of a namespace'],
     ['course/', '"" is no name of a StatefulSet'],
@@ -38,6 +39,37 @@ describe('parseStatefulSetAnnotation', () => {
     expect(error).toContain('stateful-apps.io/statefulset');
     expect(error).toContain(problem);
     expect(error).toContain('[cluster/]namespace/name');
+  });
+
+  it.each([
+    'course/web,prod/course/consul,',
+    'course/web\nprod/course/consul\n',
+    'course/web,\r\n  prod/course/consul,\r\n',
+    'course/web prod/course/consul',
+    'course/web; prod/course/consul;',
+    '- course/web\n- prod/course/consul',
+    '["course/web", "prod/course/consul"]',
+    'Course/WEB, prod / course / consul',
+  ])('reads %j like the clean form', text => {
+    expect(parseStatefulSetAnnotation(text).refs).toEqual([
+      { namespace: 'course', name: 'web' },
+      { cluster: 'prod', namespace: 'course', name: 'consul' },
+    ]);
+  });
+
+  it.each([
+    ['arn:aws:eks:eu-west-1:123456789012:cluster/prod', false],
+    ['Production EU (old)', false],
+    ['default/api-crc-testing:6443/kube:admin', false],
+    ['Frankfurt, Germany', true],
+    ['eu/west 1', true],
+  ])('reads the cluster name %j', (cluster, mustBeKnown) => {
+    const text = `${cluster}/course/web, ${cluster}/course/consul`;
+    const known = mustBeKnown ? ['prod', cluster] : [];
+    expect(parseStatefulSetAnnotation(text, known).refs).toEqual([
+      { cluster, namespace: 'course', name: 'web' },
+      { cluster, namespace: 'course', name: 'consul' },
+    ]);
   });
 
   it('takes anything', () => {

@@ -1,6 +1,6 @@
 import { ANNOTATION_ENTITY } from '../annotations';
 import { AppRef } from '../model';
-import { quote } from '../shell';
+import { shellCommand } from '../shell';
 
 /**
  * The line that has a StatefulSet point back at its entities, whose owners then
@@ -13,6 +13,6 @@ export function pointBackCommand(
   { namespace, name }: AppRef,
   entityRefs: readonly string[],
 ): string {
-  const mark = quote(`${ANNOTATION_ENTITY}=${entityRefs.join(',')}`);
-  return `kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${mark}`;
+  const mark = `${ANNOTATION_ENTITY}=${entityRefs.join(',')}`;
+  return shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${mark}`;
 }

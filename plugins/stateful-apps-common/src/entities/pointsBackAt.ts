@@ -1,4 +1,5 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
+import { splitList } from '../input';
 import { StatefulSetFacts } from '../model';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;
@@ -26,8 +27,8 @@ export function pointsBackAt(
   const wanted = normalize(entityRef);
   if (!wanted) return false;
   const annotation = statefulSet.annotations[ANNOTATION_ENTITY] ?? '';
-  for (const part of annotation.split(',')) {
-    if (part.trim() !== '' && normalize(part) === wanted) return true;
+  for (const part of splitList(annotation)) {
+    if (normalize(part) === wanted) return true;
   }
   const label = statefulSet.labels[LABEL_ENTITY];
   const [kind, namespace] = wanted.split(/[:/]/);

@@ -5,6 +5,7 @@ import {
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
   KUBERNETES_NAMESPACE_ANNOTATION,
 } from '../annotations';
+import { didYouMean } from '../input';
 import { parseLabelSelector } from '../labels';
 import { LabelRequirement } from '../model';
 import { EntityLike } from './EntityLike';
@@ -24,22 +25,32 @@ export interface Wanted {
 }
 
 /** @internal */
-export function readAnnotations(entity: EntityLike): Wanted {
+export function readAnnotations(
+  entity: EntityLike,
+  clusters?: Iterable<string>,
+): Wanted {
   const annotations = entity.metadata.annotations ?? {};
   const errors: string[] = [];
   const own = annotations[ANNOTATION_STATEFULSET];
   const selector = annotations[KUBERNETES_LABEL_SELECTOR_ANNOTATION];
-  const id = annotations[KUBERNETES_ID_ANNOTATION];
+  const id = annotations[KUBERNETES_ID_ANNOTATION]?.trim();
   const wanted: Wanted = {
     annotated: [own, selector, id].some(value => value !== undefined),
-    namespace: annotations[KUBERNETES_NAMESPACE_ANNOTATION] || undefined,
-    cluster: annotations[KUBERNETES_CLUSTER_ANNOTATION] || undefined,
+    namespace:
+      annotations[KUBERNETES_NAMESPACE_ANNOTATION]?.trim().toLowerCase() ||
+      undefined,
+    cluster: annotations[KUBERNETES_CLUSTER_ANNOTATION]?.trim() || undefined,
     errors,
   };
   if (own !== undefined) {
-    const parsed = parseStatefulSetAnnotation(own);
+    const parsed = parseStatefulSetAnnotation(own, clusters);
     if (parsed.error !== undefined) errors.push(parsed.error);
     else wanted.references = parsed.refs;
+  } else {
+    for (const key of Object.keys(annotations)) {
+      const hint = didYouMean(key, [ANNOTATION_STATEFULSET]);
+      if (hint) errors.push(`Unknown annotation ${key}.${hint}`);
+    }
   }
   if (selector) {
     const parsed = parseLabelSelector(selector);
@@ -56,4 +67,17 @@ export function readAnnotations(entity: EntityLike): Wanted {
     ];
   }
   return wanted;
+}
+
+/**
+ * Syntax errors and misspelt keys in an entity's annotations, one message each.
+ *
+ * @param clusters - Known cluster names, as for `parseStatefulSetAnnotation`.
+ * @public
+ */
+export function findAnnotationErrors(
+  entity: EntityLike,
+  clusters?: Iterable<string>,
+): string[] {
+  return readAnnotations(entity, clusters).errors;
 }

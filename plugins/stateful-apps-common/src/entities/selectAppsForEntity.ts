@@ -22,6 +22,11 @@ export interface EntityApps {
   errors: string[];
 }
 
+/** Lazy, because only `stateful-apps.io/statefulset` needs the names. */
+function* clustersOf(candidates: StatefulSetCandidate[]): Iterable<string> {
+  yield* new Set(candidates.map(({ cluster }) => cluster));
+}
+
 function isSelected(wanted: Wanted, candidate: StatefulSetCandidate): boolean {
   const { cluster, statefulSet } = candidate;
   const { requirements } = wanted;
@@ -52,10 +57,11 @@ export function selectAppsForEntity(
   entity: EntityLike,
   candidates: Iterable<StatefulSetCandidate>,
 ): EntityApps {
-  const wanted = readAnnotations(entity);
+  const all = [...candidates];
+  const wanted = readAnnotations(entity, clustersOf(all));
   const refs: AppRef[] = [];
   if (wanted.annotated) {
-    for (const candidate of candidates) {
+    for (const candidate of all) {
       const ref = {
         cluster: candidate.cluster,
         namespace: candidate.statefulSet.namespace ?? '',

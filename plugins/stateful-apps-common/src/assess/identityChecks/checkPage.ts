@@ -1,5 +1,6 @@
 import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { PageView } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { seenSince } from '../context';
 import { expectsIndex } from '../web';
@@ -75,7 +76,8 @@ function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
 function isMistakenlySame({ context, view }: IdentityCase): boolean {
   return (
     view.page?.sibling === 'same' &&
-    context.set.annotations[ANNOTATION_SAME_PAGE] !== 'intended' &&
+    context.set.annotations[ANNOTATION_SAME_PAGE]?.trim().toLowerCase() !==
+      'intended' &&
     view.volumes.some(
       ({ holdsData, claim, name }) =>
         holdsData &&
@@ -97,7 +99,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
     )}, though each has a volume of its own.`,
     next: personStep(
       'Give each its own page. If one page is meant, say so.',
-      `kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
+      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
     ),
     evidence: [
       evidence(
@@ -132,7 +134,7 @@ export const checkPage: IdentityCheck = item => {
     sentence: `It answers ${path} with status ${status}.`,
     next: personStep(
       'Read its log.',
-      `kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
+      shellCommand`kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
     ),
     evidence: [
       evidence(`Pod/${item.slot.name}`, `GET ${path}`, status, page.probedAt),

@@ -9,6 +9,7 @@ import {
   checkQuantity,
   checkTopologyKey,
 } from '../checks';
+import { normalizeQuantity } from '../../input';
 import { asName } from '../../raw';
 import { refuse } from './refuse';
 
@@ -16,6 +17,7 @@ const quantity = (unit: 'bytes' | 'cores') =>
   z
     .string()
     .max(64)
+    .transform(normalizeQuantity)
     .superRefine(refuse(text => checkQuantity(text, unit)));
 
 const amounts = z
@@ -32,6 +34,8 @@ const claim = z
     type: z.literal('claim'),
     storageClass: z
       .string()
+      .trim()
+      .toLowerCase()
       .superRefine(refuse(checkObjectName))
       .describe('Left out: the cluster’s default class.')
       .optional(),
@@ -50,6 +54,7 @@ const claim = z
 const line = (length: number) =>
   z
     .string()
+    .trim()
     .min(1)
     .max(length)
     .refine(text => asName(text, length) !== undefined, {
@@ -69,6 +74,7 @@ const none = z.object({ type: z.literal('none') }).strict();
 export const fields = {
   cluster: z
     .string()
+    .trim()
     .min(1)
     .max(253)
     .describe(
@@ -76,16 +82,21 @@ export const fields = {
     ),
   namespace: z
     .string()
+    .trim()
+    .toLowerCase()
     .superRefine(refuse(checkNamespaceName))
     .describe('Namespace of the app, for example `course`.'),
   name: z
     .string()
+    .trim()
+    .toLowerCase()
     .superRefine(refuse(checkAppName))
     .describe(
       'Name of the StatefulSet and beginning of the names of all that belongs to it, at most 52 characters, for example `web`.',
     ),
   entityRef: z
     .string()
+    .trim()
     .superRefine(refuse(checkEntityRef))
     .describe(
       'The catalog entity that the StatefulSet points back at, for example `component:default/web`.',
@@ -94,6 +105,7 @@ export const fields = {
     .object({
       owner: z
         .string()
+        .trim()
         .superRefine(refuse(checkEntityRef))
         .describe('Owner, for example `group:default/guests`.'),
       title: line(100)
@@ -106,6 +118,7 @@ export const fields = {
         .optional(),
       system: z
         .string()
+        .trim()
         .superRefine(refuse(checkEntityRef))
         .describe(
           'The system that it is part of, for example `system:default/shop`.',
@@ -117,12 +130,13 @@ export const fields = {
       'How the catalog describes the component where no file in a repository does; only with `entityRef`.',
     ),
   /** Whether it is well-formed is told by the preflight, with all else. */
-  image: z.string().min(1).max(512),
+  image: z.string().trim().min(1).max(512),
   claim,
   emptyDir,
   none,
   topologyKey: z
     .string()
+    .trim()
     .superRefine(refuse(checkTopologyKey))
     .describe(
       'Label of the nodes by which pods are kept apart, for example `kubernetes.io/hostname`.',
@@ -141,12 +155,14 @@ export const fields = {
     .describe('Requests and limits of each container.'),
   repository: z
     .string()
+    .trim()
     .superRefine(refuse(checkGitRepository))
     .describe(
       'HTTPS address without credentials of a repository with a folder for each ordinal, for example `https://github.com/course/two-sites`.',
     ),
   ref: z
     .string()
+    .trim()
     .superRefine(refuse(checkGitRef))
     .describe(
       'Branch, tag or commit; left out: what the repository has as its default, for example `main`.',

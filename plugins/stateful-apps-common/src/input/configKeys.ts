@@ -1,0 +1,61 @@
+/** The keys of a config object, or of each item of a list. `true` ends the check. @internal */
+export interface ConfigKeys {
+  [key: string]: ConfigKeys | true;
+}
+
+function keys(...names: string[]): ConfigKeys {
+  return Object.fromEntries(names.map(name => [name, true]));
+}
+
+function inlineOrFile(...names: string[]): ConfigKeys {
+  return keys(...names.flatMap(name => [name, `${name}File`]));
+}
+
+const token = inlineOrFile('serviceAccountToken');
+const writableCluster = { ...keys('name', 'namespaces'), ...token };
+
+/**
+ * Every key below `statefulApps`. Backstage does not check keys at start-up and
+ * has no schema at run time, so a test keeps this equal to the config.d.ts files.
+ *
+ * @internal
+ */
+export const CONFIG_KEYS: ConfigKeys = {
+  clusters: {
+    ...keys('name', 'namespaces'),
+    read: token,
+    probe: token,
+    consul: {
+      ...keys('namespace', 'name', 'serverName', 'port', 'allowPlainHttp'),
+      ...inlineOrFile('token', 'repairToken', 'snapshotToken', 'ca'),
+      clientCertificate: inlineOrFile('cert', 'key'),
+    },
+    usage: keys('kubeletStats'),
+  },
+  create: {
+    ...keys('enabled', 'allowedImages'),
+    clusters: {
+      ...writableCluster,
+      ...keys('createNamespaces', 'useAppSecrets'),
+    },
+  },
+  repair: {
+    ...keys('enabled', 'backupKey', 'previousBackupKeys', 'resolvedRepairs'),
+    ...keys('maxBackupMiB', 'maxTotalBackupMiB'),
+    clusters: writableCluster,
+  },
+  backups: {
+    ...keys('enabled', 'schedule', 'keys', 'maxSnapshotMiB'),
+    clusters: writableCluster,
+    rehearsal: keys('schedule', 'unattended'),
+    retention: keys('last', 'daily', 'weekly', 'safetyDays'),
+    store: {
+      ...keys('type', 'directory', 'bucketName', 'bucketRootPath', 'region'),
+      ...keys('endpoint', 's3ForcePathStyle', 'sse', 'maxAttempts'),
+      accountId: true,
+      credentials: keys('accessKeyId', 'secretAccessKey'),
+    },
+  },
+  notifications: keys('enabled', 'delay'),
+  history: keys('retention'),
+};

@@ -1,0 +1,205 @@
+import { CONFIG_KEYS, ConfigKeys } from './configKeys';
+import { namespaceEntryType, parseNamespaceList } from './namespaces';
+import { didYouMean, nearest, quoteValue } from './text';
+
+const ROOT = 'statefulApps';
+const SECRET_KEY = /(?:^t|T)oken(?:File)?$/;
+const UNSET_HINT =
+  'If it comes from an environment variable, set the variable.';
+
+/** A mistake in `statefulApps`. @public */
+export interface ConfigProblem {
+  /**
+   * The setting that was meant, without list indexes, such as
+   * `statefulApps.clusters.probe`. Its parent if no valid key is close.
+   */
+  setting: string;
+  /** The cluster that was meant. Absent if any cluster may be affected. */
+  cluster?: string;
+  /** Names the key and the fix. Never contains a secret. */
+  message: string;
+}
+
+/** Where a value is: `path` as written, `setting` and `cluster` as meant. */
+interface Location extends Omit<ConfigProblem, 'message'> {
+  path: string;
+}
+
+type Entries = Record<string, unknown>;
+
+/**
+ * Finds unknown keys, unknown clusters, invalid namespaces and empty tokens.
+ *
+ * @param config - The whole app config, because `statefulApps` itself may be misspelt.
+ * @param clusters - The names that the Kubernetes plugin has. If absent, names are not checked.
+ * @public
+ */
+export function findConfigProblems(
+  config: unknown,
+  clusters?: readonly string[],
+): ConfigProblem[] {
+  if (!isObject(config)) return [];
+  const root = { path: ROOT, setting: ROOT };
+  return [
+    ...checkRoot(config),
+    ...checkValue(config[ROOT], CONFIG_KEYS, root, clusters),
+  ];
+}
+
+/**
+ * The messages of the problems that can affect a setting, joined. A problem
+ * affects the setting that it is about, its parents and its children.
+ *
+ * @public
+ */
+export function describeConfigProblems(
+  problems: readonly ConfigProblem[],
+  setting: string,
+  cluster?: string,
+): string {
+  return problems
+    .filter(
+      it =>
+        (`${setting}.`.startsWith(`${it.setting}.`) ||
+          it.setting.startsWith(`${setting}.`)) &&
+        (cluster === undefined || (it.cluster ?? cluster) === cluster),
+    )
+    .map(it => it.message)
+    .join(' ');
+}
+
+function* checkRoot(config: Entries): Iterable<ConfigProblem> {
+  for (const [key, value] of Object.entries(config)) {
+    if (key === ROOT) continue;
+    if (nearest(key, [ROOT])) {
+      const message = `Unknown config key ${key}. Did you mean "${ROOT}"?`;
+      yield { setting: ROOT, message };
+    } else if (isObject(value) && ROOT in value) {
+      const message = `${key}.${ROOT} is ignored. Move ${ROOT} to the top level of the config.`;
+      yield { setting: ROOT, message };
+    }
+  }
+  const { catalog } = config;
+  const providers = isObject(catalog) ? catalog.providers : undefined;
+  for (const key of isObject(providers) ? Object.keys(providers) : []) {
+    if (key === ROOT || !nearest(key, [ROOT])) continue;
+    const message = `Unknown config key catalog.providers.${key}. Did you mean "${ROOT}"?`;
+    yield { setting: `catalog.providers.${ROOT}`, message };
+  }
+}
+
+function* checkValue(
+  value: unknown,
+  known: ConfigKeys,
+  at: Location,
+  clusters?: readonly string[],
+): Iterable<ConfigProblem> {
+  if (Array.isArray(value)) {
+    for (const [index, item] of value.entries()) {
+      const itemAt = { ...at, path: `${at.path}[${index}]` };
+      if (at.setting.endsWith('.clusters') && typeof item?.name === 'string') {
+        const name = item.name.trim();
+        itemAt.cluster = name;
+        if (clusters && !clusters.includes(name)) {
+          itemAt.cluster = nearest(name, clusters);
+          yield unknownCluster(name, itemAt, clusters);
+        }
+      }
+      yield* checkValue(item, known, itemAt, clusters);
+    }
+  }
+  if (!isObject(value)) return;
+  // The config loader drops a key whose variable is unset, which leaves its parent empty.
+  if (/\.(read|probe)$/.test(at.setting) && Object.keys(value).length === 0) {
+    yield problem(at, `${at.path} has no serviceAccountToken. ${UNSET_HINT}`);
+  }
+  for (const [key, child] of Object.entries(value)) {
+    const names = Object.keys(known);
+    if (!names.includes(key)) {
+      yield unknownKey(key, names, at);
+      continue;
+    }
+    const path = `${at.path}.${key}`;
+    const childAt = { ...at, path, setting: `${at.setting}.${key}` };
+    const childKeys = known[key];
+    if (childKeys !== true) {
+      yield* checkValue(child, childKeys, childAt, clusters);
+    } else if (key === 'namespaces') {
+      yield* checkNamespaces(child, childAt);
+    } else if (SECRET_KEY.test(key) && typeof child === 'string') {
+      yield* checkToken(child.trim(), childAt);
+    }
+  }
+}
+
+function unknownKey(key: string, valid: string[], at: Location): ConfigProblem {
+  // Without a space after the colon, YAML makes the value part of the key.
+  const [word] = /^[a-z_-]{0,40}/i.exec(key)!;
+  const isWord = /^[\w-]{1,24}$/.test(key) || word === key;
+  const match = nearest(isWord ? key : word, valid);
+  const shown = isWord ? key : `${match ? word : ''}…`;
+  const fix = match
+    ? `Did you mean "${match}"?`
+    : `Valid keys: ${valid.join(', ')}.`;
+  return problem(
+    { ...at, setting: match ? `${at.setting}.${match}` : at.setting },
+    `Unknown config key ${at.path}.${shown}. ${fix}`,
+  );
+}
+
+/** Does not list the other clusters, because the reader may not be allowed to see them. */
+function unknownCluster(
+  name: string,
+  at: Location,
+  clusters: readonly string[],
+): ConfigProblem {
+  const fix =
+    didYouMean(name, clusters) ||
+    ' Use a name from kubernetes.clusterLocatorMethods or the catalog.';
+  const quoted = quoteValue(name);
+  return problem(
+    at,
+    `${at.path}.name is ${quoted}, but the Kubernetes plugin has no such cluster.${fix}`,
+  );
+}
+
+function* checkNamespaces(
+  value: unknown,
+  at: Location,
+): Iterable<ConfigProblem> {
+  const isForViewing = at.setting === `${ROOT}.clusters.namespaces`;
+  for (const entry of parseNamespaceList(value)) {
+    const type = namespaceEntryType(entry);
+    const ignored = `${at.path}: ${quoteValue(entry)} is ignored, because`;
+    if (type === 'invalid') {
+      yield problem(
+        at,
+        `${ignored} a namespace name has only letters, digits and hyphens.`,
+      );
+    } else if (type === 'pattern' && isForViewing) {
+      yield problem(
+        at,
+        `${ignored} this list takes exact names. To view all namespaces, remove the key and bind the read role with a ClusterRoleBinding.`,
+      );
+    }
+  }
+}
+
+function* checkToken(text: string, at: Location): Iterable<ConfigProblem> {
+  if (text === '') {
+    yield problem(at, `${at.path} is empty. ${UNSET_HINT}`);
+  } else if (/^\$[{(]?\w+[})]?$/.test(text)) {
+    yield problem(
+      at,
+      `${at.path} is the name of a variable, not its value. Write it as \${NAME} in app-config.yaml.`,
+    );
+  }
+}
+
+function problem(at: Location, message: string): ConfigProblem {
+  return { setting: at.setting, cluster: at.cluster, message };
+}
+
+function isObject(value: unknown): value is Entries {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,3 @@
+export * from './configProblems';
+export * from './namespaces';
+export { didYouMean, normalizeQuantity, splitList } from './text';
