@@ -278,7 +278,7 @@ describe('the configuration of creating', () => {
       /never created with plugin-kubernetes' own/,
       [{ ...cluster, serviceAccountToken: undefined }],
     ],
-    [/'\*' is not the name/, [{ ...cluster, namespaces: ['*'] }]],
+    [/'a_\*' is not the name/, [{ ...cluster, namespaces: ['a_*'] }]],
     [/namespaces/, [{ ...cluster, namespaces: undefined }]],
   ])('is refused where it contradicts itself (%s)', (words, clusters) => {
     expect(() => read({ enabled: true, clusters })).toThrow(words);

@@ -1,9 +1,15 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { Config } from '@backstage/config';
 import {
   AuthenticationStrategy,
   ClusterDetails,
   KubernetesClustersSupplier,
 } from '@backstage/plugin-kubernetes-node';
+import {
+  ConfigProblem,
+  describeConfigProblems,
+  findConfigProblems,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   GatewayCluster,
   GatewayError,
@@ -23,6 +29,7 @@ type Clusters = ReadonlyMap<string, readonly ClusterDetails[]>;
 /** The clusters of plugin-kubernetes, with what the configuration says about them. */
 export class ClusterDirectory {
   #cached?: { until: number; clusters: Promise<Clusters> };
+  #problems: ConfigProblem[] = [];
   readonly #reported = new Set<string>();
 
   constructor(
@@ -32,16 +39,22 @@ export class ClusterDirectory {
       settings: ReadonlyMap<string, ClusterSettings>;
       auth: AuthService;
       logger: LoggerService;
+      /** The app config, to check it for mistakes. */
+      config?: Config;
     },
-  ) {}
+  ) {
+    this.#checkConfig();
+  }
 
   async list(): Promise<GatewayCluster[]> {
     const clusters = await this.#clusters();
-    this.#reportUnknown(clusters);
     return [...clusters.values()].map(named => {
       const [cluster] = named;
       const settings = this.settingsOf(cluster.name);
-      const message = whyNotReadable(named, this.options.authStrategyMap);
+      const message = this.#whyNotReadable(named);
+      const configProblems = this.#problems
+        .filter(it => (it.cluster ?? cluster.name) === cluster.name)
+        .map(it => it.message);
       return {
         name: cluster.name,
         title: cluster.title,
@@ -49,6 +62,7 @@ export class ClusterDirectory {
         message,
         probe: settings.probe ? 'own-credential' : 'reading-credential',
         nodeStats: settings.kubeletStats,
+        ...(configProblems.length > 0 && { configProblems }),
       };
     });
   }
@@ -62,13 +76,21 @@ export class ClusterDirectory {
         'plugin-kubernetes has no cluster of this name; look at kubernetes.clusterLocatorMethods in its configuration.',
       );
     }
-    const message = whyNotReadable(named, this.options.authStrategyMap);
+    const message = this.#whyNotReadable(named);
     if (message) throw new GatewayError('unreadable', message);
     return named[0];
   }
 
   settingsOf(name: string): ClusterSettings {
-    return this.options.settings.get(name) ?? NO_SETTINGS;
+    const settings = this.options.settings.get(name) ?? NO_SETTINGS;
+    // A configured probe token was used, so a 403 is a matter of RBAC.
+    if (settings.probe) return settings;
+    const probeProblem = describeConfigProblems(
+      this.#problems,
+      'statefulApps.clusters.probe',
+      name,
+    );
+    return probeProblem ? { ...settings, probeProblem } : settings;
   }
 
   #clusters(): Promise<Clusters> {
@@ -94,18 +116,23 @@ export class ClusterDirectory {
       if (known.some(other => isSameCluster(other, cluster))) continue;
       named.set(cluster.name, [...known, cluster]);
     }
+    this.#checkConfig([...named.keys()]);
     return named;
   }
 
-  #reportUnknown(clusters: Clusters): void {
-    for (const name of this.options.settings.keys()) {
-      if (clusters.has(name) || this.#reported.has(name)) continue;
-      this.#reported.add(name);
-      this.options.logger.warn(
-        `a list of clusters below statefulApps names '${name}', which plugin-kubernetes does not know; it has ${
-          [...clusters.keys()].map(known => `'${known}'`).join(', ') || 'none'
-        }`,
-      );
+  #whyNotReadable(named: readonly ClusterDetails[]): string | undefined {
+    const { read } = this.settingsOf(named[0].name);
+    const { authStrategyMap } = this.options;
+    return whyNotReadable(named, authStrategyMap, read !== undefined);
+  }
+
+  /** Runs again for each list of clusters, because the catalog can add clusters later. */
+  #checkConfig(clusters?: string[]): void {
+    const { config, logger } = this.options;
+    this.#problems = findConfigProblems(config?.getOptional(), clusters);
+    for (const { message } of this.#problems) {
+      if (!this.#reported.has(message)) logger.warn(message);
+      this.#reported.add(message);
     }
   }
 }

@@ -10,6 +10,7 @@ import { ClusterSettings } from './readClusterSettings';
 import { WRITE_USES, WriteUse } from './readWriteSettings';
 import { textOf } from './textOf';
 import { TextSetting } from './TextSetting';
+import { READ_TOKEN_ADVICE } from './whyNotReadable';
 
 /** `read` for lists and watches, `probe` for what goes through to members, and those that write. */
 export type CredentialUse = 'read' | 'probe' | WriteUse;
@@ -66,6 +67,12 @@ export class CredentialSource {
         `This cluster has no credential to ${WRITE_USES[use].verb} apps; set one in ${WRITE_USES[use].path}.clusters.`,
       );
     }
+    return this.#fromKubernetesPlugin(cluster);
+  }
+
+  async #fromKubernetesPlugin(
+    cluster: ClusterDetails,
+  ): Promise<KubernetesCredential> {
     const provider = authProviderOf(cluster);
     let credential: KubernetesCredential;
     try {
@@ -82,7 +89,7 @@ export class CredentialSource {
     if (credential.type === 'anonymous' && provider !== 'localKubectlProxy') {
       throw new GatewayError(
         'unreadable',
-        `The auth provider '${provider}' of this cluster gives no credential without a user; give the cluster a provider with one of the server's own, for example serviceAccount.`,
+        `The auth provider '${provider}' of this cluster gives no credential without a user. ${READ_TOKEN_ADVICE}`,
       );
     }
     return credential;
@@ -96,9 +103,10 @@ export class CredentialSource {
     token: string,
   ): Promise<void> {
     // While there is none, nobody acts by it.
-    const shared = await this.get(cluster, settings, 'read').catch(
-      () => undefined,
-    );
+    const shared = await (settings.read
+      ? this.#fromKubernetesPlugin(cluster)
+      : this.get(cluster, settings, 'read')
+    ).catch(() => undefined);
     if (shared?.type !== 'bearer token') return;
     if (shared.token.trim() !== token) return;
     throw new GatewayError(
@@ -112,6 +120,6 @@ function ownToken(
   settings: ClusterSettings,
   use: CredentialUse,
 ): TextSetting | undefined {
-  if (use === 'probe') return settings.probe;
-  return use === 'read' ? undefined : settings[use]?.token;
+  if (use === 'probe') return settings.probe ?? settings.read;
+  return use === 'read' ? settings.read : settings[use]?.token;
 }

@@ -2,12 +2,16 @@ import { Config } from '@backstage/config';
 import { ConsulAccess } from './ConsulAccess';
 import { readConsulAccess } from './readConsulAccess';
 import { readTokenSetting } from './readTokenSetting';
-import { WriteSettings, WriteUse } from './readWriteSettings';
+import { readClusterName, WriteSettings, WriteUse } from './readWriteSettings';
 import { TextSetting } from './TextSetting';
 
 /** What the configuration says about one cluster. */
 export interface ClusterSettings {
+  /** Lists and watches the cluster in place of the Kubernetes plugin's credential. */
+  read?: TextSetting;
   probe?: TextSetting;
+  /** Mistakes in the config that may explain why probes are forbidden. */
+  probeProblem?: string;
   kubeletStats: boolean;
   /** Consul servers that are asked with a token or a certificate. */
   consul: readonly ConsulAccess[];
@@ -26,12 +30,17 @@ export function readClusterSettings(
 ): ReadonlyMap<string, ClusterSettings> {
   const settings = new Map<string, ClusterSettings>();
   const path = 'statefulApps.clusters';
-  for (const cluster of config.getOptionalConfigArray(path) ?? []) {
-    const name = cluster.getString('name');
+  const entries = config.getOptionalConfigArray(path) ?? [];
+  for (const cluster of entries) {
+    const name = readClusterName(cluster, entries);
     if (settings.has(name)) {
       throw new Error(`${path} names the cluster '${name}' twice`);
     }
     settings.set(name, {
+      read: readTokenSetting(
+        cluster.getOptionalConfig('read'),
+        `${path}['${name}'].read`,
+      ),
       probe: readTokenSetting(
         cluster.getOptionalConfig('probe'),
         `${path}['${name}'].probe`,

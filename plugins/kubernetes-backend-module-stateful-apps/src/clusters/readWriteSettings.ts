@@ -1,4 +1,9 @@
 import { Config } from '@backstage/config';
+import {
+  matchesNamespace,
+  namespaceEntryType,
+  parseNamespaceList,
+} from '@stateful-apps/backstage-plugin-common';
 import { readTokenSetting } from './readTokenSetting';
 import { TextSetting } from './TextSetting';
 
@@ -14,11 +19,17 @@ export const WRITE_USES: Readonly<
   backup: { path: 'statefulApps.backups', verb: 'back up', done: 'backed up' },
 };
 
+/** Namespace names and patterns. Iterating yields them as configured. */
+interface NamespaceList extends Iterable<string> {
+  has(namespace: string): boolean;
+}
+
 /** Where apps may be created or repaired in one cluster, and with which credential. */
 export interface WriteSettings {
   token: TextSetting;
-  namespaces: ReadonlySet<string>;
+  namespaces: NamespaceList;
   createNamespaces: boolean;
+  useAppSecrets?: boolean;
 }
 
 /** The settings of a use by cluster, or why the use is disabled. */
@@ -27,8 +38,6 @@ export interface WriteConfig {
   off?: string;
   clusters: ReadonlyMap<string, WriteSettings>;
 }
-
-const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /** Reads the config section of a use. Throws if it is enabled and invalid. */
 export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
@@ -46,8 +55,9 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
       clusters,
     };
   }
-  for (const cluster of config.getConfigArray(`${path}.clusters`)) {
-    const name = cluster.getString('name');
+  const entries = config.getConfigArray(`${path}.clusters`);
+  for (const cluster of entries) {
+    const name = readClusterName(cluster, entries);
     const at = `${path}.clusters['${name}']`;
     if (clusters.has(name)) {
       throw new Error(`${path}.clusters names the cluster '${name}' twice`);
@@ -55,7 +65,7 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
     const token = readTokenSetting(cluster, at);
     if (!token) {
       throw new Error(
-        `${at} needs serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with plugin-kubernetes' own credential`,
+        `${at} needs serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with plugin-kubernetes' own credential. If the token comes from an environment variable, set the variable.`,
       );
     }
     clusters.set(name, {
@@ -64,19 +74,31 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
       createNamespaces:
         use === 'create' &&
         (cluster.getOptionalBoolean('createNamespaces') ?? false),
+      ...(use === 'create' &&
+        cluster.getOptionalBoolean('useAppSecrets') && { useAppSecrets: true }),
     });
   }
   return { clusters };
 }
 
-function readNamespaces(cluster: Config, at: string): ReadonlySet<string> {
-  const namespaces = cluster.getStringArray('namespaces');
+function readNamespaces(cluster: Config, at: string): NamespaceList {
+  const namespaces = parseNamespaceList(cluster.get('namespaces'));
   for (const name of namespaces) {
-    if (!NAMESPACE.test(name)) {
+    if (namespaceEntryType(name) === 'invalid') {
       throw new Error(
-        `${at}.namespaces: '${name}' is not the name of a namespace; each one is named, there are no patterns`,
+        `${at}.namespaces: '${name}' is not the name of a namespace, or a pattern such as team-*`,
       );
     }
   }
-  return new Set(namespaces);
+  return {
+    has: namespace => matchesNamespace(namespaces, namespace),
+    [Symbol.iterator]: () => namespaces.values(),
+  };
+}
+
+/** The trimmed `name` of a list entry, unless another entry already has that name. */
+export function readClusterName(entry: Config, entries: Config[]): string {
+  const name = entry.getString('name');
+  const isTaken = entries.some(it => it.getString('name') === name.trim());
+  return isTaken ? name : name.trim();
 }

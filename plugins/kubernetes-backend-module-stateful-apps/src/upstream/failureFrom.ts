@@ -6,6 +6,7 @@ import {
 import { IncomingMessage } from 'node:http';
 import { CredentialUse } from '../clusters/CredentialSource';
 import { authProviderOf } from '../clusters/authProviderOf';
+import { ClusterSettings } from '../clusters/readClusterSettings';
 import { WRITE_USES } from '../clusters/readWriteSettings';
 import { isAbsentObject } from './isAbsentObject';
 import { isOtherObject } from './isOtherObject';
@@ -17,6 +18,7 @@ import { wordsOf } from './wordsOf';
 export interface FailureContext {
   cluster: ClusterDetails;
   use: CredentialUse;
+  settings?: ClusterSettings;
   method?: string;
   segments?: readonly string[];
   /** Of Secrets: the API server's sentences may repeat what is in them. */
@@ -62,6 +64,14 @@ export function failureFrom(
       { status },
     );
   }
+  const probeProblem = context.settings?.probeProblem;
+  if (status === 403 && context.use === 'probe' && probeProblem) {
+    return new GatewayError(
+      'forbidden',
+      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${words}`,
+      { status },
+    );
+  }
   if (status >= 300 && status < 400) {
     return new GatewayError(
       'malformed',
@@ -93,7 +103,11 @@ function reasonOf(
   return reasons.get(status) ?? (status >= 500 ? 'server-error' : 'malformed');
 }
 
-function sourceOf({ cluster, use }: FailureContext): string {
+function sourceOf({ cluster, use, settings }: FailureContext): string {
+  if (use === 'probe' && settings?.probe) return settings.probe.at;
+  if ((use === 'read' || use === 'probe') && settings?.read) {
+    return settings.read.at;
+  }
   return use !== 'read' && use !== 'probe'
     ? `${WRITE_USES[use].path}.clusters`
     : `auth provider '${authProviderOf(cluster)}'`;

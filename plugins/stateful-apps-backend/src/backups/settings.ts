@@ -3,10 +3,16 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
   BackupSchedule,
+  matchesNamespace,
   parseBackupSchedule,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { CronTime } from 'cron';
+import {
+  describeNearMiss,
+  readNamespacesByCluster,
+  withConfigProblems,
+} from '../config';
 
 const PATH = 'statefulApps.backups';
 
@@ -33,7 +39,11 @@ export interface BackupSettings {
 export function readBackupSettings(config: Config): BackupSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
     return disabled(
-      `Backups are disabled. Set ${PATH}.enabled to true, and configure ${PATH}.keys and ${PATH}.clusters. See docs/backup-restore.md.`,
+      withConfigProblems(
+        config,
+        `${PATH}.enabled`,
+        `Backups are disabled. Set ${PATH}.enabled to true, and configure ${PATH}.keys and ${PATH}.clusters. See docs/backup-restore.md.`,
+      ),
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
@@ -41,10 +51,8 @@ export function readBackupSettings(config: Config): BackupSettings {
       'Backups are disabled, because every signed-in user could download and restore them. Set permission.enabled to true.',
     );
   }
-  const clusters = new Map(
-    config
-      .getConfigArray(`${PATH}.clusters`)
-      .map(it => [it.getString('name'), it.getStringArray('namespaces')]),
+  const clusters = readNamespacesByCluster(
+    config.getConfigArray(`${PATH}.clusters`),
   );
   const rehearsal = readSchedule(config, `${PATH}.rehearsal.schedule`);
   const isUnattended = config.getOptionalBoolean(
@@ -152,12 +160,16 @@ export function nextDueAt(schedule: BackupSchedule, after: number): string {
 /** Why an app is not backed up, or `undefined` if it is. */
 export function whyDisabled(
   { disabled: reason, clusters }: BackupSettings,
-  { cluster, namespace }: AppRef,
+  ref: AppRef,
   set?: StatefulSetFacts,
 ): string | undefined {
   if (reason !== undefined) return reason;
-  if (!clusters.get(cluster)?.includes(namespace)) {
-    return `Backups are disabled in namespace ${namespace} of cluster ${cluster}. Add it to ${PATH}.clusters.`;
+  const { cluster, namespace } = ref;
+  if (!matchesNamespace(clusters.get(cluster) ?? [], namespace)) {
+    return `Backups are disabled in namespace ${namespace} of cluster ${cluster}. Add it to ${PATH}.clusters.${describeNearMiss(
+      clusters,
+      ref,
+    )}`;
   }
   return set && set.app.kind !== 'consul'
     ? 'Only Consul servers can be backed up.'

@@ -1,6 +1,7 @@
 import { toError } from '@backstage/errors';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { namesSetting } from '../config';
 
 /** What keeps a log from being read, and what to do where that is known. The same for every container, where it is the same cause. */
 export function whyLogUnreadable(
@@ -8,7 +9,7 @@ export function whyLogUnreadable(
   { cluster, namespace }: AppRef,
 ): string {
   const { message } = toError(error);
-  if (!(error instanceof GatewayError)) return message;
+  if (!(error instanceof GatewayError) || namesSetting(message)) return message;
   switch (error.reason) {
     case 'forbidden':
       return `The credential for cluster ${cluster} may not get pods/log in namespace ${namespace}. Grant it the probe role there.`;

@@ -1,16 +1,18 @@
 import { Config } from '@backstage/config';
+import { namespaceEntryType } from '@stateful-apps/backstage-plugin-common';
+import { readNamespacesByCluster } from '../config';
 
-/** `statefulApps.clusters[].namespaces`, by the cluster's name. */
+/** `statefulApps.clusters[].namespaces`, by cluster name. Drops patterns and invalid names, which the gateway reports. */
 export function readNamespaces(
   config: Config,
 ): ReadonlyMap<string, readonly string[]> {
-  const namespaces = new Map<string, readonly string[]>();
-  const clusters = config.getOptionalConfigArray('statefulApps.clusters') ?? [];
-  for (const cluster of clusters) {
-    namespaces.set(
-      cluster.getString('name'),
-      cluster.getOptionalStringArray('namespaces') ?? [],
-    );
-  }
-  return namespaces;
+  const clusters = readNamespacesByCluster(
+    config.getOptionalConfigArray('statefulApps.clusters'),
+  );
+  return new Map(
+    [...clusters].map(([name, entries]) => [
+      name,
+      entries.filter(entry => namespaceEntryType(entry) === 'name'),
+    ]),
+  );
 }

@@ -6,6 +6,7 @@ import {
   BackupManifest,
   cleanText,
   completedSet,
+  matchesNamespace,
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
@@ -53,7 +54,10 @@ export class Rehearsals {
   /** Why the app's backups cannot be rehearsed; `undefined` if they can. */
   whyUnavailable({ cluster, namespace }: AppRef): string | undefined {
     const { off, clusters } = this.options.repairSettings;
-    if (off === undefined && clusters.get(cluster)?.includes(namespace)) {
+    if (
+      off === undefined &&
+      matchesNamespace(clusters.get(cluster) ?? [], namespace)
+    ) {
       return undefined;
     }
     return `Rehearsals use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;

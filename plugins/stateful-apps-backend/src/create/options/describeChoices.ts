@@ -19,6 +19,9 @@ export async function describeChoices(options: {
   cluster: string;
   /** Those that the caller may choose. */
   namespaces: string[];
+  /** Further choices, which are known to exist. */
+  existing: string[];
+  patterns: string[];
   /** Whether those that do not exist are made along with an app; else they are no choice. */
   createNamespaces: boolean;
   signal?: AbortSignal;
@@ -46,9 +49,13 @@ export async function describeChoices(options: {
   return {
     name: cluster,
     ...(title && { title }),
-    namespaces: namespaces.filter(
-      ({ exists }) => exists !== false || createNamespaces,
-    ),
+    namespaces: [
+      ...namespaces.filter(
+        ({ exists }) => exists !== false || createNamespaces,
+      ),
+      ...options.existing.map(name => ({ name, exists: true })),
+    ],
+    ...(options.patterns.length > 0 && { namespacePatterns: options.patterns }),
     ...(nodes.known && {
       schedulableNodes: nodes.items.filter(takesPods).length,
     }),

@@ -1,2 +1,4 @@
 export * from './CreateSettings';
 export * from './readCreateSettings';
+export * from './namespacesInDecision';
+export * from './listTargets';

@@ -1,4 +1,9 @@
 import { Config } from '@backstage/config';
+import {
+  parseNamespaceList,
+  splitList,
+} from '@stateful-apps/backstage-plugin-common';
+import { withConfigProblems } from '../../config';
 import { CreateClusterSettings, CreateSettings } from './CreateSettings';
 
 const PATH = 'statefulApps.create';
@@ -11,7 +16,11 @@ const PATH = 'statefulApps.create';
 export function readCreateSettings(config: Config): CreateSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
     return off(
-      `Creating apps is switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters.`,
+      withConfigProblems(
+        config,
+        `${PATH}.enabled`,
+        `Creating apps is switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters.`,
+      ),
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
@@ -22,15 +31,31 @@ export function readCreateSettings(config: Config): CreateSettings {
   const clusters = new Map<string, CreateClusterSettings>();
   for (const cluster of config.getOptionalConfigArray(`${PATH}.clusters`) ??
     []) {
-    clusters.set(cluster.getString('name'), {
-      namespaces: [...new Set(cluster.getStringArray('namespaces'))],
+    clusters.set(cluster.getString('name').trim(), {
+      namespaces: parseNamespaceList(cluster.get('namespaces')),
       createNamespaces: cluster.getOptionalBoolean('createNamespaces') ?? false,
+      ...(cluster.getOptionalBoolean('useAppSecrets') && {
+        useAppSecrets: true,
+      }),
     });
   }
-  if (clusters.size > 0) return { clusters };
+  if (clusters.size > 0)
+    return { clusters, allowedImages: readAllowedImages(config) };
   return off(
-    `There is no cluster to create apps in; name clusters and namespaces in ${PATH}.clusters.`,
+    withConfigProblems(
+      config,
+      `${PATH}.clusters`,
+      `There is no cluster to create apps in; name clusters and namespaces in ${PATH}.clusters.`,
+    ),
   );
+}
+
+function readAllowedImages(config: Config): string[] | undefined {
+  const key = `${PATH}.allowedImages`;
+  const value = config.getOptional(key);
+  return typeof value === 'string'
+    ? splitList(value)
+    : config.getOptionalStringArray(key)?.flatMap(splitList);
 }
 
 function off(reason: string): CreateSettings {

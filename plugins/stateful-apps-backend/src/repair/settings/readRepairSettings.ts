@@ -1,4 +1,5 @@
 import { Config } from '@backstage/config';
+import { readNamespacesByCluster, withConfigProblems } from '../../config';
 import { RepairSettings } from './RepairSettings';
 
 const PATH = 'statefulApps.repair';
@@ -17,7 +18,11 @@ export function readRepairSettings(
 ): RepairSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
     return off(
-      `Repairs are switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters. The commands of the plan can be run by hand.`,
+      withConfigProblems(
+        config,
+        `${PATH}.enabled`,
+        `Repairs are switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters. The commands of the plan can be run by hand.`,
+      ),
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
@@ -25,10 +30,17 @@ export function readRepairSettings(
       'Repairs are refused, as permission.enabled is not true: everybody who is signed in could carry them out. Switch the permission framework on.',
     );
   }
-  const backupKey = config.getOptionalString(`${PATH}.backupKey`) ?? '';
+  // Not trimmed: existing backups are encrypted with the exact value.
+  const backupKey = config.getOptional(`${PATH}.backupKey`)
+    ? config.getString(`${PATH}.backupKey`)
+    : '';
   if (backupKey.length < MIN_KEY_LENGTH) {
     return off(
-      `Repairs are refused, as ${PATH}.backupKey has fewer than ${MIN_KEY_LENGTH} characters: the data that they save first are encrypted with it. Make one with: openssl rand -base64 32`,
+      withConfigProblems(
+        config,
+        `${PATH}.backupKey`,
+        `Repairs are refused, as ${PATH}.backupKey has fewer than ${MIN_KEY_LENGTH} characters: the data that they save first are encrypted with it. Make one with: openssl rand -base64 32`,
+      ),
     );
   }
   if (isDatabaseInMemory) {
@@ -36,11 +48,8 @@ export function readRepairSettings(
       'Repairs are refused, as the database is in memory: what a repair has done and saved would be lost with the backend. Set backend.database to PostgreSQL or a file.',
     );
   }
-  const clusters = new Map(
-    (config.getOptionalConfigArray(`${PATH}.clusters`) ?? []).map(cluster => [
-      cluster.getString('name'),
-      cluster.getStringArray('namespaces'),
-    ]),
+  const clusters = readNamespacesByCluster(
+    config.getOptionalConfigArray(`${PATH}.clusters`),
   );
   const maxBackupMiB = config.getOptionalNumber(`${PATH}.maxBackupMiB`);
   if (maxBackupMiB !== undefined && !(maxBackupMiB > 0)) {

@@ -1,12 +1,21 @@
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  matchesNamespace,
+} from '@stateful-apps/backstage-plugin-common';
+import { describeNearMiss } from '../../config';
 import { RepairSettings } from './RepairSettings';
 
 /** Why an app cannot be repaired from here, whoever asks; `undefined` where it can. */
 export function whyOff(
   { off, clusters }: RepairSettings,
-  { cluster, namespace }: AppRef,
+  ref: AppRef,
 ): string | undefined {
   if (off !== undefined) return off;
-  if (clusters.get(cluster)?.includes(namespace)) return undefined;
-  return `Apps in namespace ${namespace} of cluster ${cluster} are not repaired from here: it is not named in statefulApps.repair.clusters. The commands of the plan can be run by hand.`;
+  const { cluster, namespace } = ref;
+  if (matchesNamespace(clusters.get(cluster) ?? [], namespace))
+    return undefined;
+  return `Apps in namespace ${namespace} of cluster ${cluster} are not repaired from here: it is not named in statefulApps.repair.clusters.${describeNearMiss(
+    clusters,
+    ref,
+  )} The commands of the plan can be run by hand.`;
 }
