@@ -1,5 +1,8 @@
 import TextField from '@material-ui/core/TextField';
-import { checkQuantity } from '@stateful-apps/backstage-plugin-common';
+import {
+  checkQuantity,
+  normalizeQuantity,
+} from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../hooks/useText';
 import { ChoiceSelect } from './ChoiceSelect';
 import { StorageValue } from './StorageValue';
@@ -12,7 +15,7 @@ export function ClaimFields(props: {
 }) {
   const { id, value, onChange } = props;
   const t = useText();
-  const problem = checkQuantity(value.size ?? '', 'bytes');
+  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
   return (
     <>
       <TextField

@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { useText } from '../hooks/useText';
 import { ChoiceSelect } from './ChoiceSelect';
 import { CreateOptionsGate } from './CreateOptionsGate';
+import { NamespaceInput } from './NamespaceInput';
 import { Place } from './Place';
 import { placeFields } from './placeFields';
 
@@ -25,13 +26,21 @@ function PlaceSelects(
   const t = useText();
   const fields = placeFields(clusters, formData, t);
   const { cluster, namespace } = formData;
+  const choice = clusters.find(({ name }) => name === cluster);
 
   // Where there is one choice only, nobody is asked for it.
   useEffect(() => {
     const onlyCluster = clusters.length === 1 ? clusters[0].name : undefined;
     const chosen = cluster ?? onlyCluster;
-    const offered = clusters.find(({ name }) => name === chosen)?.namespaces;
-    const onlyNamespace = offered?.length === 1 ? offered[0].name : undefined;
+    const target = clusters.find(({ name }) => name === chosen);
+    // With patterns, the listed namespaces are not the only choices.
+    const offered = target?.namespacePatterns ? [] : target?.namespaces;
+    // The only namespace that exists is a better default than one that would be created.
+    const obvious =
+      offered?.length === 1
+        ? offered
+        : offered?.filter(({ exists }) => exists !== false);
+    const onlyNamespace = obvious?.length === 1 ? obvious[0].name : undefined;
     const next = { cluster: chosen, namespace: namespace ?? onlyNamespace };
     if (next.cluster !== cluster || next.namespace !== namespace) {
       onChange(next);
@@ -48,14 +57,25 @@ function PlaceSelects(
         onChange={chosen => onChange({ cluster: chosen })}
         {...fields.cluster}
       />
-      <ChoiceSelect
-        id={`${idSchema.$id}_namespace`}
-        label={t('create.place.namespace')}
-        value={namespace}
-        isRequired={required}
-        onChange={chosen => onChange({ cluster, namespace: chosen })}
-        {...fields.namespace}
-      />
+      {choice?.namespacePatterns ? (
+        <NamespaceInput
+          id={`${idSchema.$id}_namespace`}
+          value={namespace}
+          names={choice.namespaces.map(({ name }) => name)}
+          patterns={choice.namespacePatterns}
+          isRequired={required}
+          onChange={typed => onChange({ cluster, namespace: typed })}
+        />
+      ) : (
+        <ChoiceSelect
+          id={`${idSchema.$id}_namespace`}
+          label={t('create.place.namespace')}
+          value={namespace}
+          isRequired={required}
+          onChange={chosen => onChange({ cluster, namespace: chosen })}
+          {...fields.namespace}
+        />
+      )}
     </>
   );
 }

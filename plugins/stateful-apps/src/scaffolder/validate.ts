@@ -3,6 +3,7 @@ import {
   AppRef,
   checkGitRepository,
   checkQuantity,
+  normalizeQuantity,
 } from '@stateful-apps/backstage-plugin-common';
 import { PagesOptions, PagesValue } from './PagesValue';
 import { Place } from './Place';
@@ -38,7 +39,7 @@ export const validateStorage: CustomFieldValidator<
   const t = textOf(apiHolder);
   if (!value?.type) field.addError(t('create.storage.choose'));
   if (value?.type !== 'claim') return;
-  const problem = checkQuantity(value.size ?? '', 'bytes');
+  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
   if (problem) field.addError(problem);
 };
 
@@ -54,7 +55,7 @@ export const validatePages: CustomFieldValidator<PagesValue, PagesOptions> = (
   }
   if (value?.source !== 'git') return;
   const problem = value.repository
-    ? checkGitRepository(value.repository)
+    ? checkGitRepository(value.repository.trim())
     : t('create.pages.noRepository');
   if (problem) field.addError(problem);
 };

@@ -1,7 +1,11 @@
 import { CodeSnippet } from '@backstage/core-components';
 import { Entity } from '@backstage/catalog-model';
 import Typography from '@material-ui/core/Typography';
-import { ANNOTATION_STATEFULSET } from '@stateful-apps/backstage-plugin-common';
+import {
+  ANNOTATION_STATEFULSET,
+  findAnnotationErrors,
+} from '@stateful-apps/backstage-plugin-common';
+import { InvalidAnnotation } from '../../features/entity/InvalidAnnotation';
 import { useText } from '../../hooks/useText';
 import { useSnippetStyles } from '../useSnippetStyles';
 import { StateMessage } from './StateMessage';
@@ -10,6 +14,10 @@ import { StateMessage } from './StateMessage';
 export function NotAnnotated(props: { entity: Entity }) {
   const t = useText();
   const classes = useSnippetStyles();
+  const errors = findAnnotationErrors(props.entity);
+  if (errors.length > 0) {
+    return <InvalidAnnotation entity={props.entity} errors={errors} />;
+  }
   const { name } = props.entity.metadata;
   const yaml = [
     'metadata:',

@@ -3,8 +3,10 @@ import { Entity } from '@backstage/catalog-model';
 import Typography from '@material-ui/core/Typography';
 import {
   AppListView,
+  findAnnotationErrors,
   statefulAppsAppReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
+import { InvalidAnnotation } from '../../features/entity/InvalidAnnotation';
 import { useText } from '../../hooks/useText';
 import { entityAnnotations } from '../../viewModel/entityAnnotations';
 import { visibleText } from '../../viewModel/visibleText';
@@ -22,6 +24,17 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
   const fleetLink = useFleetLink();
   const createLink = useCreateLink();
   const nginxLink = useTemplateLink('nginx-with-identities');
+  const errors = findAnnotationErrors(
+    entity,
+    list.clusters.map(({ name }) => name),
+  );
+  if (errors.length > 0) {
+    return <InvalidAnnotation entity={entity} errors={errors} />;
+  }
+  const problems = [
+    ...list.clusters.flatMap(cluster => cluster.configProblems ?? []),
+    ...(list.problems ?? []),
+  ];
   const clusters = list.clusters.map(
     ({ name, state, message }) =>
       `${name} (${t(`fleet.clusterState.${state}`)}${
@@ -33,6 +46,20 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
       tone="warn"
       title={t('notFound.title', { entity: entity.metadata.name })}
     >
+      {problems.length > 0 && (
+        <>
+          <Typography component="h3" variant="subtitle2">
+            {t('notFound.problems')}
+          </Typography>
+          <ul>
+            {[...new Set(problems)].map(problem => (
+              <Typography component="li" key={problem}>
+                {visibleText(problem)}
+              </Typography>
+            ))}
+          </ul>
+        </>
+      )}
       <Typography paragraph>
         {t('notFound.description', {
           permission: statefulAppsAppReadPermission.name,
@@ -46,18 +73,6 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
           </Link>
         )}
       </Typography>
-      {list.problems && (
-        <>
-          <Typography component="h3" variant="subtitle2">
-            {t('notFound.problems')}
-          </Typography>
-          <ul>
-            {list.problems.map(problem => (
-              <li key={problem}>{visibleText(problem)}</li>
-            ))}
-          </ul>
-        </>
-      )}
       <Typography component="h3" variant="subtitle2">
         {t('notFound.annotations')}
       </Typography>
