@@ -25,6 +25,16 @@ export interface ResourceOptions {
   limits?: { cpu?: string; memory?: string };
 }
 
+/**
+ * Runs the pods under Pod Security `restricted`.
+ *
+ * - `restricted`: as the image's non-root user.
+ * - `arbitrary-uid`: as the user that the platform assigns, as on OpenShift.
+ *
+ * @public
+ */
+export type PodSecurity = 'restricted' | 'arbitrary-uid';
+
 /** A Consul cluster with every choice made. @public */
 export interface ConsulOptions {
   kind: 'consul';
@@ -51,6 +61,8 @@ export interface ConsulOptions {
   minQuorum: number;
   /** Value of the StatefulSet's annotation `stateful-apps.io/backup-schedule`. Default: no annotation. */
   backupSchedule?: string;
+  /** Default: `restricted` with the preset `recommended`; with `course`, the image starts as root. */
+  podSecurity?: PodSecurity;
 }
 
 /** What each identity of a web app serves. @public */
@@ -70,6 +82,8 @@ export interface NginxOptions {
   html: HtmlOptions;
   volume: Exclude<PersistenceOptions, { type: 'none' }>;
   resources: ResourceOptions;
+  /** Default: the image starts as root. */
+  podSecurity?: PodSecurity;
 }
 
 /** @public */
@@ -97,6 +111,8 @@ export interface CreateAppRequest {
   entityRef?: string;
   /** Only with an `entityRef` of a component: has the catalog know it from the StatefulSet. */
   entity?: EntityDescription;
+  /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
+  expectedOwner?: string;
   options: AppOptions;
 }
 
@@ -119,7 +135,9 @@ export type PreflightCheckName =
   | 'image'
   | 'nodes'
   | 'storage'
-  | 'secrets';
+  | 'secrets'
+  | 'admission'
+  | 'backups';
 
 /** @public */
 export interface PreflightFinding {
@@ -203,6 +221,8 @@ export interface ClusterChoice {
   name: string;
   title?: string;
   namespaces: NamespaceChoice[];
+  /** Patterns such as `team-*`. Any matching namespace can be entered. Absent if there are none. */
+  namespacePatterns?: string[];
   /** Nodes that pods can be scheduled on; left out where nodes may not be read. */
   schedulableNodes?: number;
   /** Left out where classes may not be read. */

@@ -17,7 +17,9 @@ type Varied<T> = Required<{
     | 'targetPath'
     | 'entityRef'
     | 'entity'
+    | 'expectedOwner'
     | 'backupSchedule'
+    | 'podSecurity'
   >]: T[K];
 }> & { entity: EntityDescription | 'no description' | 'no entity' };
 

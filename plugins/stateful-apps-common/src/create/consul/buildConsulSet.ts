@@ -8,6 +8,7 @@ import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
 import { buildVolume } from '../buildVolume';
 import { KubernetesObject } from '../manifests';
+import { RESTRICTED_CONTAINER, restrictedPod } from '../podSecurity';
 import { CONSUL_PATHS } from './CONSUL_PATHS';
 import { consulArgs } from './consulArgs';
 import { apiPort, containerPorts } from './consulPorts';
@@ -15,8 +16,17 @@ import { consulSecretVolumes, gossipSecret } from './consulSecrets';
 import { isUnprivileged } from './isUnprivileged';
 
 /** User and group `consul` of the official image. */
-const USER = 100;
-const GROUP = 1000;
+const IMAGE_IDS = { user: 100, group: 1000 };
+
+/** The image's data directory belongs to its own user, so an arbitrary UID needs a volume. */
+function dataVolume({
+  persistence,
+  podSecurity,
+}: ConsulOptions): ConsulOptions['persistence'] {
+  return persistence.type === 'none' && podSecurity === 'arbitrary-uid'
+    ? { type: 'emptyDir' }
+    : persistence;
+}
 
 function affinity(
   { selector }: BuildContext,
@@ -89,7 +99,7 @@ function buildContainer(
   const api = apiPort(options.tls);
   const { mounts } = consulSecretVolumes(context.name, options);
   const data =
-    options.persistence.type === 'none'
+    dataVolume(options).type === 'none'
       ? []
       : [{ name: 'data', mountPath: CONSUL_PATHS.data }];
   const volumeMounts = [...data, ...mounts];
@@ -121,10 +131,7 @@ function buildContainer(
       },
     }),
     ...(isUnprivileged(options) && {
-      securityContext: {
-        allowPrivilegeEscalation: false,
-        capabilities: { drop: ['ALL'] },
-      },
+      securityContext: RESTRICTED_CONTAINER,
     }),
     ...(volumeMounts.length > 0 && { volumeMounts }),
   };
@@ -139,7 +146,7 @@ export function buildConsulSet(
   const data = buildVolume(
     context,
     'data',
-    options.persistence,
+    dataVolume(options),
     options.gossipEncryption
       ? { [LABEL_GOSSIP_KEY]: gossipSecret(context.name) }
       : {},
@@ -151,13 +158,7 @@ export function buildConsulSet(
     ...(apart && { affinity: apart }),
     terminationGracePeriodSeconds: options.leave.gracePeriodSeconds,
     ...(isUnprivileged(options) && {
-      securityContext: {
-        runAsNonRoot: true,
-        runAsUser: USER,
-        runAsGroup: GROUP,
-        fsGroup: GROUP,
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
+      securityContext: restrictedPod(options.podSecurity, IMAGE_IDS),
     }),
     containers: [buildContainer(context, options)],
     ...(volumes.length > 0 && { volumes }),

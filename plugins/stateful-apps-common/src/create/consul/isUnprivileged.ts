@@ -6,6 +6,9 @@ import { ConsulOptions } from '../../model';
  *
  * @internal
  */
-export function isUnprivileged({ preset }: ConsulOptions): boolean {
-  return preset === 'recommended';
+export function isUnprivileged({
+  preset,
+  podSecurity,
+}: ConsulOptions): boolean {
+  return preset === 'recommended' || podSecurity !== undefined;
 }

@@ -1,5 +1,6 @@
 import { ConsulOptions } from '../../model';
 import { ConsulInput } from '../input/ConsulInput';
+import { resolvePodSecurity } from '../podSecurity';
 import { resolveClaim } from '../resolveClaim';
 import { COURSE_GRACE_SECONDS } from './COURSE_GRACE_SECONDS';
 
@@ -73,5 +74,6 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
       choices.publishNotReadyAddresses ?? usual.publishNotReadyAddresses,
     minQuorum: choices.minQuorum ?? usual.minQuorum,
     ...(backupSchedule && { backupSchedule }),
+    ...resolvePodSecurity(choices.podSecurity),
   };
 }

@@ -1,7 +1,10 @@
 import { z } from 'zod/v3';
 import { AppRef, CreateAppRequest } from '../../model';
+import { expectedOwnerField } from './createFields';
 import { fields } from './fields';
 import { findOptionProblems } from './findOptionProblems';
+
+const podSecurity = z.enum(['restricted', 'arbitrary-uid']).optional();
 
 const consulOptions = z
   .object({
@@ -34,6 +37,7 @@ const consulOptions = z
     podManagementPolicy: z.enum(['OrderedReady', 'Parallel']),
     publishNotReadyAddresses: z.boolean(),
     minQuorum: z.number().int().min(0).max(9),
+    podSecurity,
     backupSchedule: z.string().optional(),
   })
   .strict();
@@ -59,6 +63,7 @@ const nginxOptions = z
     ]),
     volume: z.discriminatedUnion('type', [fields.emptyDir, fields.claim]),
     resources: fields.resources,
+    podSecurity,
   })
   .strict();
 
@@ -83,6 +88,7 @@ export const createAppRequestSchema: z.ZodType<CreateAppRequest> = z
     ref: appRefSchema,
     entityRef: fields.entityRef.optional(),
     entity: fields.entity.optional(),
+    expectedOwner: expectedOwnerField,
     options: z.discriminatedUnion('kind', [consulOptions, nginxOptions]),
   })
   .strict()

@@ -1,5 +1,16 @@
 import { z } from 'zod/v3';
+import { checkEntityRef } from '../checks';
 import { fields } from './fields';
+import { refuse } from './refuse';
+
+/** @internal */
+export const expectedOwnerField = z
+  .string()
+  .superRefine(refuse(checkEntityRef))
+  .describe(
+    'Owner of the app if the catalog does not have `entityRef` yet, for example `group:default/guests`. Registering that entity then grants nobody else access.',
+  )
+  .optional();
 
 /** The fields that every create action has beside those of its kind of app. @internal */
 export const createFields = {
@@ -8,6 +19,7 @@ export const createFields = {
   name: fields.name,
   entityRef: fields.entityRef.optional(),
   entity: fields.entity.optional(),
+  expectedOwner: expectedOwnerField,
   mode: z
     .enum(['apply', 'render'])
     .describe(
@@ -27,6 +39,12 @@ export const createFields = {
     )
     .optional(),
   resources: fields.resources.optional(),
+  podSecurity: z
+    .enum(['default', 'restricted', 'arbitrary-uid'])
+    .describe(
+      '`restricted`: meets Pod Security `restricted`, as the image’s non-root user. `arbitrary-uid`: the same with the UID that the platform assigns, as on OpenShift. Default: `default`, which starts nginx and the Consul preset `course` as root.',
+    )
+    .optional(),
 };
 
 /** A claim of which everything but its type may be left out. @internal */

@@ -34,6 +34,7 @@ export function toRequest(
     ref: { cluster, namespace, name },
     ...(entityRef !== undefined && { entityRef }),
     ...(entity && { entity }),
+    ...(input.expectedOwner && { expectedOwner: input.expectedOwner }),
     options,
   };
   return parseWith(schema, request, 'options');

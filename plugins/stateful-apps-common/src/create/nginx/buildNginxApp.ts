@@ -7,6 +7,7 @@ import { buildVolume } from '../buildVolume';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { HTML_VOLUMES, htmlContainer } from './htmlContainer';
 import { pagesOf } from './pagesOf';
+import { UNPRIVILEGED_CONFIG, unprivilegedPod } from './unprivileged';
 
 type NginxRequest = CreateAppRequest & { options: NginxOptions };
 
@@ -16,6 +17,10 @@ const SERVICE_PORT = {
   protocol: 'TCP',
   targetPort: 'http',
 };
+
+function configName({ name }: BuildContext): string {
+  return `${name}-nginx-conf`;
+}
 
 function buildContainer({ image, resources }: NginxOptions): Container {
   return {
@@ -61,7 +66,12 @@ function buildSet(
     serviceName: context.name,
     replicas: options.replicas,
     selector: { matchLabels: context.selector },
-    template: { metadata: { labels: context.labels }, spec: pod },
+    template: {
+      metadata: { labels: context.labels },
+      spec: options.podSecurity
+        ? unprivilegedPod(pod, options.podSecurity, configName(context))
+        : pod,
+    },
     ...(html.claimTemplates.length > 0 && {
       volumeClaimTemplates: html.claimTemplates,
     }),
@@ -100,6 +110,14 @@ export function buildNginxApp(
       kind: 'ConfigMap',
       metadata: context.meta(configMap),
       data: pages,
+    });
+  }
+  if (request.options.podSecurity) {
+    objects.unshift({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: context.meta(configName(context)),
+      data: { 'nginx.conf': UNPRIVILEGED_CONFIG },
     });
   }
   return { objects, secrets: [] };

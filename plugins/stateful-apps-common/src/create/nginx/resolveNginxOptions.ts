@@ -1,5 +1,6 @@
 import { HtmlOptions, NginxOptions } from '../../model';
 import { NginxInput } from '../input/NginxInput';
+import { resolvePodSecurity } from '../podSecurity';
 import { resolveClaim } from '../resolveClaim';
 
 const IMAGE = 'nginx:stable';
@@ -30,5 +31,6 @@ export function resolveNginxOptions(choices: NginxChoices): NginxOptions {
     html: resolveHtml(choices.html),
     volume: volume.type === 'claim' ? resolveClaim(volume) : volume,
     resources: choices.resources ?? {},
+    ...resolvePodSecurity(choices.podSecurity),
   };
 }

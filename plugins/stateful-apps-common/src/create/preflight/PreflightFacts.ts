@@ -59,6 +59,29 @@ export type CatalogFacts =
       message: string;
     };
 
+/** What admission control answered to a dry run. @public */
+export type AdmissionResult =
+  | {
+      outcome: 'admitted';
+      /** The API server's `Warning` headers. */
+      warnings: string[];
+      /** Whether the admitted pod has a `runAsUser`. Only for pods. */
+      hasUid?: boolean;
+    }
+  | { outcome: 'rejected'; message: string }
+  /** The dry run failed for another reason, such as a missing RBAC permission. */
+  | { outcome: 'unknown'; message: string };
+
+/** Dry runs of the app's StatefulSet and of one of its pods. @public */
+export interface AdmissionFacts {
+  statefulSet: AdmissionResult;
+  pod: AdmissionResult;
+  /** The namespace's labels. */
+  labels: Record<string, string>;
+  /** The namespace's annotations. */
+  annotations: Record<string, string>;
+}
+
 /**
  * Everything that a preflight may look at: gathered in one place, decided in
  * another.
@@ -103,6 +126,12 @@ export interface PreflightFacts {
   catalog?: CatalogFacts;
   /** Whether whoever asks may read the app once it belongs to the owner that is named; left out where none is. */
   readable?: boolean;
+  /** Absent if the namespace does not exist or cannot be queried. */
+  admission?: AdmissionFacts;
+  /** Whether the requested backup schedule could run. Absent if none is requested. */
+  backups?:
+    | { state: 'ready' }
+    | { state: 'blocked' | 'unknown'; message: string };
   nodes: Known<NodeFacts>;
   storageClasses: Known<StorageClassFacts>;
   /** Claims of the namespace, in which leftovers of an earlier app are looked for; left out where they are not looked at. */

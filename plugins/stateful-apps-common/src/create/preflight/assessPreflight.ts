@@ -1,4 +1,6 @@
 import { PreflightFinding, PreflightReport } from '../../model';
+import { admissionFindings } from './admissionFindings';
+import { backupFindings } from './backupFindings';
 import { changeFindings, placesNoPod } from './changeFindings';
 import { clusterFindings } from './clusterFindings';
 import { entityFindings } from './entityFindings';
@@ -45,6 +47,8 @@ export function assessPreflight(facts: PreflightFacts): PreflightReport {
     ...roomFindings(facts),
     ...secretsFindings(facts),
     ...gossipKeyFindings(facts),
+    ...admissionFindings(facts),
+    ...backupFindings(facts),
   ];
   return {
     findings,

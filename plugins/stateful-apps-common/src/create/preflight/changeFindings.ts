@@ -53,6 +53,11 @@ export function placesNoPod(facts: PreflightFacts): boolean {
   );
 }
 
+/** Whether the app exists and the request does not scale it up. @internal */
+export function addsNoPod(facts: PreflightFacts): boolean {
+  return standingSet(facts)?.change.adds === 0;
+}
+
 /**
  * The version of the StatefulSet by which its pods were judged, where the
  * change puts them at stake: another version, also of its status alone, has to

@@ -1,5 +1,6 @@
 import { NodeFacts, PreflightFinding } from '../../model';
 import { placeOf, takesPods } from '../../assess/places';
+import { quote } from '../../shell';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'nodes';
@@ -22,7 +23,9 @@ function apartFindings(
       check,
       level: 'unknown',
       sentence: `Whether there are places enough by the nodes’ label ${topologyKey} is not known, as that label is not kept.`,
-      next: `Look for ${servers} values: \`kubectl get nodes -L ${topologyKey}\`.`,
+      next: `Look for ${servers} values: \`kubectl get nodes -L ${quote(
+        topologyKey,
+      )}\`.`,
     };
   }
   const placeOfEach = nodes.map(node => placeOf(node, topologyKey));

@@ -1,3 +1,4 @@
+import { quote } from '../../shell';
 import { LABEL_GOSSIP_KEY } from '../../annotations';
 import { reloadCommand } from '../consul/reloadCommand';
 import { AppManifests, SecretNeed } from '../manifests';
@@ -75,7 +76,9 @@ function claimNotes({ objects }: AppManifests, path: string): string[] {
 /** What a person needs to know to apply the objects. @internal */
 export function renderNotes(manifests: AppManifests, path: string): string {
   const { name, namespace } = manifests.objects.at(-1)!.metadata;
-  const apply = `kubectl apply --server-side --field-manager=stateful-apps -f ${path}`;
+  const apply = `kubectl apply --server-side --field-manager=stateful-apps -f ${quote(
+    path,
+  )}`;
   return [
     `# ${name}`,
     '',
