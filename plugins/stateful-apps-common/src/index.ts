@@ -24,5 +24,6 @@ export * from './permissions';
 export * from './raw/cleanText';
 export * from './raw/escapeMarkdown';
 export * from './repair';
+export { shellCommand } from './shell/quote';
 export * from './timeline';
 export * from './web';

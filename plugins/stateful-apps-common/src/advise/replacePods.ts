@@ -1,5 +1,6 @@
 import { AdviceCase } from './AdviceCase';
 import { podWords } from './podWords';
+import { shellCommand } from '../shell';
 
 /**
  * The line that deletes the pods of a StatefulSet one after another, each once
@@ -11,7 +12,7 @@ import { podWords } from './podWords';
  * @internal
  */
 export function replacePods(subject: AdviceCase): string {
-  const kubectl = `kubectl -n ${subject.set.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${subject.set.namespace}`;
   const pods = podWords(subject);
   const inTurn = (isBack: string) =>
     `for pod in ${pods}; do ${kubectl} delete pod $pod || exit; until ${isBack}; do sleep 2; done; done`;

@@ -3,6 +3,7 @@ import type { PersistentVolumeClaim, PodSpec } from 'kubernetes-types/core/v1';
 import { serverContainer } from '../assess/context';
 import { CONSUL_PATHS } from '../create/consul/CONSUL_PATHS';
 import { AppEndpoint } from '../model';
+import { quote } from '../shell';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
 
@@ -12,7 +13,7 @@ const NAME_LENGTH = 42;
 /** The new one is the seventh. The first server that can gives it; without a leader none does. */
 function scriptOf(servers: readonly string[], save: string): string {
   return `rm -f $(ls -t *.snap | tail -n +7)
-for server in ${servers.join(' ')}; do
+for server in ${servers.map(quote).join(' ')}; do
   ${save} $(date -u +%Y%m%dT%H%M%SZ).snap && exit
 done
 exit 1
@@ -42,7 +43,9 @@ function objectsOf(
   const metadata = metadataOf(subject);
   const { name } = metadata;
   const isSecure = endpoint.scheme === 'https';
-  const address = `${endpoint.scheme}://$server.${set.serviceName}:${endpoint.port}`;
+  const address = `${endpoint.scheme}://$server.${quote(set.serviceName)}:${
+    endpoint.port
+  }`;
   const authority = isSecure ? ' -ca-file=/tls/ca.crt' : '';
   const script = scriptOf(
     serversOf(subject).map(server => server.name),

@@ -1,4 +1,4 @@
-import { execIn, quote } from '../shell';
+import { execIn, quote, shellCommand } from '../shell';
 import { AdviceCase } from './AdviceCase';
 import { podWords } from './podWords';
 
@@ -16,7 +16,7 @@ function votes({ set, voters }: AdviceCase, directory: string): string {
     `echo "$peers" | grep -q "$(cat ${nodeId}) .*[[ ]\${1:?}[]:].* true "`,
     `[ "$(echo "$peers" | grep -c " true ")" -eq ${voters} ]`,
   ].join(' && ');
-  const address = `$(kubectl -n ${set.namespace} get pod $1 -o jsonpath={.status.podIP})`;
+  const address = shellCommand`$(kubectl -n ${set.namespace} get pod $1 -o jsonpath={.status.podIP})`;
   return execIn(set, '$1', `sh -c ${quote(script)} - "${address}"`);
 }
 

@@ -4,6 +4,7 @@ import { quote } from './quote';
 /**
  * The line that runs something in the container of a server.
  *
+ * @param pod - a name that the API server validated, or a shell variable.
  * @param command - as a shell reads it.
  * @param input - whether it reads standard input.
  * @internal
@@ -16,7 +17,7 @@ export function execIn(
 ): string {
   const container = app.endpoint?.container;
   return [
-    `kubectl -n ${namespace} exec${input ? ' -i' : ''} ${pod}`,
+    `kubectl -n ${quote(namespace)} exec${input ? ' -i' : ''} ${pod}`,
     ...(container ? [`-c ${quote(container)}`] : []),
     `-- ${command}`,
   ].join(' ');

@@ -1,11 +1,11 @@
 import { StatefulSetFacts } from '../model';
-import { quote } from './quote';
+import { shellCommand } from './quote';
 
 /** The line that changes fields in the spec of a StatefulSet and leaves the others as they are. @internal */
 export function mergeSpec(
   { namespace, name }: StatefulSetFacts,
   spec: object,
 ): string {
-  const patch = quote(JSON.stringify({ spec }));
-  return `kubectl -n ${namespace} patch statefulset ${name} --type=merge -p ${patch}`;
+  const patch = JSON.stringify({ spec });
+  return shellCommand`kubectl -n ${namespace} patch statefulset ${name} --type=merge -p ${patch}`;
 }

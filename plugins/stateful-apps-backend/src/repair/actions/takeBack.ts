@@ -2,6 +2,7 @@ import {
   PodPin,
   RepairAction,
   ServerPin,
+  shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
 import { OvertakenError } from '../journal';
 import { ActionContext } from './ActionContext';
@@ -70,10 +71,10 @@ async function unstage(
     context.signal.throwIfAborted();
     if (error instanceof OvertakenError) throw error;
     const { pod, container, dataPath } = server;
+    const file = `${dataPath}/raft/peers.json`;
+    const command = shellCommand`kubectl -n ${run.ref.namespace} exec ${pod} -c ${container} -- rm -f ${file}`;
     return `peers.json may still lie in ${pod}, and Consul would take it for true at its next start (${
       (error as Error).message
-    }). Take it away: kubectl -n ${
-      run.ref.namespace
-    } exec ${pod} -c ${container} -- rm -f ${dataPath}/raft/peers.json`;
+    }). Take it away: ${command}`;
   }
 }

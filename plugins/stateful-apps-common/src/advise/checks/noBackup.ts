@@ -3,6 +3,7 @@ import {
   ANNOTATION_SNAPSHOTS,
 } from '../../annotations';
 import { evidence } from '../../assess/checks';
+import { quote, shellCommand } from '../../shell';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
 import { snapshotJob } from '../snapshotJob';
@@ -11,20 +12,24 @@ import { snapshotJob } from '../snapshotJob';
 function commandsByHand({ set }: AdviceCase): string[] {
   const { container = 'consul' } = set.app.endpoint ?? {};
   const pod = `${set.name}-${set.startOrdinal}`;
-  const exec = `kubectl -n ${set.namespace} exec ${pod} -c ${container} --`;
+  const file = quote(`${set.name}.snap`);
+  const exec = shellCommand`kubectl -n ${set.namespace} exec ${pod} -c ${container} --`;
   return [
-    `${exec} consul snapshot save /tmp/${set.name}.snap`,
-    `${exec} cat /tmp/${set.name}.snap > ${set.name}.snap`,
-    `${exec} rm /tmp/${set.name}.snap`,
+    `${exec} consul snapshot save /tmp/${file}`,
+    `${exec} cat /tmp/${file} > ${file}`,
+    `${exec} rm /tmp/${file}`,
   ];
 }
 
 /** Has the new CronJob run at once: the advice may end only when there is a snapshot. */
-function commandsAfter({ set }: AdviceCase, job: string): string[] {
-  const kubectl = `kubectl -n ${set.namespace}`;
+function commandsAfter({ set }: AdviceCase, jobName: string): string[] {
+  const job = quote(jobName);
+  const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   return [
     `${kubectl} create job ${job}-first --from=cronjob/${job}`,
-    `${kubectl} wait job/${job}-first --for=condition=complete --timeout=5m && ${kubectl} annotate statefulset ${set.name} ${ANNOTATION_SNAPSHOTS}=cronjob/${job}`,
+    `${kubectl} wait job/${job}-first --for=condition=complete --timeout=5m && ${kubectl} annotate statefulset ${quote(
+      set.name,
+    )} ${ANNOTATION_SNAPSHOTS}=cronjob/${job}`,
   ];
 }
 
@@ -46,7 +51,7 @@ function noSchedule({
       ),
     ],
     commands: [
-      `kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_BACKUP_SCHEDULE}=1h`,
+      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_BACKUP_SCHEDULE}=1h`,
     ],
   };
 }

@@ -1,5 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { assessPages, expectsIndex } from '../../assess/web';
+import { shellCommand } from '../../shell';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** What nginx answers for a directory without an index, and for a page that is not there. */
@@ -34,7 +35,7 @@ export const noIndexPage: AdviceCheck = {
       ...(data && {
         commands: without.map(
           ({ name }) =>
-            `kubectl -n ${set.namespace} exec ${name} -c ${container} -- ls -l ${directory}`,
+            shellCommand`kubectl -n ${set.namespace} exec ${name} -c ${container} -- ls -l ${directory}`,
         ),
       }),
     };

@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks';
 import { coveringMount } from '../../assess/volumes/coveringMount';
 import { assessPages } from '../../assess/web';
+import { shellCommand } from '../../shell';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
 
@@ -43,7 +44,7 @@ export const samePage: AdviceCheck = {
       ...(data && {
         commands: same.map(
           ({ name }) =>
-            `kubectl -n ${set.namespace} exec ${name} -c ${endpoint?.container} -- find ${data.path} -type f -exec sha256sum {} +`,
+            shellCommand`kubectl -n ${set.namespace} exec ${name} -c ${endpoint?.container} -- find ${data.path} -type f -exec sha256sum {} +`,
         ),
       }),
     };

@@ -1,4 +1,5 @@
 import { PatchPlan } from '../AdviceCheck';
+import { quote, shellCommand } from '../../shell';
 
 /** The file that a person saves the patch in. */
 const FILE = 'advice.yaml';
@@ -12,13 +13,13 @@ const FILE = 'advice.yaml';
 export function patchCommands({ type, object, remakes }: PatchPlan): string[] {
   const { kind, name, namespace } = object;
   const resource = kind.toLowerCase();
-  const kubectl = `kubectl -n ${namespace}`;
+  const kubectl = shellCommand`kubectl -n ${namespace}`;
   if (type === 'create') return [`${kubectl} apply -f ${FILE}`];
   const how = `--type=${type} --patch-file=${FILE}`;
-  if (!remakes) return [`${kubectl} patch ${resource} ${name} ${how}`];
+  if (!remakes) return [`${kubectl} patch ${resource} ${quote(name)} ${how}`];
   const keepPods = kind === 'StatefulSet' ? ' --cascade=orphan' : '';
   return [
-    `${kubectl} get ${resource} ${name} -o yaml > before.yaml`,
+    `${kubectl} get ${resource} ${quote(name)} -o yaml > before.yaml`,
     `kubectl patch --local -f before.yaml ${how} -o yaml > after.yaml`,
     `kubectl replace --force${keepPods} -f after.yaml`,
   ];

@@ -1,6 +1,7 @@
 import { evidence, personStep } from '../checks';
 import { AppCheck } from './AppCheck';
 import { hasHadTime, outsideJoins, outsideServers, selfFact } from '../consul';
+import { shellCommand } from '../../shell';
 
 /** Empty servers that wait for more than there will ever be. @internal */
 export const checkBootstrapExpect: AppCheck = {
@@ -24,7 +25,7 @@ export const checkBootstrapExpect: AppCheck = {
         sentence: `No cluster has formed. Consul waits for ${expected} servers and has found ${found}; this StatefulSet runs ${replicas}.`,
         next: personStep(
           `Check that the servers outside this StatefulSet${hosts} run, are reachable and have the same bootstrap-expect. If there are none, scale to ${expected}.`,
-          `kubectl -n ${namespace} logs ${view.slot.name}`,
+          shellCommand`kubectl -n ${namespace} logs ${view.slot.name}`,
         ),
         evidence: [selfFact(view, 'bootstrap-expect', expected)],
       };
@@ -35,7 +36,7 @@ export const checkBootstrapExpect: AppCheck = {
       sentence: `Consul waits for ${expected} servers before it starts, and the set has ${replicas}.`,
       next: personStep(
         'Have as many as it waits for.',
-        `kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
+        shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
       ),
       evidence: [
         evidence(

@@ -16,6 +16,7 @@ import {
 import { AssessContext, seenSince } from '../context';
 import { isReady } from '../identities';
 import { AppCheck } from './AppCheck';
+import { shellCommand } from '../../shell';
 
 function serversSeen({ probe }: ServerView): number {
   const alive = probe.members?.filter(
@@ -169,7 +170,7 @@ export const checkFormed: AppCheck = {
         views.length > 1 && views.every(it => serversSeen(it) >= views.length)
           ? 'The servers see each other in gossip. Check their logs, and that they reach each other on the server RPC port (8300) with matching TLS settings.'
           : 'Look at what retry-join names, and at the logs of the servers: mostly a wrong name, another gossip key or a network policy keeps them apart.',
-        `kubectl -n ${context.set.namespace} logs ${views[0].slot.name}`,
+        shellCommand`kubectl -n ${context.set.namespace} logs ${views[0].slot.name}`,
       ),
       evidence: views
         .slice(0, 3)

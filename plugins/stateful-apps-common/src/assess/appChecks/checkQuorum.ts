@@ -6,6 +6,7 @@ import {
   NextStep,
   worstOf,
 } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import {
   advertisedHost,
@@ -207,7 +208,7 @@ function bringBack(
   const replicas = Math.max(...ordinals) - set.startOrdinal + 1;
   return personStep(
     `Have ${replicas} replicas again, until ${listNames(names)} can leave.`,
-    `kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
+    shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
   );
 }
 

@@ -1,4 +1,5 @@
 import { Evidence, NextStep } from '../../model';
+import { shellCommand } from '../../shell';
 import { accessStep, evidence, personStep, reachStep } from '../checks';
 import { ConsulFinding } from '../consul';
 import { AssessContext, isKeptOut } from '../context';
@@ -43,7 +44,7 @@ function askAgain(
         `${again} If that does not help, look at the log of ${listNames(
           names,
         )}.`,
-        `kubectl -n ${set.namespace} logs ${names[0]}`,
+        shellCommand`kubectl -n ${set.namespace} logs ${names[0]}`,
       )
     : personStep(again);
 }

@@ -1,5 +1,6 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AppVerdict, RaftMark } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { wholeSeconds } from '../wholeSeconds';
 import { backupWords } from './backupWords';
@@ -28,7 +29,7 @@ export const checkRecreated: AppCheck = {
         mark.at,
       );
     // Each replica of the backend has seen the loss at another instant; all were before this is typed.
-    const command = `kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+    const command = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
     const told: Pick<AppVerdict, 'state' | 'since' | 'evidence'> = {
       state: 'needs-person',
       since: wholeSeconds(at),

@@ -1,4 +1,5 @@
 import { AppVerdict } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, nextStep, personStep } from '../checks';
 import { AssessContext, seenSince, timeSince } from '../context';
 import { isTakenIn } from '../identities';
@@ -32,7 +33,7 @@ function notTakenIn(context: AssessContext): AppVerdict {
     next: isStuck
       ? personStep(
           "Look at the StatefulSet's events, and whether the controller manager runs.",
-          `kubectl -n ${namespace} describe statefulset ${name}`,
+          shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
         )
       : nextStep(
           'Its controller takes it up within seconds, if the controller manager runs.',

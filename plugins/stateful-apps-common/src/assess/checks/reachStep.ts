@@ -1,9 +1,13 @@
 import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { DetectedApp, NextStep } from '../../model';
+import { shellCommand } from '../../shell';
 import { AssessContext, IdentitySlot } from '../context';
 import { personStep } from './personStep';
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
+
+/** The gateway adds this when the proxy failed and RBAC denied its fallback. */
+const FORWARD_DENIED = /port-forward is not permitted/;
 
 function whyRefused(
   { kind, settings, consul }: DetectedApp,
@@ -38,7 +42,7 @@ export function reachStep(
   if (probe.kind === 'consul' && (probe.peers || probe.nodeId))
     return undefined;
   const [error] = probe.errors;
-  const logs = `kubectl -n ${set.namespace} logs ${name}`;
+  const logs = shellCommand`kubectl -n ${set.namespace} logs ${name}`;
   const isOtherProgram =
     error?.kind === 'malformed' ||
     (error?.kind === 'failed' && error.message.includes('with status 404'));
@@ -51,6 +55,20 @@ export function reachStep(
     return personStep(whyRefused(set.app, port), logs);
   if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
     return undefined;
+  if (FORWARD_DENIED.test(error.message)) {
+    const cause = `a firewall, NetworkPolicy or service mesh blocks pods/proxy from the API server to port ${port}`;
+    const fix = `Allow that traffic, or bind the Role stateful-apps-probe-connect in namespace ${set.namespace} to use port-forward.`;
+    // One silent member among members that answer is more likely down than blocked.
+    const isAllSilent = [...inputs.probes.values()].every(({ errors }) =>
+      errors.some(({ message }) => FORWARD_DENIED.test(message)),
+    );
+    return isAllSilent && pod?.ready
+      ? personStep(`${name} is Ready, so probably ${cause}. ${fix}`)
+      : personStep(
+          `Check the log of ${name}. If the server works, ${cause}. ${fix}`,
+          logs,
+        );
+  }
   return personStep(
     `Look at the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
     logs,

@@ -2,6 +2,7 @@ import { personStep } from '../checks';
 import { isLive } from '../context';
 import { explainClaim, namedClaims } from '../volumes';
 import { IdentityCheck } from './IdentityVerdict';
+import { shellCommand } from '../../shell';
 
 /** What a person does about a claim, by why it is not bound. */
 const REMEDIES = new Map([
@@ -38,7 +39,7 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
           ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
           : REMEDIES.get(explanation.reason)) ??
           'Look at what provides the volumes.',
-        `kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
+        shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
       ),
       evidence: explanation.evidence,
     };

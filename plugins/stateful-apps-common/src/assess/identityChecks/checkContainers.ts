@@ -1,4 +1,5 @@
 import { ContainerFacts, FailureMode, NextStep, PodFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -38,7 +39,7 @@ function remedyOf(
     case 'CrashLoopBackOff':
       return personStep(
         'Read why it ended.',
-        `kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
+        shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
       );
     case 'ImagePullBackOff':
       return personStep(

@@ -3,6 +3,7 @@ import { isLeaderless, leaderSilence, ServerView } from '../consul';
 import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
+import { shellCommand } from '../../shell';
 
 /** Servers are asked one after the other, and elect within less. */
 const MOMENT_MS = 2_000;
@@ -73,7 +74,7 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
     next: isLasting
       ? personStep(
           'Look at its log and at the network between the servers: raft may be cut off while gossip goes on. Repair nothing before they agree.',
-          `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
       : nextStep(
           'Between two elections it finds its leader within seconds.',

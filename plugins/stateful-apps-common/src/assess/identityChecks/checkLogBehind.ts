@@ -4,6 +4,7 @@ import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
+import { shellCommand } from '../../shell';
 
 const REASON = 'LogBehind';
 
@@ -26,7 +27,7 @@ export const checkLogBehind: IdentityCheck = item => {
     next: isStuck
       ? personStep(
           'Look at its log and at its disk.',
-          `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
       : nextStep('It copies what it lacks.', since, THRESHOLDS.notInRaft),
     evidence: [

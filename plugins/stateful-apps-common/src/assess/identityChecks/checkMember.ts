@@ -1,4 +1,5 @@
 import { MemberView } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, nextStep, personStep } from '../checks';
 import { seenSince, serverContainer, timeSince } from '../context';
 import { EXPECTED } from '../expectedTimes';
@@ -56,7 +57,7 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
     next: isStuck
       ? personStep(
           'Look at its log and at the network between the servers.',
-          `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
       : nextStep(
           'It comes back by itself if the network was only cut for a moment.',
@@ -87,7 +88,7 @@ function notFound(item: IdentityCase): IdentityVerdict {
         )
       : personStep(
           'Look at its log for why it cannot join.',
-          `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         ),
     evidence: [
       evidence(`Pod/${slot.name}`, 'status.podIP', slot.pod?.podIP),

@@ -5,6 +5,7 @@ import { THRESHOLDS } from '../thresholds';
 import { failedCreate } from './failedCreate';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
+import { shellCommand } from '../../shell';
 
 /** Said while a new pod is due at once. */
 const REASON = 'PodMissing';
@@ -54,7 +55,7 @@ export const checkMissing: IdentityCheck = item => {
       sentence: 'It has no pod, and the StatefulSet controller makes none.',
       next: personStep(
         "Look at the StatefulSet's events, and whether the controller manager runs.",
-        `kubectl -n ${namespace} describe statefulset ${name}`,
+        shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
       ),
       evidence: facts,
     };

@@ -2,6 +2,7 @@ import { evidence, personStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
+import { shellCommand } from '../../shell';
 
 /** A pod that should have ended and has not. One that is wanted no more holds up roll-outs as well. @internal */
 export const checkOverdue: IdentityCheck = ({ context, slot }) => {
@@ -18,7 +19,7 @@ export const checkOverdue: IdentityCheck = ({ context, slot }) => {
         : 'Its old pod should have ended and has not; no new one is made before.',
     next: personStep(
       'Look what holds it, a finalizer or its node.',
-      `kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+      shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
     ),
     evidence: [
       evidence(

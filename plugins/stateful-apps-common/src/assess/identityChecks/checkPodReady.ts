@@ -1,4 +1,5 @@
 import { PodFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, nextStep, personStep } from '../checks';
 import { seenSince, timeSince } from '../context';
 import { EXPECTED } from '../expectedTimes';
@@ -57,7 +58,7 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     next: stuck
       ? personStep(
           'Look why its readiness probe fails.',
-          `kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         )
       : nextStep(
           'Its readiness probe has to succeed.',
@@ -95,7 +96,7 @@ export const checkPodReady: IdentityCheck = item => {
         sentence: 'Kubernetes does not know what its pod is doing.',
         next: personStep(
           'Look at its events and at its node.',
-          `kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),
         evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
       };

@@ -1,4 +1,5 @@
 import { ContainerFacts, EventFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -122,7 +123,7 @@ export const checkProbeKills: IdentityCheck = item => {
       sentence: `The kubelet kills container ${container.name} because its ${probe} probe fails.${why}`,
       next: personStep(
         fix,
-        `kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+        shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
       ),
       evidence: [
         evidence(

@@ -1,4 +1,5 @@
 import { Evidence, MemberView } from '../../model';
+import { shellCommand } from '../../shell';
 import { evidence, nextStep, personStep } from '../checks';
 import {
   configurationFact,
@@ -86,7 +87,7 @@ function outsideRaft(item: IdentityCase): Conclusion {
       sentence: 'Its server runs and does not get into raft.',
       next: personStep(
         'Look at its log for why it cannot join.',
-        `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
     };
   }
@@ -116,7 +117,7 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
         'Its server has joined and gets no vote: the leader does not find it healthy.',
       next: personStep(
         'Look at its log and at the network between the servers: raft may be cut off while gossip goes on.',
-        `kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
     };
   }

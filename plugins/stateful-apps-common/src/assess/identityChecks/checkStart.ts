@@ -1,5 +1,6 @@
 import { EventFacts, PodFacts } from '../../model';
 import { asSentence } from '../../raw';
+import { shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { podReason } from '../identities';
 import { THRESHOLDS } from '../thresholds';
@@ -50,11 +51,11 @@ function notStarted(
     next: running
       ? personStep(
           'Read what it waits for.',
-          `kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
+          shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
         )
       : personStep(
           'Look at its events for what it waits for.',
-          `kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),
     evidence: [
       running

@@ -1,4 +1,5 @@
 import { FailureMode, NextStep } from '../../model';
+import { shellCommand } from '../../shell';
 import { accessStep, nextStep, personStep, reachStep } from '../checks';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
@@ -33,7 +34,7 @@ export function silenceStep(
         reachStep(context, slot) ??
         personStep(
           'Look at its log.',
-          `kubectl -n ${namespace} logs ${slot.name}`,
+          shellCommand`kubectl -n ${namespace} logs ${slot.name}`,
         )
       );
     default:

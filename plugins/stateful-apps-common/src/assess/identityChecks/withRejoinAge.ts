@@ -1,5 +1,5 @@
 import { FailureMode } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execIn, quote, shellCommand } from '../../shell';
 import { evidence, personStep } from '../checks';
 import { observeAgent, serverContainer, timeSince } from '../context';
 import { locateData } from '../volumes';
@@ -90,7 +90,7 @@ export function withRejoinAge(
       hint,
       fix.includes(file)
         ? execIn(set, slot.name, `rm ${quote(file)}`)
-        : `kubectl -n ${set.namespace} logs ${slot.name}`,
+        : shellCommand`kubectl -n ${set.namespace} logs ${slot.name}`,
     ),
     evidence: [
       evidence(`Pod/${slot.name}`, 'last seen', seenAt),

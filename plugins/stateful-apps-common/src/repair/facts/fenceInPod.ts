@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks';
 import { ServerView } from '../../assess/consul';
 import { AssessContext, IdentitySlot } from '../../assess/context';
+import { shellCommand } from '../../shell';
 import { Fence } from './Fence';
 import { isOnLostNode } from './isOnLostNode';
 import { KnownServer } from './KnownServer';
@@ -23,7 +24,7 @@ function fenceOnLostNode(
         state: 'open',
         why: `is held by ${nodeName}, which is off for good by the word of ${saidBy}. Now ${release}, by the repair of this name or by the command`,
         evidence: machine.evidence,
-        command: `kubectl -n ${context.set.namespace} delete pod ${name} --force --grace-period=0`,
+        command: shellCommand`kubectl -n ${context.set.namespace} delete pod ${name} --force --grace-period=0`,
       }
     : {
         ...machine,

@@ -2,6 +2,7 @@ import { evidence } from '../../assess/checks';
 import { leftData, ServerView } from '../../assess/consul';
 import { keepsData } from '../../assess/consul/keepsData';
 import { AssessContext, IdentitySlot } from '../../assess/context';
+import { shellCommand } from '../../shell';
 import { dataVolumeOf } from './dataVolumeOf';
 import { Ending } from './Ending';
 import { Fence } from './Fence';
@@ -80,6 +81,6 @@ export function fenceOfData(
         creationTimestamp,
       ),
     ],
-    command: `kubectl -n ${context.set.namespace} describe pvc ${name}`,
+    command: shellCommand`kubectl -n ${context.set.namespace} describe pvc ${name}`,
   };
 }

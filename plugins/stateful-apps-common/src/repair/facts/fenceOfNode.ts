@@ -6,6 +6,7 @@ import {
   whyUnknown,
 } from '../../assess/context';
 import { NodeFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { Ending } from './Ending';
 import { Fence } from './Fence';
 import { lostMachine } from './lostMachine';
@@ -42,7 +43,7 @@ function fenceOfReady(
   );
   const shown = {
     lease: name,
-    command: `kubectl -n kube-node-lease get lease ${name} -o yaml`,
+    command: shellCommand`kubectl -n kube-node-lease get lease ${name} -o yaml`,
   };
   if (!lease?.renewedAt) {
     return {

@@ -1,4 +1,5 @@
 import { StatefulSetFacts } from '../../model';
+import { shellCommand } from '../../shell';
 
 /** The name by which the API server knows whoever types the line; without it nothing is said. */
 const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}')`;
@@ -14,5 +15,6 @@ export function sayOnSet(
   annotation: string,
   words: string,
 ): string {
-  return `${WHO} && kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${annotation}=${words}"$who"`;
+  const annotate = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${annotation}`;
+  return `${WHO} && ${annotate}=${words}"$who"`;
 }

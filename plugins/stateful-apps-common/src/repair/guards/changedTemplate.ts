@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks';
 import { listNames } from '../../assess/listNames';
 import { StatefulSetFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { Guard } from './Guard';
 import { showSet } from './showSet';
@@ -51,7 +52,7 @@ export function changedTemplate({
       evidence(`Pod/${name}`, 'controller-revision-hash', revision),
     ),
     command: before
-      ? `kubectl -n ${set.namespace} rollout undo statefulset/${set.name} --to-revision=${before.revision}`
+      ? shellCommand`kubectl -n ${set.namespace} rollout undo statefulset/${set.name} --to-revision=${before.revision}`
       : showSet(set),
   };
 }

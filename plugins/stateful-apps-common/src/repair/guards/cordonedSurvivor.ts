@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks';
 import { keepsData } from '../../assess/consul/keepsData';
 import { AssessContext } from '../../assess/context';
+import { shellCommand } from '../../shell';
 import { Survivor } from '../facts';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
 import { Guard } from './Guard';
@@ -30,7 +31,7 @@ export function cordonedSurvivor(
       outcome: 'fail',
       sentence: `${name} has data and runs on ${node.name}, which is cordoned: a drain would evict it in the middle of the repair. End the drain, if there is one, and uncordon the node by the command.`,
       evidence: [evidence(`Node/${node.name}`, 'spec.unschedulable', true)],
-      command: `kubectl uncordon ${node.name}`,
+      command: shellCommand`kubectl uncordon ${node.name}`,
     };
   }
   return undefined;

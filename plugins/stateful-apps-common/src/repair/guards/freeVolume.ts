@@ -1,4 +1,4 @@
-import { quote } from '../../shell';
+import { shellCommand } from '../../shell';
 
 /** Where they are gone already, nothing is changed. */
 const FREE = JSON.stringify({
@@ -7,5 +7,5 @@ const FREE = JSON.stringify({
 
 /** The line that takes the uid of the former claim off a volume, so that the next one of its name is bound to it. @internal */
 export function freeVolume(name: string): string {
-  return `kubectl patch pv ${name} --type=merge -p ${quote(FREE)}`;
+  return shellCommand`kubectl patch pv ${name} --type=merge -p ${FREE}`;
 }

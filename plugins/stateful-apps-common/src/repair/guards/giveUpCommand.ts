@@ -1,6 +1,7 @@
 import { LeftBehind } from '../../assess/consul';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { locateData } from '../../assess/volumes';
+import { quote, shellCommand } from '../../shell';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
 import { isOnLostNode } from '../facts/isOnLostNode';
 import { isRemade } from '../facts/isRemade';
@@ -50,9 +51,9 @@ export function giveUpCommand(
   );
   const remove = (command: string, names: readonly string[], options = '') =>
     names.length > 0
-      ? [`${command} ${[...new Set(names)].join(' ')}${options}`]
+      ? [`${command} ${[...new Set(names)].map(quote).join(' ')}${options}`]
       : [];
-  const kubectl = `kubectl -n ${context.set.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${context.set.namespace}`;
   const lines = [
     ...remove(`${kubectl} delete pvc`, claims, ' --wait=false'),
     ...remove('kubectl delete pv', kept, ' --wait=false'),

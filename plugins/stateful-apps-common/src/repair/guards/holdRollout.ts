@@ -2,6 +2,7 @@ import { keepsData } from '../../assess/consul/keepsData';
 import { IdentitySlot, serverContainer } from '../../assess/context';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
+import { shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { partitionCommand } from './partitionCommand';
 
@@ -55,7 +56,9 @@ export function holdRollout(
   return {
     sentence: `It would replace servers in the middle of the repair. Hold it by the command${remade}. Once all is well, and the template too, let it go on: “${letGo}”.`,
     command: names
-      ? `${hold} && kubectl -n ${namespace} delete pod ${pods.join(' ')}`
+      ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
+          ' && ',
+        )
       : hold,
   };
 }

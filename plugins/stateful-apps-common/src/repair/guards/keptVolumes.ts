@@ -2,6 +2,7 @@ import { LeftBehind } from '../../assess/consul';
 import { isReachable } from '../../assess/consul/keepsData';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
+import { quote } from '../../shell';
 import { RepairFacts } from '../facts';
 import { freeVolume } from './freeVolume';
 import { giveUpCommand } from './giveUpCommand';
@@ -32,7 +33,7 @@ export function keptVolumes(
   const volumes = kept.flatMap(({ volume }) => volume ?? []);
   const [names, places] = [namesOf(kept), listNames(volumes)];
   const where = `The data of ${names} are still on ${places}: only the claims were deleted.`;
-  const all = volumes.join(' ');
+  const all = volumes.map(quote).join(' ');
   const last = `Only if they can never be read again, give them up for good: “kubectl delete pv ${all}”.`;
   if (bindable.length === 0) {
     return {

@@ -1,6 +1,7 @@
 import { StatefulSetFacts } from '../../model';
+import { shellCommand } from '../../shell';
 
 /** The line that shows the pods of an app with their nodes, and the claims. @internal */
 export function showPods({ namespace }: StatefulSetFacts): string {
-  return `kubectl -n ${namespace} get pods,pvc -o wide`;
+  return shellCommand`kubectl -n ${namespace} get pods,pvc -o wide`;
 }

@@ -1,6 +1,7 @@
 import { StatefulSetFacts } from '../../model';
+import { shellCommand } from '../../shell';
 
 /** The line that shows all that a StatefulSet says of itself. @internal */
 export function showSet({ namespace, name }: StatefulSetFacts): string {
-  return `kubectl -n ${namespace} get statefulset ${name} -o yaml`;
+  return shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`;
 }

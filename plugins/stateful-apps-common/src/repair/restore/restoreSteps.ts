@@ -1,7 +1,7 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context';
 import { RepairStep, RestoreRequest } from '../../model';
-import { askServer, quote } from '../../shell';
+import { askServer, quote, shellCommand } from '../../shell';
 import { consulCli, execWithToken } from '../steps/consulCli';
 import { describeSelection, isPartial } from './selection';
 
@@ -89,7 +89,7 @@ export function restoreSteps(
   const acceptLoss: RepairStep = {
     sentence: 'Clear the data loss status, if the app has one.',
     commands: [
-      `kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
     ],
     expects: 'The status is no longer RecreatedEmpty.',
     action: { type: 'accept-loss', setUid: set.uid },

@@ -1,5 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { listNames } from '../../assess/listNames';
+import { shellCommand } from '../../shell';
 import { brokenPods } from './brokenPods';
 import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
@@ -27,7 +28,7 @@ export function freeRollout(subject: SmallCase): SmallAnswer {
           `${broken[0].name} has the newest revision and does not get ready: correct the template, or go back to the revision before.`,
           {
             evidence: found,
-            command: `kubectl -n ${namespace} rollout undo statefulset/${name}`,
+            command: shellCommand`kubectl -n ${namespace} rollout undo statefulset/${name}`,
           },
         )
       : refuse('Applies', 'No broken pod holds up a roll-out.');

@@ -1,6 +1,7 @@
 import { isLive, whyUnknown } from '../../assess/context';
 import { keepsData } from '../../forecast/facts';
 import { GuardResult, LossStatement, PodFacts } from '../../model';
+import { shellCommand } from '../../shell';
 import { lostMachine } from '../facts/lostMachine';
 import { refuse } from './guards';
 import { podOf } from './podOf';
@@ -10,7 +11,7 @@ import { awaitWhole, deletePods } from './steps';
 
 /** A node that does not answer may still run the pod. That its machine is off only a person can know. */
 function isOff({ context }: SmallCase, { uid, nodeName = '' }: PodFacts) {
-  const command = `kubectl get node ${nodeName}`;
+  const command = shellCommand`kubectl get node ${nodeName}`;
   if (!isLive(context, 'nodes')) {
     return refuse(
       'GoneForGood',
@@ -72,7 +73,7 @@ export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
       nodeName
         ? `${nodeName} answers, and ends its pods by itself. If ${name} does not end, look what holds it, mostly a finalizer.`
         : `${name} is on no node.`,
-      { command: `kubectl -n ${namespace} describe pod ${name}` },
+      { command: shellCommand`kubectl -n ${namespace} describe pod ${name}` },
     );
   }
   const loss = lossOf(subject, pod);

@@ -1,4 +1,5 @@
 import { GuardResult, RepairStep } from '../../model';
+import { shellCommand } from '../../shell';
 import { forecastAllows, hasLeader, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
 import { SmallAnswer } from './SmallPlan';
@@ -80,7 +81,7 @@ export function restart(subject: SmallCase): SmallAnswer {
         },
         {
           sentence: `Restart ${name}.`,
-          command: `rollout restart statefulset/${name}`,
+          command: shellCommand`rollout restart statefulset/${name}`,
           expects: 'Its pods are replaced, the highest ordinal first.',
         },
       ),

@@ -1,5 +1,6 @@
 import { isLive, whyUnknown } from '../../assess/context';
 import { GuardResult } from '../../model';
+import { shellCommand } from '../../shell';
 import { brokenPods } from './brokenPods';
 import { forecastAllows, nobodyActs, refuse } from './guards';
 import { SmallCase } from './SmallCase';
@@ -57,7 +58,7 @@ export function rollBack(subject: SmallCase): SmallAnswer {
         { revision: before.name },
         {
           sentence: `Go back to revision ${before.revision}.`,
-          command: `rollout undo statefulset/${set.name} --to-revision=${before.revision}`,
+          command: shellCommand`rollout undo statefulset/${set.name} --to-revision=${before.revision}`,
           expects: 'Pods of the later revision are replaced.',
         },
       ),

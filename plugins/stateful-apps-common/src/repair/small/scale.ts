@@ -6,6 +6,7 @@ import { SmallAnswer } from './SmallPlan';
 import { awaitWhole, changeSet, handOver, warnOfElection } from './steps';
 import { locateData, sharedDataVolume } from '../../assess/volumes';
 import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
+import { shellCommand } from '../../shell';
 
 /** Another number of replicas. @internal */
 export function scale(subject: SmallCase, replicas: number): SmallAnswer {
@@ -89,7 +90,7 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
           { replicas },
           {
             sentence: `Scale ${name} to ${replicas}.`,
-            command: `scale statefulset/${name} --replicas=${replicas}`,
+            command: shellCommand`scale statefulset/${name} --replicas=${replicas}`,
             expects: isLess
               ? 'The pods with the highest ordinals end.'
               : 'More pods are made.',

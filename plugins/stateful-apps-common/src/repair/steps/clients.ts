@@ -23,7 +23,9 @@ export function clients(
         : `Let clients in again through Service ${names}.`,
       commands: services.map(
         name =>
-          `kubectl -n ${set.namespace} patch service ${name} --type=merge -p ${patch}`,
+          `kubectl -n ${quote(set.namespace ?? '')} patch service ${quote(
+            name,
+          )} --type=merge -p ${patch}`,
       ),
       expects: holds
         ? 'Its endpoints are gone. Clients that go to a pod by themselves have to wait, too: what they write before the data are back is lost.'

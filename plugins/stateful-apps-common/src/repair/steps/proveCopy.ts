@@ -1,5 +1,5 @@
 import { RepairStep } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execIn, quote, shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { usesAcls } from '../facts/usesAcls';
 import { consulCli, execWithToken } from './consulCli';
@@ -40,7 +40,7 @@ export function rescuePodOf({ context: { set } }: RepairFacts): string {
 export function proveCopy(facts: RepairFacts): RepairStep {
   const [best] = facts.survivors;
   const rescuePod = rescuePodOf(facts);
-  const kubectl = `kubectl -n ${facts.context.set.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${facts.context.set.namespace}`;
   const run = (script: string, options = '') =>
     `${kubectl} exec ${options}${rescuePod} -- sh -c ${quote(script)}`;
   // On loopback, nothing else reaches a server that runs without ACLs and TLS.

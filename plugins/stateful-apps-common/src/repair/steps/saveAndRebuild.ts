@@ -1,4 +1,5 @@
 import { RepairStep } from '../../model';
+import { quote, shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { awaitLeader } from './awaitLeader';
 import { awaitVoters } from './awaitVoters';
@@ -34,14 +35,14 @@ function deletePods({
         Number(rank(a.pod) >= 0) - Number(rank(b.pod) >= 0) ||
         rank(b.pod) - rank(a.pod),
     );
-  const kubectl = `kubectl -n ${set.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   return {
     sentence: 'Delete all pods of the set, so that a new cluster forms.',
     commands: [
       `${kubectl} delete pod ${pods
-        .map(({ pod }) => pod)
+        .map(({ pod }) => quote(pod))
         .join(' ')} --grace-period=${GRACE_SECONDS}`,
-      `${kubectl} rollout status statefulset/${set.name} --timeout=5m`,
+      `${kubectl} rollout status statefulset/${quote(set.name)} --timeout=5m`,
     ],
     expects: 'All pods run again.',
     isPointOfNoReturn: true,
@@ -54,7 +55,9 @@ function removeRescue(facts: RepairFacts): RepairStep {
   const { namespace } = facts.context.set;
   return {
     sentence: `Remove ${rescuePod}.`,
-    commands: [`kubectl -n ${namespace} delete pod ${rescuePod} --wait=false`],
+    commands: [
+      shellCommand`kubectl -n ${namespace} delete pod ${rescuePod} --wait=false`,
+    ],
     expects: 'It is gone. The saved files stay.',
     action: { type: 'remove-rescue', rescuePod },
   };

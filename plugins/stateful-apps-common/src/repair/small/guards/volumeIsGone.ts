@@ -2,7 +2,7 @@ import { evidence } from '../../../assess/checks';
 import { isLive, whyUnknown } from '../../../assess/context';
 import { listNames } from '../../../assess/listNames';
 import { GuardResult, PodFacts } from '../../../model';
-import { quote } from '../../../shell';
+import { shellCommand } from '../../../shell';
 import { freeVolume } from '../../guards/freeVolume';
 import { SmallCase } from '../SmallCase';
 import { refuse } from './refuse';
@@ -80,7 +80,7 @@ function objectIsGone(
     : refuse(
         GUARD,
         `${old}, and the next claim of this name would be bound to it. Delete it first.`,
-        { evidence: found, command: `kubectl delete pv ${name}` },
+        { evidence: found, command: shellCommand`kubectl delete pv ${name}` },
       );
 }
 
@@ -92,14 +92,14 @@ function stillMounted(
 ): GuardResult {
   const volume = pod.volumes.find(({ claimName }) => claimName === claim);
   const mount = pod.mounts.find(it => it.volume === volume?.name);
-  const from = quote(`${pod.name}:${mount?.mountPath}`);
+  const from = `${pod.name}:${mount?.mountPath}`;
   return refuse(
     GUARD,
     `${pod.name} runs, and may still have what was on claim ${claim}. Copy it first, and delete the pod then: after that the claim can be made anew.`,
     {
       evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
       ...(mount && {
-        command: `kubectl -n ${context.set.namespace} cp ${from} ${claim} -c ${mount.container}`,
+        command: shellCommand`kubectl -n ${context.set.namespace} cp ${from} ${claim} -c ${mount.container}`,
       }),
     },
   );

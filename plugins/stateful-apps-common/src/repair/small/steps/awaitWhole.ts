@@ -1,5 +1,5 @@
 import { RepairStep } from '../../../model';
-import { execIn } from '../../../shell';
+import { execIn, quote, shellCommand } from '../../../shell';
 import { SmallCase } from '../SmallCase';
 import { expectedVoters } from '../../../assess/consul';
 
@@ -18,12 +18,14 @@ export function awaitWhole(
   const { replicas = set.replicas, pod = `${set.name}-${set.startOrdinal}` } =
     options;
   const voters = expectedVoters(context, outside, replicas);
-  const kubectl = `kubectl -n ${set.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   const isConsul = view.kind === 'consul';
   const watch =
     set.updateStrategy === 'OnDelete'
-      ? `${kubectl} get statefulset ${set.name} --watch`
-      : `${kubectl} rollout status statefulset/${set.name} --timeout=10m`;
+      ? `${kubectl} get statefulset ${quote(set.name)} --watch`
+      : `${kubectl} rollout status statefulset/${quote(
+          set.name,
+        )} --timeout=10m`;
   const peers = execIn(set, pod, 'consul operator raft list-peers');
   return {
     sentence: isConsul

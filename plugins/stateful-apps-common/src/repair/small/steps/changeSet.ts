@@ -1,4 +1,5 @@
 import { RepairAction, RepairStep } from '../../../model';
+import { quote } from '../../../shell';
 import { SmallCase } from '../SmallCase';
 
 type Change = Extract<RepairAction, { type: 'change-set' }>['change'];
@@ -11,7 +12,7 @@ export function changeSet(
 ): RepairStep {
   return {
     sentence: told.sentence,
-    commands: [`kubectl -n ${set.namespace} ${told.command}`],
+    commands: [`kubectl -n ${quote(set.namespace ?? '')} ${told.command}`],
     expects: told.expects,
     action: { type: 'change-set', setUid: set.uid, change },
   };

@@ -1,4 +1,5 @@
 import { ClaimFacts, RepairStep } from '../../../model';
+import { shellCommand } from '../../../shell';
 
 /** Before its pod: the next pod would take it as it is. @internal */
 export function deleteClaim(
@@ -7,7 +8,9 @@ export function deleteClaim(
 ): RepairStep {
   return {
     sentence,
-    commands: [`kubectl -n ${namespace} delete pvc ${name} --wait=false`],
+    commands: [
+      shellCommand`kubectl -n ${namespace} delete pvc ${name} --wait=false`,
+    ],
     expects: 'It is Terminating, and gone once no pod uses it.',
     isPointOfNoReturn: true,
     action: { type: 'delete-claim', claim: name, claimUid: uid },

@@ -1,5 +1,6 @@
 import { PodFacts, RepairStep } from '../../../model';
 import { listNames } from '../../../assess/listNames';
+import { shellCommand } from '../../../shell';
 
 /** The StatefulSet makes others of these names. @internal */
 export function deletePods(
@@ -12,7 +13,7 @@ export function deletePods(
   return {
     sentence: sentence ?? `Delete ${listNames(names)}.`,
     commands: [
-      `kubectl -n ${pods[0].namespace} delete pod ${names.join(' ')}${flags}`,
+      shellCommand`kubectl -n ${pods[0].namespace} delete pod ${names}` + flags,
     ],
     expects: `The StatefulSet makes ${
       names.length > 1 ? 'others' : 'another one'
