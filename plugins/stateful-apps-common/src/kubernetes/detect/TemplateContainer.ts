@@ -22,6 +22,8 @@ export interface TemplateContainer {
   wordPointers?: readonly string[];
   /** Whether env may hold more than `env` names (`envFrom`). */
   envIsOpen: boolean;
+  /** Whether its command, arguments or env exceed the size limits and were read only in part. */
+  isTruncated?: boolean;
   mountPaths: readonly string[];
   /** Words of the command that the `preStop` hook runs, as in `words`. */
   preStop: readonly string[];

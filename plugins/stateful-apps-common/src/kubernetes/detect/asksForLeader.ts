@@ -30,12 +30,17 @@ const LEADER_PATHS =
   /\/v1\/(?:acl|catalog|config|coordinate|health|kv|operator|query|session|snapshot)(?:[/?"']|$)/;
 
 function leaderCommand(words: readonly string[]): string | undefined {
+  // Whether `-stale` follows in the same command. One backward pass keeps this linear.
+  const isStale = new Array<boolean>(words.length + 1).fill(false);
+  for (let index = words.length - 1; index >= 0; index -= 1) {
+    isStale[index] =
+      words[index] !== ';' &&
+      (isStale[index + 1] || /^--?stale(?:=true)?$/.test(words[index]));
+  }
   for (const [index, word] of words.entries()) {
     const command = words[index + 1];
     if (baseName(word) !== 'consul' || !LEADER_COMMANDS.has(command)) continue;
-    const end = words.indexOf(';', index);
-    const all = words.slice(index, end < 0 ? undefined : end);
-    if (all.some(each => /^--?stale(?:=true)?$/.test(each))) continue;
+    if (isStale[index]) continue;
     const named = words
       .slice(index + 2, index + 4)
       .filter(each => SUBCOMMANDS.has(each));

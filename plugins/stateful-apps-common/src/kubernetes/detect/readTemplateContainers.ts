@@ -7,14 +7,42 @@ import {
   TemplateProbe,
 } from './TemplateContainer';
 
-/** A script that is longer than this is read to here. */
+/** Limits of a command or argument list. Anything past them is not parsed. */
 const SCRIPT_LENGTH = 64 * 1024;
+const MAX_WORDS = 256;
+const MAX_TOTAL_LENGTH = 128 * 1024;
+const MAX_VARIABLES = 256;
 const SHELLS = new Set(['sh', 'bash', 'ash', 'dash']);
-const SHELL_COMMAND_FLAG = /^-[a-z]*c[a-z]*$/;
+const SHELL_COMMAND_FLAG = /^-[abd-z]*c[a-z]*$/;
 
 function texts(value: unknown): string[] {
-  return asList(value, 256).flatMap(item =>
-    typeof item === 'string' ? item.slice(0, SCRIPT_LENGTH) : [],
+  let room = MAX_TOTAL_LENGTH;
+  return asList(value, MAX_WORDS).flatMap(item => {
+    if (typeof item !== 'string' || room === 0) return [];
+    const text = item.slice(0, Math.min(SCRIPT_LENGTH, room));
+    room -= text.length;
+    return text;
+  });
+}
+
+function isPastLimits(value: unknown): boolean {
+  const words = asList(value, MAX_WORDS + 1);
+  const lengths = words.map(it => (typeof it === 'string' ? it.length : 0));
+  return (
+    words.length > MAX_WORDS ||
+    lengths.some(length => length > SCRIPT_LENGTH) ||
+    lengths.reduce((sum, length) => sum + length, 0) > MAX_TOTAL_LENGTH
+  );
+}
+
+function isEnvPastLimits(value: unknown): boolean {
+  const variables = asList(value, MAX_VARIABLES + 1);
+  return (
+    variables.length > MAX_VARIABLES ||
+    variables.some(item => {
+      const text = asRecord(item)?.value;
+      return typeof text === 'string' && text.length > SCRIPT_LENGTH;
+    })
   );
 }
 
@@ -81,7 +109,7 @@ function readKillingProbes(
 
 function readEnv(value: unknown): Map<string, string | undefined> {
   const env = new Map<string, string | undefined>();
-  for (const item of asList(value, 256)) {
+  for (const item of asList(value, MAX_VARIABLES)) {
     const entry = asRecord(item);
     if (typeof entry?.name !== 'string') continue;
     env.set(
@@ -119,6 +147,11 @@ export function readTemplateContainers(template: unknown): TemplateContainer[] {
         image,
         imageName: baseName(image.split('@')[0]).split(':')[0],
         ...readWords(container),
+        ...((isPastLimits(container.command) ||
+          isPastLimits(container.args) ||
+          isEnvPastLimits(container.env)) && {
+          isTruncated: true,
+        }),
         env: readEnv(container.env),
         ports: readPorts(container.ports),
         index,

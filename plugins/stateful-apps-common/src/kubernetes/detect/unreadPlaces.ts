@@ -6,6 +6,7 @@ import { TemplateContainer } from './TemplateContainer';
 /** The official image's entry point reads configuration here without being told. */
 const CONFIG_DIRECTORY = '/consul/config';
 const VALUE_LENGTH = 256;
+const MAX_PLACES = 16;
 
 /** Where the agent may get settings that the pod template does not show. @internal */
 export function unreadPlaces(
@@ -16,6 +17,7 @@ export function unreadPlaces(
 ): string[] {
   const hasEntryPoint = found?.entryPoint === 'agent';
   const places = [
+    ...(container.isTruncated ? ['arguments or env past the size limit'] : []),
     ...(found?.flags.get('config-dir') ?? []),
     ...(found?.flags.get('config-file') ?? []),
     ...container.mountPaths.filter(
@@ -32,5 +34,7 @@ export function unreadPlaces(
     // A variable among the flags may stand for any of them.
     ...container.words.filter(word => /^\$[{(]?\w+[})]?$/.test(word)),
   ];
-  return [...new Set(places)].map(place => cleanText(place, VALUE_LENGTH));
+  return [...new Set(places)]
+    .slice(0, MAX_PLACES)
+    .map(place => cleanText(place, VALUE_LENGTH));
 }

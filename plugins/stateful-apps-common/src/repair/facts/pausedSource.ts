@@ -8,7 +8,7 @@ import { sayOnSet } from './sayOnSet';
 /** For so long a person's word counts: the objects do not tell when the tool goes on. */
 const COUNTS_MS = 60 * 60_000;
 
-const WORD = /^(\S+)@(\S+) by (\S.*)$/;
+const WORD = /^(\S+)@([^@\s]+) by (\S.*)$/;
 
 /**
  * Looks for the word of a person that the tool which makes the set is paused.
