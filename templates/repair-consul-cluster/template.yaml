@@ -49,7 +49,7 @@ spec:
       - title: Report
         content: ${{ steps.repair.output.report }}
       - title: Now
-        content: ${{ steps.health.output.sentence }}
+        content: ${{ steps.health.output.report }}
       - title: Members
         content: |
           ```

@@ -56,4 +56,4 @@ spec:
       - title: Report
         content: ${{ steps.restore.output.report }}
       - title: Status
-        content: ${{ steps.health.output.sentence }}
+        content: ${{ steps.health.output.report }}

@@ -1,14 +1,14 @@
 apiVersion: backstage.io/v1alpha1
 kind: Component
 metadata:
-  name: ${{ values.name }}
+  name: ${{ values.name | dump }}
   description: ${{ (values.description or values.name) | dump }}
   annotations:
-    stateful-apps.io/statefulset: ${{ values.cluster }}/${{ values.namespace }}/${{ values.name }}
-    backstage.io/kubernetes-cluster: ${{ values.cluster }}
-    backstage.io/kubernetes-namespace: ${{ values.namespace }}
-    backstage.io/kubernetes-label-selector: app=${{ values.name }}
+    stateful-apps.io/statefulset: ${{ (values.cluster + '/' + values.namespace + '/' + values.name) | dump }}
+    backstage.io/kubernetes-cluster: ${{ values.cluster | dump }}
+    backstage.io/kubernetes-namespace: ${{ values.namespace | dump }}
+    backstage.io/kubernetes-label-selector: ${{ ('app=' + values.name) | dump }}
 spec:
   type: service
   lifecycle: experimental
-  owner: ${{ values.owner }}
+  owner: ${{ values.owner | dump }}

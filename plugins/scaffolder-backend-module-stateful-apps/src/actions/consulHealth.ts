@@ -1,5 +1,6 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
+  escapeMarkdown,
   isWorse,
   stringifyAppRef,
   HEALTH_STATES,
@@ -32,6 +33,7 @@ const outputSchema = z.object({
   state: state.describe('The verdict on the whole cluster'),
   reason: z.string().describe('Machine reason of the verdict'),
   sentence: z.string().describe('The verdict in a sentence'),
+  report: z.string().describe('The status message, escaped for Markdown'),
   canLose: z
     .number()
     .optional()
@@ -72,6 +74,7 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
       ctx.output('state', verdict.state);
       ctx.output('reason', verdict.reason);
       ctx.output('sentence', verdict.sentence);
+      ctx.output('report', escapeMarkdown(verdict.sentence));
       ctx.output('canLose', quorum?.canLose);
       ctx.output('leader', quorum?.leader);
       if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {

@@ -1,6 +1,7 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   describeRun,
+  escapeMarkdown,
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -98,7 +99,7 @@ export function createRepairConsulAction({
       if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
         logger.info(`There is no lost quorum to repair. ${refusal.sentence}`);
         ctx.output('repaired', false);
-        ctx.output('report', refusal.sentence);
+        ctx.output('report', escapeMarkdown(refusal.sentence));
         return;
       }
       tellPlan(ref, QUORUM, plan, logger);

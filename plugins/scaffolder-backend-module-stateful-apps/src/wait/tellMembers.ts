@@ -57,5 +57,6 @@ export async function tellMembers(
     );
   }
   for (const line of text.split('\n')) logger.info(`  ${line}`);
-  return text;
+  // Templates show the table in a Markdown code block, which a member's name must not close.
+  return text.replace(/`{3,}|~{3,}/g, fence => [...fence].join(' '));
 }
