@@ -31,7 +31,7 @@ spec:
             The group or user who looks after it. Owners see it and may delete
             it: choose yourself or a group of yours, or you may not see it.
           type: string
-          ui:field: OwnerPicker
+          ui:field: StatefulAppOwnerPicker
           ui:options:
             catalogFilter:
               kind: [Group, User]
@@ -110,7 +110,7 @@ spec:
           default: false
         acls:
           title: Access control
-          description: Whoever reads or writes needs a token. The first one lies in a Secret; the tab shows less without one.
+          description: Enables ACLs. The management token is stored in a Secret. Health checks and backups use it if Backstage has useAppSecrets enabled.
           type: boolean
           default: false
         backupSchedule:
@@ -121,6 +121,20 @@ spec:
             schedule in Backstage's config.
           type: string
           maxLength: 200
+        podSecurity:
+          title: Pod security
+          description: >-
+            The Recommended preset already meets Pod Security restricted.
+            The preflight checks what the namespace admits. Changing this
+            for an existing app replaces its pods.
+          type: string
+          default: default
+          enum: [default, restricted, arbitrary-uid]
+          enumNames:
+            - As the preset
+            - Pod Security restricted
+            - Restricted, with a UID that the platform assigns (OpenShift)
+          ui:widget: radio
     - title: Preflight
       properties:
         preflight:
@@ -149,6 +163,7 @@ spec:
               tls: '{tls}'
               acls: '{acls}'
               backupSchedule: '{backupSchedule}'
+              podSecurity: '{podSecurity}'
             # The repository describes the component then.
             unless:
               entity: '{repository}'
@@ -165,6 +180,8 @@ spec:
         entity: >-
           ${{ undefined if parameters.repository else
           { owner: parameters.owner, description: parameters.description } }}
+        # The repository is registered later. Until then, others could register the component.
+        expectedOwner: ${{ parameters.owner }}
         preset: ${{ parameters.preset }}
         servers: ${{ parameters.servers }}
         persistence: ${{ parameters.storage }}
@@ -174,6 +191,7 @@ spec:
         tls: ${{ parameters.tls }}
         acls: ${{ parameters.acls }}
         backupSchedule: ${{ parameters.backupSchedule }}
+        podSecurity: ${{ parameters.podSecurity }}
     # After the app: what fails here leaves an app that the next try finds as it
     # is, whereas a repository that is left behind stands in its way.
     - id: known

@@ -31,7 +31,7 @@ spec:
             The group or user who looks after it. Owners see it and may delete
             it: choose yourself or a group of yours, or you may not see it.
           type: string
-          ui:field: OwnerPicker
+          ui:field: StatefulAppOwnerPicker
           ui:options:
             catalogFilter:
               kind: [Group, User]
@@ -85,6 +85,20 @@ spec:
             source: { title: Pages, type: string }
             repository: { title: Repository, type: string }
             ref: { title: 'Branch, tag or commit', type: string }
+        podSecurity:
+          title: Pod security
+          description: >-
+            The restricted choices run nginx as a non-root user on port 8080.
+            The preflight checks what the namespace admits. Changing this
+            for an existing app replaces its pods.
+          type: string
+          default: default
+          enum: [default, restricted, arbitrary-uid]
+          enumNames:
+            - As the image (starts as root)
+            - Pod Security restricted
+            - Restricted, with a UID that the platform assigns (OpenShift)
+          ui:widget: radio
     - title: Preflight
       properties:
         preflight:
@@ -107,6 +121,7 @@ spec:
               replicas: '{replicas}'
               volume: '{storage}'
               html: '{html}'
+              podSecurity: '{podSecurity}'
             # The repository describes the component then.
             unless:
               entity: '{repository}'
@@ -123,9 +138,12 @@ spec:
         entity: >-
           ${{ undefined if parameters.repository else
           { owner: parameters.owner, description: parameters.description } }}
+        # The repository is registered later. Until then, others could register the component.
+        expectedOwner: ${{ parameters.owner }}
         replicas: ${{ parameters.replicas }}
         volume: ${{ parameters.storage }}
         html: ${{ parameters.html }}
+        podSecurity: ${{ parameters.podSecurity }}
     # After the app: what fails here leaves an app that the next try finds as it
     # is, whereas a repository that is left behind stands in its way.
     - id: known

@@ -7,6 +7,12 @@ export const ANNOTATION_ENTITY = 'stateful-apps.io/entity';
 /** On all that is created here, beside {@link ANNOTATION_ENTITY}: the owner of the component that the StatefulSet describes. @public */
 export const ANNOTATION_OWNER = 'stateful-apps.io/owner';
 
+/** On a StatefulSet: the app's only owner, whoever owns the entity that it names. @public */
+export const ANNOTATION_EXPECTED_OWNER = 'stateful-apps.io/expected-owner';
+
+/** On the objects of a created app: the user who created it and may change it. @public */
+export const ANNOTATION_CREATED_BY = 'stateful-apps.io/created-by';
+
 /** On claims of Consul servers that are created here: name of the Secret whose gossip key is kept on the volume. A server goes on with that one, whatever it is started with. @public */
 export const LABEL_GOSSIP_KEY = 'stateful-apps.io/gossip-key';
 

@@ -3,6 +3,7 @@ import {
   PermissionsService,
 } from '@backstage/backend-plugin-api';
 import { mockServices, ServiceMock } from '@backstage/backend-test-utils';
+import { Entity } from '@backstage/catalog-model';
 import {
   AuthorizeResult,
   PolicyDecision,
@@ -38,6 +39,7 @@ export interface Audited {
 export async function startCreator(
   options: {
     config?: JsonObject;
+    entities?: Entity[];
     decide?: (permission: string) => PolicyDecision;
   } = {},
 ) {
@@ -53,6 +55,7 @@ export async function startCreator(
   const plugin = await startPlugin({
     gateway,
     createGateway: cluster,
+    entities: options.entities,
     clock,
     config: options.config ?? {
       permission: { enabled: true },

@@ -3,10 +3,14 @@ import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
   pointsBackAt,
+  splitList,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 
 const MAX_ENTITIES = 20;
+
+/** These kinds have no owner, and a notification to one goes straight to its members. */
+const PEOPLE = /^(?:group|user):/;
 
 /** References of the entities that a StatefulSet points back at, whether they exist or not. */
 export function entityRefsOf(
@@ -18,12 +22,13 @@ export function entityRefsOf(
   ).split('.');
   const named = [
     `${kind}:${namespace}/${name.join('.')}`,
-    ...annotation.split(','),
+    ...splitList(annotation),
   ];
   const refs = new Set<string>();
   for (const text of named.slice(0, MAX_ENTITIES)) {
     const ref = normalize(text);
-    if (ref && pointsBackAt(statefulSet, ref)) refs.add(ref);
+    if (!ref || PEOPLE.test(ref)) continue;
+    if (pointsBackAt(statefulSet, ref)) refs.add(ref);
   }
   return [...refs];
 }

@@ -28,6 +28,7 @@ type Sight = Map<string, Promise<boolean>>;
  */
 export class AppEntities {
   readonly #catalog: CatalogService;
+  readonly #auth: AuthService;
   readonly #claims: EntityClaims;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
@@ -45,6 +46,7 @@ export class AppEntities {
     isPolicyAsked: boolean;
   }) {
     this.#catalog = options.catalog;
+    this.#auth = options.auth;
     this.#claims = new EntityClaims(options);
     this.#clock = options.clock;
     this.#logger = options.logger;
@@ -69,6 +71,31 @@ export class AppEntities {
         { error: String(error) },
       );
       return records.map(({ view }) => view.entityRefs);
+    }
+  }
+
+  /**
+   * The entities that the catalog has but hides from the reader. Entities that
+   * do not exist are not hidden. If the catalog does not respond, none are.
+   */
+  async hidden(
+    entityRefs: readonly string[],
+    credentials: BackstageCredentials,
+  ): Promise<Set<string>> {
+    if (!this.#isPolicyAsked || entityRefs.length === 0) return new Set();
+    const find = async () => {
+      const seen = await this.#seen(new Set(entityRefs), credentials);
+      const unseen = new Set(entityRefs.filter(ref => !seen.has(ref)));
+      if (unseen.size === 0) return unseen;
+      return this.#seen(unseen, await this.#auth.getOwnServiceCredentials());
+    };
+    try {
+      return await withinLimit(this.#clock, LIMIT_MS, find());
+    } catch (error) {
+      this.#logger.debug('Cannot check which entities a reader may see.', {
+        error: String(error),
+      });
+      return new Set();
     }
   }
 

@@ -11,6 +11,8 @@ import {
 import {
   AppRef,
   RESOURCE_TYPE_STATEFUL_APP,
+  statefulAppsAppReadPermission,
+  StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
@@ -87,6 +89,24 @@ export class AppRights {
     const name = stringifyAppRef(ref);
     const then = isEarlier ? ' as it was before it was created anew' : '';
     return `You may not ${verb} ${name}${then}: the permission ${permission.name} does not cover it. Ask those who look after this Backstage for it.`;
+  }
+
+  /**
+   * Which StatefulSets of this name the caller may read. Owning the
+   * present StatefulSet gives no access to the history of an earlier one.
+   */
+  async readableSets(
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<{ readsEarlier: boolean; present?: StatefulSetFacts }> {
+    const matches = await this.matcher(
+      statefulAppsAppReadPermission,
+      credentials,
+    );
+    return {
+      readsEarlier: matches({ ref, owners: [] }),
+      present: this.#store.get(ref)?.statefulSet,
+    };
   }
 
   /** Asks the policy once, for apps whose owners the caller of this method knows. */

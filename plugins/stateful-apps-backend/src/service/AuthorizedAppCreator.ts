@@ -9,6 +9,7 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
+  matchesNamespace,
   Ownership,
   PreflightReport,
   statefulAppsAppCreatePermission,
@@ -23,9 +24,11 @@ import {
   CreatorCall,
   OwnerFilter,
 } from '../create';
+import { namespacesInDecision } from '../create/settings';
 import { AppStore } from '../state';
 import { AppOwners } from './AppOwners';
 import { AppPermission, AppRights } from './AppRights';
+import { CreateAdmission } from './CreateAdmission';
 import { AppMatcher } from './registerApps';
 
 /**
@@ -41,6 +44,7 @@ export class AuthorizedAppCreator implements AppCreator {
   readonly #matches: AppMatcher;
   readonly #owners: AppOwners;
   readonly #store: AppStore;
+  readonly #admission: CreateAdmission;
   readonly #ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
 
   constructor(options: {
@@ -51,6 +55,7 @@ export class AuthorizedAppCreator implements AppCreator {
     matches: AppMatcher;
     owners: AppOwners;
     store: AppStore;
+    admission: CreateAdmission;
     /** To whom what is left of an app belongs whose StatefulSet is gone. */
     ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
   }) {
@@ -61,6 +66,7 @@ export class AuthorizedAppCreator implements AppCreator {
     this.#matches = options.matches;
     this.#owners = options.owners;
     this.#store = options.store;
+    this.#admission = options.admission;
     this.#ownershipOfLeft = options.ownershipOfLeft;
   }
 
@@ -79,7 +85,7 @@ export class AuthorizedAppCreator implements AppCreator {
         owners: [],
       });
     const view = await this.#inner.createOptions(
-      { ...request, creatable },
+      { ...request, creatable, permitted: namespacesInDecision(decision) },
       call,
     );
     if (view.clusters.length > 0 || view.message) return view;
@@ -93,7 +99,8 @@ export class AuthorizedAppCreator implements AppCreator {
   ): Promise<PreflightReport> {
     await this.#requireCreate(asked.ref, call);
     const readable = await this.#readable(asked.ref, call);
-    return this.#inner.preflight({ ...asked, readable }, call);
+    const admit = this.#admit(call);
+    return this.#inner.preflight({ ...asked, readable, admit }, call);
   }
 
   async create(
@@ -102,7 +109,8 @@ export class AuthorizedAppCreator implements AppCreator {
   ): Promise<CreateAppResult> {
     await this.#requireCreate(asked.ref, call);
     const readable = await this.#readable(asked.ref, call);
-    return this.#inner.create({ ...asked, readable }, call);
+    const admit = this.#admit(call);
+    return this.#inner.create({ ...asked, readable, admit }, call);
   }
 
   async delete(
@@ -143,9 +151,15 @@ export class AuthorizedAppCreator implements AppCreator {
 
   async #requireCreate(ref: AppRef, call: CreatorCall): Promise<void> {
     this.#requireOn(call);
-    // An app that does not exist yet has no owner, and one that does is judged
-    // as if it had none.
+    // Decided by cluster and namespace. `CreateAdmission` protects apps that exist.
     await this.#require(statefulAppsAppCreatePermission, ref, call, () => []);
+  }
+
+  #admit(call: CreatorCall): AskedApp['admit'] {
+    const user = this.#requireUser(call).toLowerCase();
+    const { credentials } = call;
+    return (facts, report) =>
+      this.#admission.admit(facts, report, { user, credentials });
   }
 
   async #readable(
@@ -163,9 +177,11 @@ export class AuthorizedAppCreator implements AppCreator {
     this.#requireUser(call);
   }
 
-  /** Policies are never asked about services, which may do everything. */
-  #requireUser({ credentials }: CreatorCall): void {
-    if (this.#auth.isPrincipal(credentials, 'user')) return;
+  /** Returns the user's entity reference. Policies are never asked about services, which may do everything. */
+  #requireUser({ credentials }: CreatorCall): string {
+    if (this.#auth.isPrincipal(credentials, 'user')) {
+      return credentials.principal.userEntityRef;
+    }
     throw new NotAllowedError(
       'Apps are created and deleted in the name of a user; call with the credentials of the user who asks for it.',
     );
@@ -201,7 +217,7 @@ export class AuthorizedAppCreator implements AppCreator {
     }
     const { namespaces = [] } = this.#settings.clusters.get(ref.cluster) ?? {};
     // Elsewhere nothing was created, and nothing is asked.
-    if (!namespaces.includes(ref.namespace)) return [];
+    if (!matchesNamespace(namespaces, ref.namespace)) return [];
     return this.#owners.ofLeft(await this.#ownershipOfLeft(ref));
   }
 }

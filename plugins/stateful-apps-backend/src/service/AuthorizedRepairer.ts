@@ -67,7 +67,15 @@ export class AuthorizedRepairer implements Repairer {
 
   async list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
     await this.#requireRead(ref, call);
-    const view = await this.#inner.list(ref, call);
+    const all = await this.#inner.list(ref, call);
+    const { readsEarlier, present } = await this.#rights.readableSets(
+      ref,
+      call.credentials,
+    );
+    const repairs = all.repairs.filter(
+      ({ setUid }) => readsEarlier || setUid === present?.uid,
+    );
+    const view = { ...all, repairs };
     const off = await this.#whyNot(EXECUTE, ref, call);
     if (off === undefined) return view;
     const isOffForAll = whyOff(this.#settings, ref) !== undefined;
@@ -76,11 +84,15 @@ export class AuthorizedRepairer implements Repairer {
 
   async get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requireRead(ref, call);
-    return this.#inner.get(ref, id, call);
+    const run = await this.#inner.get(ref, id, call);
+    await this.#requireRead(ref, call, run.setUid);
+    return run;
   }
 
   async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requireMay(EXECUTE, ref, call);
+    const { setUid } = await this.#inner.get(ref, id, call);
+    await this.#requireMay(EXECUTE, ref, call, setUid);
     return this.#inner.cancel(ref, id, call);
   }
 
@@ -89,9 +101,8 @@ export class AuthorizedRepairer implements Repairer {
     id: string,
     call: RepairCall,
   ): Promise<RepairBackupsView> {
-    await this.#requireRead(ref, call);
+    const { setUid } = await this.get(ref, id, call);
     const view = await this.#inner.listBackups(ref, id, call);
-    const { setUid } = await this.#inner.get(ref, id, call);
     const off = await this.#whyNot(DOWNLOAD, ref, call, setUid);
     return { ...view, ...(off !== undefined && { off }) };
   }
@@ -109,9 +120,19 @@ export class AuthorizedRepairer implements Repairer {
     return this.#inner.readBackup(ref, id, name, call);
   }
 
-  #requireRead(ref: AppRef, { credentials }: RepairCall): Promise<void> {
+  async #requireRead(
+    ref: AppRef,
+    { credentials }: RepairCall,
+    setUid?: string,
+  ): Promise<void> {
     const permission = statefulAppsAppReadPermission;
-    return this.#rights.require(permission, ref, credentials);
+    const why = await this.#rights.refusalOf(
+      permission,
+      ref,
+      credentials,
+      setUid,
+    );
+    if (why !== undefined) throw new NotAllowedError(why);
   }
 
   /** @throws NotAllowedError */

@@ -1,3 +1,4 @@
+import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
   AuthorizeResult,
@@ -62,6 +63,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #owners: AppOwners;
   readonly #store: AppStore;
   readonly #clock: Clock;
+  readonly #auth: AuthService;
 
   constructor(options: {
     inner: StatefulAppsService;
@@ -76,6 +78,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     owners: AppOwners;
     store: AppStore;
     clock: Clock;
+    auth: AuthService;
   }) {
     this.#inner = options.inner;
     this.#rights = options.rights;
@@ -84,6 +87,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     this.#owners = options.owners;
     this.#store = options.store;
     this.#clock = options.clock;
+    this.#auth = options.auth;
   }
 
   async listApps(
@@ -109,7 +113,18 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<TimelineView> {
     await this.#require(request.ref, options);
-    return this.#inner.getTimeline(request, options);
+    const view = await this.#inner.getTimeline(request, options);
+    const { readsEarlier, present } = await this.#rights.readableSets(
+      request.ref,
+      options.credentials,
+    );
+    if (readsEarlier) return view;
+    // Actions name users and their reasons, which belong to the earlier app's owners.
+    const since = Date.parse(present?.creationTimestamp ?? '');
+    const items = view.items.filter(
+      ({ lane, at }) => lane !== 'action' || Date.parse(at) >= since,
+    );
+    return { ...view, items };
   }
 
   async getAdvice(ref: AppRef, options: CallOptions): Promise<AdviceView> {
@@ -209,6 +224,18 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     if (!this.#isPolicyAsked) {
       throw new NotAllowedError(
         `Logs may hold secrets, and permission.enabled is not true: everybody who is signed in could read them. Switch the permission framework on, and grant ${permission.name}.`,
+      );
+    }
+    const { credentials } = options;
+    // Policies are not asked about services, so a service needs an explicit grant.
+    if (
+      this.#auth.isPrincipal(credentials, 'service') &&
+      !credentials.principal.accessRestrictions?.permissionNames?.includes(
+        permission.name,
+      )
+    ) {
+      throw new NotAllowedError(
+        `Logs may contain secrets, so a service token cannot read them by default. Call with a user's credentials, or list ${permission.name} in the token's accessRestrictions in backend.auth.externalAccess.`,
       );
     }
     await this.#require(ref, options, permission);

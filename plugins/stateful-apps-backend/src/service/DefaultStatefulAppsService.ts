@@ -127,15 +127,12 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const { records, problems } = entityRef
       ? await selectForEntity(this.#catalog, credentials, entityRef, among)
       : { records: all, problems: [] };
-    const matching = records.filter(record => matchesQuery(record, request));
+    const now = this.#clock.now();
+    const matching = records.filter(it => matchesQuery(it, request, now));
     const rows = states?.length
       ? matching.filter(({ summary }) => states.includes(summary.state))
       : matching;
-    const { page, nextCursor } = pageOfRows(
-      rows,
-      request.limit,
-      request.cursor,
-    );
+    const { page, nextCursor } = pageOfRows(rows, request);
     const entityRefs = await this.#entities.of(page, credentials);
     const allProblems = [...clusters.problems, ...problems];
     return {
@@ -156,9 +153,12 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {
     const record = this.#apps.record(ref);
     this.#interest.touch(ref);
-    const asOf = this.#clusters.asOf(ref.cluster);
-    const [entityRefs] = await this.#entities.of([record], credentials);
-    const { entityRefs: pointedAt } = record.view;
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    const [[entityRefs], hidden] = await Promise.all([
+      this.#entities.of([record], credentials),
+      this.#entities.hidden(record.view.entityRefs, credentials),
+    ]);
+    const pointedAt = record.view.entityRefs.filter(it => !hidden.has(it));
     const isSame =
       entityRefs.length === pointedAt.length &&
       entityRefs.every(each => pointedAt.includes(each));
@@ -192,32 +192,38 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const { items, next } = await this.#timelines.list(ref, { limit, before });
     if (items.length === 0 && !before) this.#apps.record(ref);
     const nextCursor = next && encodeCursor([next.at, next.id]);
-    const asOf = this.#clusters.asOf(ref.cluster);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     return { asOf, items, ...(nextCursor && { nextCursor }) };
   }
 
   async getAdvice(ref: AppRef): Promise<AdviceView> {
     const inputs = this.#apps.inputsOf(ref);
-    return { ...advise(inputs), asOf: this.#clusters.asOf(ref.cluster) };
+    return {
+      ...advise(inputs),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+    };
   }
 
   async getServerViews(ref: AppRef): Promise<ServerViewsView> {
     const inputs = this.#apps.inputsOf(ref);
     // Servers that somebody looks at are asked more often.
     this.#interest.touch(ref);
-    const asOf = this.#clusters.asOf(ref.cluster);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     return { ...compareServerViews(inputs), asOf };
   }
 
   async getForecast({ ref, question }: ForecastRequest): Promise<ForecastView> {
     const inputs = this.#apps.inputsOf(ref);
-    const asOf = this.#clusters.asOf(ref.cluster);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     return { ...forecast(inputs, question), question, asOf };
   }
 
   async getDrainOrder(ref: AppRef): Promise<DrainOrderView> {
     const inputs = this.#apps.inputsOf(ref);
-    return { ...drainOrder(inputs), asOf: this.#clusters.asOf(ref.cluster) };
+    return {
+      ...drainOrder(inputs),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+    };
   }
 
   async listEntities({
@@ -236,11 +242,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     return { items, complete, clusters: statuses };
   }
 
-  async watchApp({
-    ref,
-    after,
-    signal,
-  }: WatchAppRequest): Promise<AsyncIterable<AppStreamMessage>> {
+  async watchApp(
+    { ref, after, signal }: WatchAppRequest,
+    { credentials }: CallOptions,
+  ): Promise<AsyncIterable<AppStreamMessage>> {
     this.#apps.record(ref);
     const close = this.#interest.open(ref);
     if (signal.aborted) close();
@@ -251,16 +256,15 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ref,
       after,
       signal,
-      asOf: () => this.#clusters.asOf(ref.cluster),
+      asOf: () => this.#clusters.asOf(ref.cluster, ref.namespace),
+      hidden: refs => this.#entities.hidden(refs, credentials),
     });
   }
 
-  async watchFleet({
-    after,
-    signal,
-    readable,
-    mayKnow,
-  }: WatchFleetRequest): Promise<AsyncIterable<FleetStreamMessage>> {
+  async watchFleet(
+    { after, signal, readable, mayKnow }: WatchFleetRequest,
+    { credentials }: CallOptions,
+  ): Promise<AsyncIterable<FleetStreamMessage>> {
     return streamFleet({
       store: this.#store,
       clusters: this.#clusters,
@@ -269,6 +273,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       signal,
       readable,
       mayKnow,
+      hidden: refs => this.#entities.hidden(refs, credentials),
     });
   }
 

@@ -1,6 +1,11 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
-import { Entity, RELATION_OWNED_BY } from '@backstage/catalog-model';
+import {
+  ANNOTATION_ORIGIN_LOCATION,
+  Entity,
+  RELATION_OWNED_BY,
+} from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
+import { AppRef, ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock';
 
 /** Ownership changes seldom; who lost it keeps an app in sight for so long at most. */
@@ -15,7 +20,10 @@ export class EntityOwners {
   readonly #auth: AuthService;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
-  readonly #owners = new Map<string, { owners: string[]; at: number }>();
+  readonly #owners = new Map<
+    string,
+    { owners: string[]; app?: AppRef; at: number }
+  >();
   #loading: Promise<void> = Promise.resolve();
 
   constructor(options: {
@@ -33,6 +41,11 @@ export class EntityOwners {
   /** Owners of the entities; of those that were not loaded, none. */
   of(entityRefs: readonly string[]): string[] {
     return entityRefs.flatMap(ref => this.#owners.get(ref)?.owners ?? []);
+  }
+
+  /** The app whose StatefulSet describes the entity; `undefined` if the entity has another source. */
+  describingApp(entityRef: string): AppRef | undefined {
+    return this.#owners.get(entityRef)?.app;
   }
 
   /**
@@ -66,7 +79,11 @@ export class EntityOwners {
           const entity = items[index];
           // One that is not in the catalog yet may be there a moment later.
           if (entity)
-            this.#owners.set(ref, { owners: ownersOf(entity), at: now });
+            this.#owners.set(ref, {
+              owners: ownersOf(entity),
+              app: appOf(entity),
+              at: now,
+            });
           else this.#owners.delete(ref);
         }
       } catch (error) {
@@ -78,6 +95,17 @@ export class EntityOwners {
       }
     }
   }
+}
+
+function appOf({ metadata }: Entity): AppRef | undefined {
+  const origin = metadata.annotations?.[ANNOTATION_ORIGIN_LOCATION];
+  if (!origin?.startsWith(ORIGIN_PREFIX)) return undefined;
+  // A cluster's name may contain slashes.
+  const [name, namespace, ...cluster] = origin
+    .slice(ORIGIN_PREFIX.length)
+    .split('/')
+    .reverse();
+  return { cluster: cluster.reverse().join('/'), namespace, name };
 }
 
 function ownersOf(entity: Entity): string[] {

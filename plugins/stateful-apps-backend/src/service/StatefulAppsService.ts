@@ -4,6 +4,7 @@ import {
   AppKindName,
   AppListView,
   AppRef,
+  AppSortKey,
   AppStreamMessage,
   AppView,
   DescribedEntitiesView,
@@ -47,6 +48,14 @@ export interface ListAppsRequest {
   search?: string;
   /** Only the apps of this entity. */
   entityRef?: string;
+  /** Only apps for which `isDataAtRisk` is true. */
+  dataAtRisk?: boolean;
+  /** Only apps for which `hasNoRecentBackup` is true. */
+  noRecentBackup?: boolean;
+  /** Default: `state`. */
+  sort?: AppSortKey;
+  /** Default: `asc`. */
+  order?: 'asc' | 'desc';
   /** Rows of one page, 1 to 200. */
   limit: number;
   cursor?: string;

@@ -39,6 +39,7 @@ import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
 import { AppEntities } from './AppEntities';
 import { AppOwners } from './AppOwners';
 import { AppRights } from './AppRights';
+import { CreateAdmission } from './CreateAdmission';
 import { EntityOwners } from './EntityOwners';
 import { RecordedAppCreator } from './RecordedAppCreator';
 import { AppMatcher, registerApps } from './registerApps';
@@ -125,6 +126,7 @@ export function createService(options: {
     owners,
     matches,
     rights,
+    admission: new CreateAdmission({ ...options, owners, rights }),
     ownershipOfLeft: ref => findLeftOwnership(options.createGateway, ref),
     inner: new RecordedAppCreator({
       ...options,

@@ -1,6 +1,9 @@
-import { describedEntity } from '@stateful-apps/backstage-plugin-common';
+import {
+  describedEntity,
+  matchesNamespace,
+} from '@stateful-apps/backstage-plugin-common';
 import { CreateSettings } from '../create';
-import { AppRecord } from '../state';
+import type { OwnedApp } from './AppOwners';
 
 /**
  * The component that the StatefulSet of an app describes. It counts only where
@@ -8,11 +11,11 @@ import { AppRecord } from '../state';
  * component any owner, and ownership gives rights.
  */
 export function describedComponent(
-  { view: { ref }, statefulSet }: Pick<AppRecord, 'view' | 'statefulSet'>,
+  { view: { ref }, statefulSet }: OwnedApp,
   { clusters }: CreateSettings,
 ): ReturnType<typeof describedEntity> {
   const { namespaces = [] } = clusters.get(ref.cluster) ?? {};
-  return namespaces.includes(ref.namespace)
+  return matchesNamespace(namespaces, ref.namespace)
     ? describedEntity(statefulSet)
     : undefined;
 }

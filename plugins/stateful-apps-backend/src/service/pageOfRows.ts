@@ -1,60 +1,69 @@
-import {
-  HEALTH_STATES,
-  HealthState,
-} from '@stateful-apps/backstage-plugin-common';
+import { appSortValue } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
 import { AppRecord } from '../state';
 import { decodeCursor } from './decodeCursor';
 import { encodeCursor } from './encodeCursor';
+import { ListAppsRequest } from './StatefulAppsService';
 
-/** Where a row stands in the list: worst first, then by name. */
+/** A row's place in the order of `compareApps`. */
 type Position = [
-  state: number,
+  value: string | number,
   name: string,
   namespace: string,
   cluster: string,
 ];
 
-const cursorSchema = z.tuple([
-  z.number().int(),
-  z.string(),
-  z.string(),
-  z.string(),
-]);
+const DEFAULT_SORTING = 'state asc';
 
 /** One page of apps. The cursor names the last row shown, so that rows which come and go meanwhile shift nothing. */
 export function pageOfRows(
   records: AppRecord[],
-  limit: number,
-  cursor?: string,
+  request: Pick<ListAppsRequest, 'limit' | 'cursor' | 'sort' | 'order'>,
 ): { page: AppRecord[]; nextCursor?: string } {
+  const { limit, cursor, sort = 'state', order = 'asc' } = request;
+  const sorting = `${sort} ${order}`;
+  const direction = order === 'asc' ? 1 : -1;
   const sorted = records
-    .map(record => ({ record, position: positionOf(record) }))
-    .sort((a, b) => compare(a.position, b.position));
-  const last =
-    cursor === undefined ? undefined : decodeCursor(cursorSchema, cursor);
+    .map(record => {
+      const { cluster, namespace, name } = record.view.ref;
+      const value = appSortValue(record.summary, sort);
+      const position: Position = [value, name, namespace, cluster];
+      return { record, position };
+    })
+    .sort((a, b) => compare(a.position, b.position, direction));
+  const last = cursor === undefined ? undefined : readCursor(cursor, sorting);
   const rest = last
-    ? sorted.filter(({ position }) => compare(position, last) > 0)
+    ? sorted.filter(({ position }) => compare(position, last, direction) > 0)
     : sorted;
   const shown = rest.slice(0, limit);
   const page = shown.map(({ record }) => record);
   if (rest.length <= limit) return { page };
-  return { page, nextCursor: encodeCursor(shown[shown.length - 1].position) };
+  const { position } = shown[shown.length - 1];
+  // Cursors of the default order omit it, so that older backend replicas can read them.
+  const suffix = sorting === DEFAULT_SORTING ? [] : [sorting];
+  return { page, nextCursor: encodeCursor([...position, ...suffix]) };
 }
 
-function positionOf({ view, summary }: AppRecord): Position {
-  const { cluster, namespace, name } = view.ref;
-  return [rank(summary.state), name, namespace, cluster];
+/** Refuses the cursor of another order, which would skip or repeat rows. */
+function readCursor(cursor: string, sorting: string): Position {
+  const schema = z
+    .tuple([
+      z.union([z.number().int(), z.string()]),
+      z.string(),
+      z.string(),
+      z.string(),
+    ])
+    .rest(z.string())
+    .refine(parts => (parts[4] ?? DEFAULT_SORTING) === sorting);
+  const [value, name, namespace, cluster] = decodeCursor(schema, cursor);
+  return [value, name, namespace, cluster];
 }
 
-function rank(state: HealthState): number {
-  return HEALTH_STATES.length - HEALTH_STATES.indexOf(state);
-}
-
-function compare(a: Position, b: Position): number {
+function compare(a: Position, b: Position, direction: number): number {
   for (let index = 0; index < a.length; index++) {
-    if (a[index] < b[index]) return -1;
-    if (a[index] > b[index]) return 1;
+    const sign = index === 0 ? direction : 1;
+    if (a[index] < b[index]) return -sign;
+    if (a[index] > b[index]) return sign;
   }
   return 0;
 }

@@ -23,6 +23,7 @@ import {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
+import { randomUUID } from 'crypto';
 import request from 'supertest';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
@@ -31,6 +32,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
 import { DatabaseRepairJournal } from '../repair';
+import { DatabaseTimelineStore } from '../timeline';
 
 const REPAIRS = '/apps/{cluster}/{namespace}/{name}/repairs';
 const TEAM = 'group:default/team';
@@ -276,4 +278,49 @@ describe('who may repair apps', () => {
     expect(file.status).toBe(status);
     expect(file.body.error.message).toMatch(off ?? /Nothing is kept/);
   });
+
+  it.each<[string, PolicyDecision, boolean]>([
+    ['hides', ownedBy(TEAM), false],
+    ['shows', ALLOW, true],
+  ])(
+    '%s the repairs of an earlier app of this name',
+    async (_, decision, isShown) => {
+      await start({ decision, decided: 'stateful-apps.app.read' });
+      const ref = { cluster: 'one', namespace: 'course', name: 'web' };
+      const [present, earlier] = [
+        ['course-web', '2099-01-01T00:00:00.000Z'],
+        ['earlier', '2020-01-01T00:00:00.000Z'],
+      ].map(([setUid, approvedAt]) =>
+        approvedRun(quorumLostInputs(), {
+          id: randomUUID(),
+          ref,
+          setUid,
+          approvedAt,
+          state: 'done',
+        }),
+      );
+      for (const run of [present, earlier]) {
+        await new DatabaseRepairJournal(database.knex).add(run);
+        await new DatabaseTimelineStore(database.knex).add(ref, {
+          at: run.approvedAt,
+          lane: 'action',
+          reason: 'RepairApproved',
+          sentence: run.id,
+          evidence: [],
+        });
+      }
+      const get = (path: string) =>
+        request(plugin.url).get(`/apps/one/course/web/${path}`);
+      for (const path of ['repairs', 'timeline']) {
+        const { text } = await get(path);
+        expect(text).toContain(present.id);
+        expect(text.includes(earlier.id)).toBe(isShown);
+      }
+      for (const path of ['', '/backups']) {
+        expect((await get(`repairs/${present.id}${path}`)).status).toBe(200);
+        const { status } = await get(`repairs/${earlier.id}${path}`);
+        expect(status).toBe(isShown ? 200 : 403);
+      }
+    },
+  );
 });

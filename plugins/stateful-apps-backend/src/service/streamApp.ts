@@ -22,6 +22,8 @@ export async function* streamApp(options: {
   signal: AbortSignal;
   /** The instant of the data that the store holds of this app. */
   asOf: () => string;
+  /** Which of these entities the reader may not see. */
+  hidden: (entityRefs: string[]) => Promise<ReadonlySet<string>>;
 }): AsyncGenerator<AppStreamMessage> {
   const { store, clock, ref, signal, asOf } = options;
   const key = stringifyAppRef(ref);
@@ -46,10 +48,13 @@ export async function* streamApp(options: {
       // another replica may have counted further.
       if (revision !== sent) {
         sent = revision;
+        const view = { ...record.view, asOf: asOf() };
+        const hidden = await options.hidden(view.entityRefs);
+        const entityRefs = view.entityRefs.filter(it => !hidden.has(it));
         yield {
           type: 'view',
           revision,
-          view: { ...record.view, asOf: asOf(), sentAt: isoTime(clock) },
+          view: { ...view, entityRefs, sentAt: isoTime(clock) },
         };
       } else if (quiet) {
         const sentAt = isoTime(clock);

@@ -21,6 +21,8 @@ export async function* streamFleet(options: {
   signal: AbortSignal;
   readable?: AppFilter;
   mayKnow?: ClusterFilter;
+  /** Which of these entities the reader may not see. */
+  hidden: (entityRefs: string[]) => Promise<ReadonlySet<string>>;
 }): AsyncGenerator<FleetStreamMessage> {
   const { store, clusters, clock, after, signal, readable, mayKnow } = options;
   const wakeup = new Wakeup(clock, signal);
@@ -46,13 +48,24 @@ export async function* streamFleet(options: {
         yield { type: 'resync', revision, reason };
       } else {
         const mine = (record: AppRecord) => !readable || readable(record);
-        const changed = changes.changed.filter(mine).map(it => it.summary);
+        const rows = changes.changed.filter(mine).map(it => it.summary);
         const removed = changes.removed.filter(mine).map(it => it.view.ref);
         const { statuses, problems } = visibleClusters(clusters, mayKnow);
         // With an app that can be read its cluster comes into sight.
         const names = statuses.map(({ name }) => name).join();
         const news = names === told ? undefined : statuses;
         told = names;
+        const hidden = await options.hidden(
+          rows.flatMap(row => row.entityRefs ?? []),
+        );
+        const changed = rows.map(row =>
+          row.entityRefs?.some(it => hidden.has(it))
+            ? {
+                ...row,
+                entityRefs: row.entityRefs.filter(it => !hidden.has(it)),
+              }
+            : row,
+        );
         if (changed.length || removed.length || news) {
           yield {
             type: 'changes',

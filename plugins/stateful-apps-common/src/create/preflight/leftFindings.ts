@@ -1,3 +1,4 @@
+import { projectObject } from '../../kubernetes';
 import { PreflightFinding } from '../../model';
 import { Ownership, readOwnership } from '../ownership';
 import { isOurs } from './isOurs';
@@ -21,6 +22,33 @@ function describe({ entityRef, owner }: Ownership): string {
   return owner === undefined ? entityRef : `${entityRef} of ${owner}`;
 }
 
+/** An added replica mounts any PVC that has its name, whoever created that PVC. */
+function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { request, objects, claims } = facts;
+  const { ref, options } = request;
+  const found = objects.find(({ object }) => object.kind === 'StatefulSet');
+  const set =
+    found?.state === 'present' && projectObject('statefulsets', found.found);
+  if (!set || !claims?.known) return [];
+  const replicas =
+    options.kind === 'consul' ? options.servers : options.replicas;
+  const added = new Set<string>();
+  for (let ordinal = set.replicas; ordinal < replicas; ordinal += 1) {
+    for (const { name } of set.claimTemplates) {
+      added.add(`${name}-${ref.name}-${ordinal}`);
+    }
+  }
+  return claims.items
+    .filter(stays)
+    .filter(it => added.has(it.name) && !isOurs({ metadata: it }, ref.name))
+    .map(({ name }) => ({
+      check: 'names',
+      level: 'refusal',
+      sentence: `A new replica would mount the PVC ${name}, which was not created for this app.`,
+      next: 'Keep the number of replicas, or have the owner of the PVC remove it.',
+    }));
+}
+
 /**
  * Keys and data that an earlier app of this name has left would be those of the
  * new one: they are given to nobody else.
@@ -29,7 +57,7 @@ function describe({ entityRef, owner }: Ownership): string {
  */
 export function leftFindings(facts: PreflightFacts): PreflightFinding[] {
   const { request, objects, claims } = facts;
-  if (standsAlready(facts)) return [];
+  if (standsAlready(facts)) return scaleUpFindings(facts);
   const { name: app, namespace } = request.ref;
   const left = [
     ...objects.flatMap(each =>
