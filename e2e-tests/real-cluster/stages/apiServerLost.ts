@@ -1,4 +1,5 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { setTimeout } from 'node:timers/promises';
 import { APPS } from '../AppUnderTest';
 import { ClusterTool } from '../cluster/ClusterTool';
 import { disturb } from '../cluster/disturb';
@@ -14,8 +15,13 @@ export async function apiServerLost(run: Run): Promise<void> {
     'API server lost: data stay, called stale',
     async () => {
       const tool = failuresOf(run);
-      // The machine starts it again by itself, a moment later.
-      return calledStale(run, 20 * SECOND, () => signalApiServer(tool, 'KILL'));
+      // The host restarts it at once, and an outage under 5 s changes no status.
+      return calledStale(run, 20 * SECOND, async () => {
+        for (let kill = 0; kill < 3; kill++) {
+          if (kill > 0) await setTimeout(2.5 * SECOND);
+          await signalApiServer(tool, 'KILL');
+        }
+      });
     },
   );
   const { tool } = run;

@@ -97,7 +97,7 @@ export class DefaultRepairer implements Repairer {
     return {
       ...plan,
       id: planIdOf(plan),
-      asOf: this.#clusters.asOf(ref.cluster),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
     };
   }
 

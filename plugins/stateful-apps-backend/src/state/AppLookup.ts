@@ -40,7 +40,7 @@ export class AppLookup {
     const record = this.#store.get(ref);
     if (record) return record;
     const name = stringifyAppRef(ref);
-    const status = this.#clusters.status(ref.cluster);
+    const status = this.#clusters.status(ref.cluster, ref.namespace);
     if (!status) {
       const [problem] = this.#clusters.problems();
       if (problem) {

@@ -11,8 +11,8 @@ export interface ClusterDirectory {
   /** Why clusters cannot be listed at all, one sentence each with the next step. */
   problems(): string[];
 
-  /** The status of one cluster. */
-  status(cluster: string): ClusterStatusView | undefined;
+  /** The status of one cluster, or of one of its namespaces. */
+  status(cluster: string, namespace?: string): ClusterStatusView | undefined;
 
   /** Whether the app is known to exist and its first assessment is to come. */
   isPending(ref: AppRef): boolean;
@@ -23,8 +23,9 @@ export interface ClusterDirectory {
   /**
    * The instant of the data of one cluster, or of all: now where the watches
    * are proven, else the last proof of the one that was lost first. ISO 8601.
+   * With `namespace`, only that namespace's watches count.
    */
-  asOf(cluster?: string): string;
+  asOf(cluster?: string, namespace?: string): string;
 
   /** Tells when a status changed; the answer ends it. */
   subscribe(listener: () => void): () => void;

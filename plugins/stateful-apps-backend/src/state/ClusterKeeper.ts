@@ -13,7 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
-import { entityRefsOf, gatherInputs } from '../gather';
+import { entityRefsOf, freshnessFor, gatherInputs } from '../gather';
 import { HistoryKeeper } from '../history';
 import { MemberProber, probeTargets, UsageReader } from '../probe';
 import { TimelineKeeper } from '../timeline';
@@ -127,7 +127,9 @@ export class ClusterKeeper {
       'statefulsets',
     )) {
       const ref = { cluster: this.#cluster.name, namespace, name };
-      if (this.#apps.get(ref)?.statefulSet.uid !== uid) return false;
+      const isAssessed = this.#apps.get(ref)?.statefulSet.uid === uid;
+      // The cluster's status reports namespaces that are loading or failed.
+      if (!isAssessed && this.#hasEssentials(namespace)) return false;
     }
     return true;
   }
@@ -163,13 +165,13 @@ export class ClusterKeeper {
     set: StatefulSetFacts,
     schedule = (app: KeptApp) => app.schedule(),
   ): void {
-    // A view without its pods would say that they are missing.
-    if (!hasEssentials(this.#watcher.freshness())) return;
     const known = this.#kept.get(set.uid);
     if (known) {
       schedule(known);
       return;
     }
+    // A view without its pods would say that they are missing.
+    if (!this.#hasEssentials(set.namespace)) return;
     const ref: AppRef = {
       cluster: this.#cluster.name,
       namespace: set.namespace ?? '',
@@ -186,6 +188,10 @@ export class ClusterKeeper {
     this.#keptByName.set(stringifyAppRef(ref), app);
     this.#history.open(ref, set.uid, () => app.schedule());
     schedule(app);
+  }
+
+  #hasEssentials(namespace: string | undefined): boolean {
+    return hasEssentials(this.#watcher.freshness({ namespace }));
   }
 
   #drop(uid: string, reason: string): void {
@@ -248,12 +254,19 @@ export class ClusterKeeper {
     if (SETTLING.has(reason)) this.#prober.hurry(ref);
   }
 
-  #gather({ ref, uid }: KeptApp, set: StatefulSetFacts): AppInputs {
+  #gather(
+    { ref, uid }: KeptApp,
+    set: StatefulSetFacts,
+    { ignoreReconnects = false } = {},
+  ): AppInputs {
     const backups = this.#backups?.of(ref, set);
     return gatherInputs(set, {
       ref,
       store: this.#watcher.store,
-      freshness: this.#watcher.freshness(),
+      freshness: this.#watcher.freshness({
+        namespace: ref.namespace,
+        ignoreReconnects,
+      }),
       clock: this.#clock,
       probes: this.#prober.probes(ref),
       probingOff: this.#prober.probingOff(ref),
@@ -271,10 +284,15 @@ export class ClusterKeeper {
   }
 
   #viewOf(app: KeptApp, set: StatefulSetFacts): AppView {
-    const inputs = this.#gather(app, set);
+    const inputs = this.#gather(app, set, { ignoreReconnects: true });
+    // Repairs rely on the history, so it records only what open watches show.
+    const freshness = freshnessFor(
+      this.#watcher.freshness({ namespace: app.ref.namespace }),
+      { set, pods: inputs.pods, claims: inputs.claims },
+    );
     this.#observe(app, set, inputs.pods);
     const view = assessApp(
-      { ...inputs, ...this.#history.observe(inputs) },
+      { ...inputs, ...this.#history.observe({ ...inputs, freshness }) },
       this.#apps.revision,
     );
     this.#timeline.observe(inputs, view);
@@ -298,7 +316,7 @@ export class ClusterKeeper {
       ref,
       set,
       {
-        freshness: this.#watcher.freshness(),
+        freshness: this.#watcher.freshness({ namespace: ref.namespace }),
         clock: this.#clock,
         entityRefs: entityRefsOf(set),
       },

@@ -75,7 +75,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
 
   statuses(): ClusterStatusView[] {
     return [...this.#fleet.clusters().values()]
-      .map(clusterStatus)
+      .map(watched => clusterStatus(watched))
       .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
   }
 
@@ -84,9 +84,9 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     return problem ? [problem.message] : [];
   }
 
-  status(cluster: string): ClusterStatusView | undefined {
+  status(cluster: string, namespace?: string): ClusterStatusView | undefined {
     const watched = this.#fleet.clusters().get(cluster);
-    return watched && clusterStatus(watched);
+    return watched && clusterStatus(watched, namespace);
   }
 
   isPending(ref: AppRef): boolean {
@@ -108,7 +108,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     return this.#keepers.get(ref.cluster)?.inputsOf(ref);
   }
 
-  asOf(cluster?: string): string {
+  asOf(cluster?: string, namespace?: string): string {
     const now = isoTime(this.#clock);
     const watched =
       cluster === undefined
@@ -118,7 +118,11 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
       .map(it => {
         const watcher = it?.watcher;
         return watcher
-          ? knownAsOf(watcher.freshness(), now, watcher.answeredAt())
+          ? knownAsOf(
+              watcher.freshness({ namespace }),
+              now,
+              watcher.answeredAt(),
+            )
           : now;
       })
       .reduce((a, b) => (a < b ? a : b), now);

@@ -3,10 +3,16 @@ import {
   ResourceFreshness,
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
-import { WatchedCluster, WatchedFreshness } from '../watch/types';
+import {
+  ClusterWatcher,
+  WatchedCluster,
+  WatchedFreshness,
+} from '../watch/types';
 
 /** Without these there is nothing to show. */
 const ESSENTIAL: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
+
+const MAX_NAMED = 5;
 
 /** Who reads the status of a cluster need not be allowed to see the object: the log and the views of its apps name it. */
 export function withoutNames({
@@ -18,25 +24,60 @@ export function withoutNames({
   return { ...freshness, message };
 }
 
-/** How well a cluster is read. */
-export function clusterStatus(watched: WatchedCluster): ClusterStatusView {
+/** How well a cluster is read, or one of its namespaces. */
+export function clusterStatus(
+  watched: WatchedCluster,
+  namespace?: string,
+): ClusterStatusView {
   const { cluster, watcher } = watched;
   const about = {
     name: cluster.name,
     ...(cluster.title && { title: cluster.title }),
+    ...(cluster.configProblems && { configProblems: cluster.configProblems }),
   };
   if (!watcher) {
     const message =
       cluster.message ?? `Cluster ${cluster.name} is not being read.`;
     return { ...about, state: 'failed', message, notLive: [] };
   }
-  const notLive = watcher
-    .freshness()
-    .filter(({ state }) => state !== 'live')
-    .map(withoutNames);
+  const notLive = notLiveIn(watcher, namespace);
   const state = stateOf(notLive);
   if (state === 'live') return { ...about, state, notLive };
-  return { ...about, state, message: messageOf(notLive), notLive };
+  const mixed = namespace === undefined ? mixedStatus(watcher) : undefined;
+  return { ...about, state, message: messageOf(notLive), notLive, ...mixed };
+}
+
+function notLiveIn(
+  watcher: ClusterWatcher,
+  namespace: string | undefined,
+): ResourceFreshness[] {
+  return watcher
+    .freshness({ namespace, ignoreReconnects: true })
+    .filter(({ state }) => state !== 'live')
+    .map(withoutNames);
+}
+
+/** The status of a cluster in which some namespaces are unreadable and others are not. */
+function mixedStatus(
+  watcher: ClusterWatcher,
+): Pick<ClusterStatusView, 'state' | 'message'> | undefined {
+  const all = watcher
+    .namespaces()
+    .map(name => ({ name, state: stateOf(notLiveIn(watcher, name)) }));
+  const broken = all
+    .filter(({ state }) => state === 'failed' || state === 'stale')
+    .map(({ name }) => name);
+  if (broken.length === 0 || broken.length === all.length) return undefined;
+  const more = broken.length - MAX_NAMED;
+  const names = `${broken.slice(0, MAX_NAMED).join(', ')}${
+    more > 0 ? ` and ${more} more` : ''
+  }`;
+  const noun = broken.length > 1 ? 'namespaces' : 'namespace';
+  const cause = messageOf(notLiveIn(watcher, broken[0]), 1);
+  return {
+    state: all.some(({ state }) => state === 'loading') ? 'loading' : 'partial',
+    message: `Cannot read ${noun} ${names}; other namespaces are not affected. ${cause} If a namespace was deleted, remove it from statefulApps.clusters[].namespaces.`,
+  };
 }
 
 /** Whether the resources without which there is nothing to show have been read once. */
@@ -58,7 +99,7 @@ function stateOf(notLive: ResourceFreshness[]): ClusterStatusView['state'] {
 }
 
 /** One cause often stops several resources: each sentence once, those on the essential resources first. */
-function messageOf(notLive: ResourceFreshness[]): string {
+function messageOf(notLive: ResourceFreshness[], limit = 3): string {
   const sorted = [...notLive].sort(
     (a, b) =>
       Number(ESSENTIAL.has(b.resource)) - Number(ESSENTIAL.has(a.resource)),
@@ -66,5 +107,5 @@ function messageOf(notLive: ResourceFreshness[]): string {
   const sentences = sorted.map(
     ({ resource, state, message }) => message ?? `${resource} are ${state}.`,
   );
-  return [...new Set(sentences)].slice(0, 3).join(' ');
+  return [...new Set(sentences)].slice(0, limit).join(' ');
 }

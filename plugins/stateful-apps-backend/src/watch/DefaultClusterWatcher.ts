@@ -7,6 +7,11 @@ import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
 import { logFreshness } from './logFreshness';
 import { Pulse } from './Pulse';
+import {
+  ALL_NAMESPACES,
+  ReflectorStates,
+  resourceFreshness,
+} from './resourceFreshness';
 import { ResourceWatcher } from './ResourceWatcher';
 import { sleep } from './sleep';
 import { applyEvent } from './store/applyEvent';
@@ -15,6 +20,7 @@ import {
   ClusterChange,
   ClusterStore,
   ClusterWatcher,
+  FreshnessScope,
   Project,
   Random,
   WatchCounters,
@@ -27,6 +33,9 @@ const BATCH_MS = 20;
 /** The resources begin one after the other within this time, statefulsets and pods first. */
 const START_SPREAD_MS = 500;
 const FIRST: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
+
+/** Requests can name any namespace, so the freshness cache needs a limit. */
+const MAX_CACHED = 2_000;
 
 /** What a cluster's watcher works with. */
 export interface ClusterWatcherOptions {
@@ -45,22 +54,25 @@ export interface ClusterWatcherOptions {
 export class DefaultClusterWatcher implements ClusterWatcher {
   readonly #options: ClusterWatcherOptions;
   readonly #store = new DefaultClusterStore();
-  readonly #freshness = new Map<ResourceName, WatchedFreshness>();
+  readonly #states = new Map<ResourceName, ReflectorStates>();
+  /** Results of `freshness` by scope, because every assessment calls it. */
+  readonly #cache = new Map<string, WatchedFreshness[]>();
   readonly #counters = new Map<ResourceName, WatchCounters>();
   readonly #stop = new AbortController();
   readonly #pulse: Pulse;
   readonly #running: Promise<unknown>;
   #touched = new Set<string>();
-  #fresher: WatchedFreshness[] = [];
+  #toLog: WatchedFreshness[] = [];
+  #hasNewStates = false;
   #cancelFlush?: () => void;
 
   private constructor(options: ClusterWatcherOptions) {
     this.#options = options;
     const { gateway, cluster, clock } = options;
     this.#pulse = new Pulse(gateway, cluster, clock);
-    const since = toInstant(clock.now());
+    const loading = { state: 'loading' as const, since: clock.now() };
     for (const resource of RESOURCE_NAMES) {
-      this.#freshness.set(resource, { resource, state: 'loading', since });
+      this.#states.set(resource, new Map([[ALL_NAMESPACES, loading]]));
       this.#counters.set(resource, {
         lists: 0,
         watches: 0,
@@ -90,8 +102,24 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     return this.#store;
   }
 
-  freshness(): WatchedFreshness[] {
-    return [...this.#freshness.values()];
+  freshness(scope: FreshnessScope = {}): WatchedFreshness[] {
+    const key = `${Boolean(scope.ignoreReconnects)} ${scope.namespace ?? '*'}`;
+    let freshness = this.#cache.get(key);
+    if (!freshness) {
+      freshness = [...this.#states].map(([resource, states]) =>
+        resourceFreshness(resource, states, scope),
+      );
+      if (this.#cache.size >= MAX_CACHED) this.#cache.clear();
+      this.#cache.set(key, freshness);
+    }
+    return [...freshness];
+  }
+
+  namespaces(): string[] {
+    const isNarrow = [...this.#states.values()].some(
+      states => !states.has(ALL_NAMESPACES),
+    );
+    return isNarrow ? [...this.#options.namespaces] : [];
   }
 
   answeredAt(): string {
@@ -119,7 +147,6 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       ...this.#options,
       resource,
       counters,
-      store: this.#store,
       apply: event => {
         for (const uid of applyEvent(this.#store, event)) {
           this.#touched.add(uid);
@@ -127,11 +154,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
         if (this.#touched.size > 0) this.#flushSoon();
       },
       onHeard: () => this.#pulse.heard(),
-      onFreshness: freshness => {
-        this.#freshness.set(resource, freshness);
-        this.#fresher.push(freshness);
-        this.#flushSoon();
-      },
+      onStates: states => this.#setStates(resource, states),
       onSkipped: why => {
         // The first says all that is needed; a stream of garbage must not fill the log.
         const isFirst = counters.skippedObjects + counters.skippedLines === 1;
@@ -140,6 +163,22 @@ export class DefaultClusterWatcher implements ClusterWatcher {
         );
       },
     }).run(signal);
+  }
+
+  #setStates(resource: ResourceName, states: ReflectorStates): void {
+    const shown = () =>
+      resourceFreshness(resource, this.#states.get(resource)!, {
+        ignoreReconnects: true,
+      });
+    const before = shown();
+    this.#states.set(resource, states);
+    this.#cache.clear();
+    const after = shown();
+    if (before.state !== after.state || before.message !== after.message) {
+      this.#toLog.push(after);
+    }
+    this.#hasNewStates = true;
+    this.#flushSoon();
   }
 
   #flushSoon(): void {
@@ -153,12 +192,11 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   #flush(): void {
     const { cluster, onChange, logger } = this.#options;
     const touched = this.#touched;
-    const fresher = this.#fresher;
     this.#touched = new Set();
-    this.#fresher = [];
     if (touched.size > 0) onChange({ type: 'objects', cluster, touched });
-    if (fresher.length > 0) {
-      logFreshness(logger, cluster, fresher);
+    if (this.#hasNewStates) {
+      this.#hasNewStates = false;
+      logFreshness(logger, cluster, this.#toLog.splice(0));
       onChange({ type: 'freshness', cluster });
     }
   }

@@ -33,6 +33,9 @@ const WATCH_SPREAD_S = 300;
 /** A watch that lived this long proves that the last failure is over. */
 const HEALTHY_MS = 10_000;
 
+/** How long a stable watch may take to reconnect before statuses change. */
+const RECONNECT_MS = 5_000;
+
 /** No API server ends a watch so soon of its own accord. */
 const SHORT_MS = 1_000;
 
@@ -87,6 +90,8 @@ export class Reflector {
   #stalledSince?: number;
   readonly #unreadable = new UnreadableObjects();
   #cancelStale = () => {};
+  /** The last watch lived for `HEALTHY_MS`. A flapping one gets no grace period. */
+  #wasStable = false;
 
   constructor(options: ReflectorOptions) {
     const { gateway, cluster, resource, namespace, clock, random } = options;
@@ -120,7 +125,15 @@ export class Reflector {
         if (endsWhenForbidden && reason === 'forbidden' && verb === 'list') {
           return;
         }
-        this.#describe(failure);
+        // Only a forbidden list shows that cluster-wide access was revoked.
+        if (endsWhenForbidden && reason === 'forbidden') {
+          this.#mustList ||= this.#state.state !== 'forbidden';
+        }
+        const wasStable = this.#wasStable;
+        this.#wasStable = false;
+        this.#describe(failure, wasStable);
+        // Load balancers cut idle connections; the next one usually works.
+        if (wasStable && reason === 'unreachable') continue;
         await sleep(clock, this.#retry.failed(failure), signal);
       }
     }
@@ -187,6 +200,7 @@ export class Reflector {
     };
     const onOpen = () => {
       openedAt = clock.now();
+      this.#wasStable = false;
       this.#options.onHeard();
       this.#cancelStale();
       this.#stalledSince = undefined;
@@ -213,6 +227,7 @@ export class Reflector {
       cancelRelist?.();
       if (openedAt !== undefined && clock.now() - openedAt >= HEALTHY_MS) {
         this.#retry.worked();
+        this.#wasStable = true;
       }
     }
     if (signal.aborted || this.#mustList) return;
@@ -237,6 +252,7 @@ export class Reflector {
     const { clock, counters } = this.#options;
     counters.stalls += 1;
     this.#stalledSince = since;
+    this.#wasStable = false;
     this.#cancelStale();
     this.#cancelStale = clock.after(REOPEN_MS, () =>
       this.#setState(
@@ -338,17 +354,21 @@ export class Reflector {
     this.#setState({ state: 'partial', message, unreadable });
   }
 
-  #describe(failure: WatchFailure): void {
+  #describe(failure: WatchFailure, wasStable: boolean): void {
     const { resource, namespace, clock } = this.#options;
-    this.#setState(
-      describeFailure(
-        failure,
-        resource,
-        namespace,
-        this.#listedAt !== undefined,
-      ),
-      this.#stalledSince ?? clock.now(),
-    );
+    const wasListed = this.#listedAt !== undefined;
+    const next = describeFailure(failure, resource, namespace, wasListed);
+    if (next.state === 'stale' && wasStable) {
+      next.beforeReconnect = this.#state;
+      this.#cancelStale();
+      this.#cancelStale = clock.after(RECONNECT_MS, () => {
+        const { beforeReconnect, since, ...state } = this.#state;
+        this.#setState(state);
+      });
+    } else if (next.state === 'stale' && this.#state.beforeReconnect) {
+      next.beforeReconnect = this.#state.beforeReconnect;
+    }
+    this.#setState(next, this.#stalledSince ?? clock.now());
   }
 
   #setState(

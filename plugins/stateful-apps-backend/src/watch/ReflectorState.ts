@@ -10,4 +10,6 @@ export interface ReflectorState {
   missingVerb?: 'list' | 'watch';
   /** The objects that are left out, when `partial`. */
   unreadable?: UnreadableObject[];
+  /** The previous state, during the first seconds after a stable watch broke. */
+  beforeReconnect?: ReflectorState;
 }

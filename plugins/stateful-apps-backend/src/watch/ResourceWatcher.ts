@@ -1,10 +1,8 @@
 import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
-import { describeUnreadable } from './describeUnreadable';
 import { Reflector, ReflectorOptions } from './Reflector';
 import { ReflectorState } from './ReflectorState';
+import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { sleep } from './sleep';
-import { ClusterStore, WatchedFreshness } from './types';
-import { worstState } from './worstState';
 
 /** How often it is tried whether all namespaces may be listed by now. */
 const WIDER_MS = 10 * 60_000;
@@ -13,10 +11,9 @@ type Options = Omit<
   ReflectorOptions,
   'namespace' | 'endsWhenForbidden' | 'onState'
 > & {
-  store: ClusterStore;
   /** Namespaces that are read one by one where all at once are forbidden. */
   namespaces: readonly string[];
-  onFreshness: (freshness: WatchedFreshness) => void;
+  onStates: (states: ReflectorStates) => void;
 };
 
 /** Watches one resource of one cluster: all namespaces at once, or one by one where that is all that is allowed. */
@@ -44,7 +41,6 @@ export class ResourceWatcher {
     const narrow = new AbortController();
     const end = () => narrow.abort();
     signal.addEventListener('abort', end);
-    this.#forgetOthers();
     this.#states.clear();
     for (const namespace of namespaces) {
       this.#states.set(namespace, { state: 'loading', since: clock.now() });
@@ -70,16 +66,6 @@ export class ResourceWatcher {
     );
   }
 
-  /** What was known of other namespaces cannot be kept current any more. */
-  #forgetOthers(): void {
-    const { apply, resource, namespaces, store } = this.#options;
-    const uids = new Set<string>();
-    for (const { uid, namespace } of store.all(resource)) {
-      if (namespace && namespaces.includes(namespace)) uids.add(uid);
-    }
-    apply({ type: 'retain', resource, uids });
-  }
-
   #reflector(
     namespace: string | undefined,
     endsWhenForbidden: boolean,
@@ -89,27 +75,13 @@ export class ResourceWatcher {
       namespace,
       endsWhenForbidden,
       onState: state => {
-        this.#states.set(namespace ?? '', state);
+        this.#states.set(namespace ?? ALL_NAMESPACES, state);
         this.#report();
       },
     });
   }
 
   #report(): void {
-    const { resource, onFreshness } = this.#options;
-    const states = [...this.#states.values()];
-    const worst = worstState(states);
-    const unreadable = states.flatMap(state => state.unreadable ?? []);
-    onFreshness({
-      resource,
-      state: worst.state,
-      since: new Date(worst.since).toISOString(),
-      message:
-        worst.state === 'partial'
-          ? describeUnreadable(resource, unreadable)
-          : worst.message,
-      missingVerb: worst.missingVerb,
-      ...(unreadable.length > 0 && { unreadable }),
-    });
+    this.#options.onStates(new Map(this.#states));
   }
 }

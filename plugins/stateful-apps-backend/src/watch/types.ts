@@ -77,6 +77,17 @@ export interface WatchedFreshness extends ResourceFreshness {
   unreadable?: UnreadableObject[];
 }
 
+/** Selects what a freshness describes. */
+export interface FreshnessScope {
+  /** Default: the worst of all watched namespaces. */
+  namespace?: string;
+  /**
+   * A watch that broke a few seconds ago keeps its previous state. Use it for
+   * displayed statuses only, never to decide on a change to the cluster.
+   */
+  ignoreReconnects?: boolean;
+}
+
 /** One change to a store. */
 export type StoreEvent =
   | { [R in ResourceName]: UpsertEvent<R> }[ResourceName]
@@ -115,7 +126,9 @@ export interface ClusterWatcher {
   readonly cluster: string;
   readonly store: ClusterStore;
   /** One entry for every resource. */
-  freshness(): WatchedFreshness[];
+  freshness(scope?: FreshnessScope): WatchedFreshness[];
+  /** The namespaces that are watched one by one. Empty with cluster-wide access. */
+  namespaces(): string[];
   /** The last instant of which the API server's answers tell, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

@@ -20,7 +20,7 @@ export const checkReadable: AppCheck = {
       sentence: `Not known how it is: ${whyUnknown(context, resource)}.`,
       next: nextStep(
         isDenied
-          ? 'Grant the credential of this cluster the read role.'
+          ? `Grant the credential of this cluster the read role in namespace ${context.set.namespace}, and check that the namespace still exists.`
           : 'The watch is opened again by itself.',
         freshness?.since,
       ),

@@ -1,0 +1,52 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { describeUnreadable } from './describeUnreadable';
+import { ReflectorState } from './ReflectorState';
+import { FreshnessScope, WatchedFreshness } from './types';
+import { worstState } from './worstState';
+
+/** The key of the reflector that watches all namespaces. */
+export const ALL_NAMESPACES = '';
+
+/** The states of one resource's reflectors, by namespace. Never empty. */
+export type ReflectorStates = ReadonlyMap<string, ReflectorState>;
+
+/** How current a resource is in one namespace, or in the worst of all. */
+export function resourceFreshness(
+  resource: ResourceName,
+  states: ReflectorStates,
+  { namespace, ignoreReconnects }: FreshnessScope = {},
+): WatchedFreshness {
+  const relevant = statesIn(namespace, resource, states).map(
+    state => (ignoreReconnects && state.beforeReconnect) || state,
+  );
+  const worst = worstState(relevant);
+  const unreadable = relevant.flatMap(state => state.unreadable ?? []);
+  return {
+    resource,
+    state: worst.state,
+    since: new Date(worst.since).toISOString(),
+    message:
+      worst.state === 'partial'
+        ? describeUnreadable(resource, unreadable)
+        : worst.message,
+    missingVerb: worst.missingVerb,
+    ...(unreadable.length > 0 && { unreadable }),
+  };
+}
+
+function statesIn(
+  namespace: string | undefined,
+  resource: ResourceName,
+  states: ReflectorStates,
+): ReflectorState[] {
+  if (namespace === undefined) return [...states.values()];
+  return [
+    states.get(ALL_NAMESPACES) ??
+      states.get(namespace) ?? {
+        state: 'forbidden',
+        since: Math.min(...[...states.values()].map(({ since }) => since)),
+        missingVerb: 'list',
+        message: `Permission denied: cannot list ${resource} in all namespaces. Add ${namespace} to statefulApps.clusters[].namespaces and grant the read role there.`,
+      },
+  ];
+}
