@@ -18,8 +18,10 @@ const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
 export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
   const namespace = namespaceOf(run, app);
   const path = `${appPath(refOf(run, app))}/logs`;
+  // Service tokens may not read logs.
+  const asGuest = { ...run, api: await run.api.forGuest() };
   const read = async (query = '') =>
-    (await run.api.get(`${path}${query}`)) as LogsView;
+    (await asGuest.api.get(`${path}${query}`)) as LogsView;
   await makeWhole(run, app);
 
   await run.report.check('logs: the lines of kubectl, by time', () =>
@@ -34,7 +36,7 @@ export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
   );
 
   await run.report.check('logs: a pod that is replaced joins, whole', () =>
-    whileReplaced(run, namespace, `${path}/events`, 'consul-1'),
+    whileReplaced(asGuest, namespace, `${path}/events`, 'consul-1'),
   );
 
   await run.report.check('logs: those before the last restart', async () => {
@@ -46,7 +48,7 @@ export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
     });
   });
 
-  await leaveNothingOpen(run, 'readers of logs', `${path}/events`);
+  await leaveNothingOpen(asGuest, 'readers of logs', `${path}/events`);
   await leaveNothingOpen(
     run,
     'followers of a log',

@@ -77,7 +77,7 @@ export function createService(options: {
   store: AppStore;
   clusters: ClusterDirectory;
   inputs: InputsSource;
-  fleet: Pick<FleetWatcher, 'clusters'>;
+  fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
   createGateway: CreateGateway;
   repairGateway: RepairGateway;
   settings: CreateSettings;
