@@ -40,8 +40,9 @@ rules:
   - apiGroups: ['']
     resources: [pods/proxy]
     verbs: [get]
-  # The same from servers listed in statefulApps.clusters[].consul. Remove this
-  # rule if there are none; the ServiceAccount can then only send GET requests.
+  # The same from servers with a token or CA (statefulApps.clusters[].consul or
+  # useAppSecrets), and from pods that pods/proxy cannot reach. Remove this rule
+  # if there are none; the ServiceAccount can then only send GET requests.
   # Kubernetes 1.35 and later require create as well as get.
   - apiGroups: ['']
     resources: [pods/portforward]

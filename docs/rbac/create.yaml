@@ -20,6 +20,10 @@
 #           - name: <name that plugin-kubernetes has for the cluster>
 #             namespaces: [<namespace>]
 #             serviceAccountToken: ${STATEFUL_APPS_CREATE_TOKEN}
+#
+# With `useAppSecrets: true` beside the token, the gateway also uses this
+# ServiceAccount to read the Secrets <name>-acl and <name>-tls of the Consul
+# clusters that it created. preflight.yaml has an optional second role.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -49,8 +49,10 @@ subjects:
     name: stateful-apps-probe
     namespace: backstage
 ---
-# Only for Consul servers that want a token or a client's certificate, which
-# pods/proxy does not pass on (see docs/consul-access.md). It lets its holder
+# Only for Consul servers that require a token or a client certificate, which
+# pods/proxy does not pass on (see docs/consul-access.md), and as the fallback if
+# a firewall, NetworkPolicy or service mesh blocks pods/proxy. Repairs also use
+# this ServiceAccount's port-forward. It lets its holder
 # connect to every port of every pod of the namespace, also to those that listen
 # on the pod's loopback only; hence it is bound to nobody yet:
 #

@@ -208,6 +208,22 @@ describe('the templates that create apps', () => {
     },
   );
 
+  it.each(Object.keys(TEMPLATES))(
+    '%s passes the pod security on only if the form changes it',
+    async template => {
+      await run(template, {
+        name: `${template}-any`,
+        podSecurity: 'arbitrary-uid',
+      });
+      await run(template, { name: `${template}-usual` });
+      expect(requests[0].options).toHaveProperty(
+        'podSecurity',
+        'arbitrary-uid',
+      );
+      expect(requests[1].options).not.toHaveProperty('podSecurity');
+    },
+  );
+
   it('passes the backup schedule on only if the form has one', async () => {
     await run('consul-cluster', { name: 'hourly', backupSchedule: '1h' });
     await run('consul-cluster', { name: 'unscheduled' });

@@ -1,4 +1,5 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AccessAttributes,
   ContainerRequest,
@@ -125,6 +126,50 @@ export class DefaultCreateGateway implements CreateGateway {
   ): Promise<{ allowed: boolean; reason?: string }> {
     const path = ['clusters', cluster, 'create'];
     return reviewAccess(this.#connection, path, attributes, options);
+  }
+
+  async dryRunAdmission(
+    { cluster, namespace }: Pick<AppRef, 'cluster' | 'namespace'>,
+    body: object,
+    options?: { signal?: AbortSignal },
+  ): Promise<{ object: unknown; warnings: string[] }> {
+    const { object, warnings } = await this.#connection.requestObject(
+      {
+        method: 'POST',
+        path: [
+          'clusters',
+          cluster,
+          'create',
+          'namespaces',
+          namespace,
+          'admission',
+        ],
+        body,
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+    if (!Array.isArray(warnings)) throw malformedAnswer('lists no warnings');
+    return { object, warnings: warnings.map(String) };
+  }
+
+  async checkBackups(
+    { cluster, namespace, name }: AppRef,
+    options: { tls: boolean; acls: boolean; signal?: AbortSignal },
+  ): Promise<{ problem?: string }> {
+    const { tls, acls, signal } = options;
+    const { problem } = await this.#connection.requestObject(
+      {
+        path: [
+          ...['clusters', cluster, 'create', 'namespaces', namespace],
+          ...['apps', name, 'backup-check'],
+        ],
+        query: { tls, acls },
+        signal: withTimeout(signal, TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return problem === undefined ? {} : { problem: String(problem) };
   }
 
   async runInContainer(request: ContainerRequest): Promise<ContainerResult> {

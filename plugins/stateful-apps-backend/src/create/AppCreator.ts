@@ -1,5 +1,6 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
+  AppManifests,
   AppRef,
   AppSubject,
   ConsulMembersView,
@@ -9,6 +10,7 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
+  PreflightFacts,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
 import { Request } from 'express';
@@ -31,6 +33,14 @@ export interface AskedApp extends AppSubject {
    */
   read: () => CreateAppRequest;
   readable?: OwnerFilter;
+  /** Decides what this caller may do with what exists; set by the authorizing decorator alone. */
+  admit?: (
+    facts: PreflightFacts,
+    preflight: PreflightReport,
+  ) => Promise<{
+    preflight: PreflightReport;
+    mark: (manifests: AppManifests) => AppManifests;
+  }>;
 }
 
 /** Whether the caller may read the app once this owner has it; set by the authorizing decorator alone. */
@@ -46,7 +56,11 @@ export type NamespaceFilter = (cluster: string, namespace: string) => boolean;
 export interface AppCreator {
   /** Where apps may be created, and of what the choices consist. */
   createOptions(
-    request: { creatable?: NamespaceFilter },
+    request: {
+      creatable?: NamespaceFilter;
+      /** Namespaces that the permission policy mentions for the caller. */
+      permitted?: string[];
+    },
     call: CreatorCall,
   ): Promise<CreateOptionsView>;
 

@@ -6,6 +6,7 @@ import {
 } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
+  AppManifests,
   AppRef,
   assessPreflight,
   buildApp,
@@ -17,6 +18,7 @@ import {
   DeleteAppRequest,
   DeleteAppResult,
   judgedVersion,
+  matchesNamespace,
   PreflightFacts,
   PreflightReport,
   stringifyAppRef,
@@ -38,13 +40,13 @@ import { deleteApp } from './deletion';
 import { gatherPreflightFacts } from './gather';
 import { askConsulMembers, askConsulVoters, ServerQuestion } from './members';
 import { describeChoices } from './options';
-import { CreateSettings } from './settings';
+import { CreateSettings, listTargets } from './settings';
 import { writeApp } from './write/writeApp';
 
 /** Gathers, has pure functions decide, and writes; who may ask is decided around it. */
 export class DefaultAppCreator implements AppCreator {
   readonly #gateway: CreateGateway;
-  readonly #fleet: Pick<FleetWatcher, 'clusters'>;
+  readonly #fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
   readonly #settings: CreateSettings;
   readonly #crypto: Crypto;
   readonly #clock: Pick<Clock, 'now'>;
@@ -56,7 +58,7 @@ export class DefaultAppCreator implements AppCreator {
 
   constructor(options: {
     gateway: CreateGateway;
-    fleet: Pick<FleetWatcher, 'clusters'>;
+    fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
     settings: CreateSettings;
     /** Where keys and tokens come from. */
     crypto: Crypto;
@@ -76,18 +78,18 @@ export class DefaultAppCreator implements AppCreator {
   }
 
   async createOptions(
-    { creatable = () => true }: { creatable?: NamespaceFilter },
+    {
+      creatable = () => true,
+      permitted = [],
+    }: { creatable?: NamespaceFilter; permitted?: string[] },
     { signal }: CreatorCall,
   ): Promise<CreateOptionsView> {
-    const choices = [...this.#settings.clusters]
-      .map(([cluster, settings]) => ({
-        ...settings,
-        cluster,
-        namespaces: settings.namespaces.filter(it => creatable(cluster, it)),
-      }))
-      .filter(({ namespaces }) => namespaces.length > 0);
+    const { targets, message } = listTargets(this.#settings, this.#fleet, {
+      creatable,
+      permitted,
+    });
     const clusters = await Promise.all(
-      choices.map(choice =>
+      targets.map(choice =>
         describeChoices({
           ...choice,
           gateway: this.#gateway,
@@ -96,14 +98,15 @@ export class DefaultAppCreator implements AppCreator {
         }),
       ),
     );
-    return { clusters };
+    return { clusters, ...(message && { message }) };
   }
 
   async preflight(
     asked: AskedApp,
     { signal }: CreatorCall,
   ): Promise<PreflightReport> {
-    return assessPreflight(await this.#gather(asked.read(), asked, signal));
+    const facts = await this.#gather(asked.read(), asked, signal);
+    return (await decide(asked, facts)).preflight;
   }
 
   async create(
@@ -113,7 +116,7 @@ export class DefaultAppCreator implements AppCreator {
     const request = asked.read();
     return this.#alone(request.ref, dryRun, async () => {
       const facts = await this.#gather(request, asked, signal);
-      const preflight = assessPreflight(facts);
+      const { preflight, mark } = await decide(asked, facts);
       if (!preflight.allowed) {
         return {
           dryRun,
@@ -128,7 +131,7 @@ export class DefaultAppCreator implements AppCreator {
         crypto: this.#crypto,
         clock: this.#clock,
         ref: request.ref,
-        manifests: buildApp(request),
+        manifests: mark(buildApp(request)),
         namespaceMissing: facts.namespace.state === 'missing',
         running: mayRun(facts),
         judgedVersion: judgedVersion(facts),
@@ -178,7 +181,12 @@ export class DefaultAppCreator implements AppCreator {
 
   /** Of a creation the preflight tells this along with all else. */
   #requireNamed({ cluster, namespace }: AppRef): void {
-    if (this.#settings.clusters.get(cluster)?.namespaces.includes(namespace)) {
+    if (
+      matchesNamespace(
+        this.#settings.clusters.get(cluster)?.namespaces ?? [],
+        namespace,
+      )
+    ) {
       return;
     }
     throw new NotAllowedError(
@@ -233,6 +241,13 @@ export class DefaultAppCreator implements AppCreator {
       this.#busy.delete(app);
     }
   }
+}
+
+/** The preflight as this caller may see it, and the marks that the caller's objects get. */
+async function decide({ admit }: AskedApp, facts: PreflightFacts) {
+  const preflight = assessPreflight(facts);
+  const mark = (manifests: AppManifests) => manifests;
+  return admit ? admit(facts, preflight) : { preflight, mark };
 }
 
 /** Whether pods of the app may run; so they may where it could not be asked. */

@@ -24,7 +24,7 @@ describe('changing a Consul cluster that stands', () => {
     state = 'healthy';
     creator = new DefaultAppCreator({
       gateway: cluster,
-      fleet: { clusters: () => new Map() },
+      fleet: { clusters: () => new Map(), listed: () => true },
       settings: {
         clusters: new Map([
           ['one', { namespaces: ['course'], createNamespaces: false }],

@@ -1,4 +1,4 @@
-import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { AppRef, ResourceName } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from './GatewayError';
 
 /** A cluster as the gateway lists it. @public */
@@ -15,6 +15,8 @@ export interface GatewayCluster {
   nodeStats?: boolean;
   /** The StatefulSets that have a `snapshotToken`, as `namespace/name`. Absent if none has. */
   snapshotTokenApps?: string[];
+  /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
+  configProblems?: string[];
 }
 
 /** @public */
@@ -226,6 +228,24 @@ export interface CreateGateway {
     attributes: AccessAttributes,
     options?: { signal?: AbortSignal },
   ): Promise<{ allowed: boolean; reason?: string }>;
+
+  /**
+   * Sends a StatefulSet or a Pod through admission control, as a dry run. A
+   * rejection is thrown with the API server's message.
+   *
+   * @returns the object as it would be stored, and the API server's warnings.
+   */
+  dryRunAdmission?(
+    where: Pick<AppRef, 'cluster' | 'namespace'>,
+    object: object,
+    options?: { signal?: AbortSignal },
+  ): Promise<{ object: unknown; warnings: string[] }>;
+
+  /** Checks the configuration and RBAC permissions that backups of a new Consul cluster require. */
+  checkBackups?(
+    ref: AppRef,
+    options: { tls: boolean; acls: boolean; signal?: AbortSignal },
+  ): Promise<{ problem?: string }>;
 
   /**
    * Runs one of the known commands and waits for its end. An exit code other

@@ -38,6 +38,10 @@ import { GatewayErrorReason } from './GatewayError';
  *   `{ allowed, reason? }`.
  * - `POST   namespaces/:namespace/pods/:pod/containers/:container/operations/:operation`
  *   with `uid`, `timeoutMs`, `maxBytes`: a {@link ContainerResult}.
+ * - `POST   namespaces/:namespace/admission` with a StatefulSet or Pod as JSON:
+ *   `{ object, warnings }` of a dry run.
+ * - `GET    namespaces/:namespace/apps/:app/backup-check` with `tls` and `acls`:
+ *   `{ problem? }`, determined with the backup credential.
  *
  * Below `{base}/clusters/:cluster/repair/namespaces/:namespace` everything goes
  * with the credential of `statefulApps.repair.clusters`, in the namespaces that

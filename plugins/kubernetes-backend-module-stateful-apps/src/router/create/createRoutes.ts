@@ -1,5 +1,7 @@
 import { serveAccessReview } from '../write/serveAccessReview';
+import { serveAdmission } from './serveAdmission';
 import { serveApply } from './serveApply';
+import { serveBackupCheck } from './serveBackupCheck';
 import { serveContainer } from './serveContainer';
 import { serveDelete } from './serveDelete';
 import { serveObject } from './serveObject';
@@ -22,5 +24,15 @@ export const createRoutes = [
     method: 'post',
     path: '/namespaces/:namespace/pods/:pod/containers/:container/operations/:operation',
     serve: serveContainer,
+  },
+  {
+    method: 'post',
+    path: '/namespaces/:namespace/admission',
+    serve: serveAdmission,
+  },
+  {
+    method: 'get',
+    path: '/namespaces/:namespace/apps/:app/backup-check',
+    serve: serveBackupCheck,
   },
 ] as const;

@@ -4,6 +4,7 @@ import {
   CreateAppRequest,
   listNeededObjects,
   listNeededRights,
+  matchesNamespace,
   NeededRight,
   ObjectRef,
   PreflightFacts,
@@ -17,11 +18,13 @@ import { WatchedCluster } from '../../watch/types';
 import { OwnerFilter } from '../AppCreator';
 import { CreateSettings } from '../settings';
 import { gatewayRef } from '../write/objectRefs';
+import { checkBackups } from './checkBackups';
 import { knownObjects } from './knownObjects';
 import { messageOf } from './messageOf';
 import { readComponent } from './readComponent';
 import { readNamespace } from './readNamespace';
 import { readPods } from './readPods';
+import { tryAdmission } from './tryAdmission';
 import { tryChange } from './tryChange';
 
 /** What a preflight draws on. */
@@ -53,9 +56,9 @@ export async function gatherPreflightFacts(
   const there = settings.clusters.get(cluster);
   const mayCreate = there?.createNamespaces ?? false;
   const choices = there?.namespaces ?? [];
-  const enabled = choices.includes(namespace);
+  const enabled = matchesNamespace(choices, namespace);
 
-  const { state, message, unreachable } = enabled
+  const { state, message, unreachable, metadata } = enabled
     ? await readNamespace(gateway, { cluster, namespace, signal })
     : { state: 'unknown' as const, message: 'It was not asked.' };
   const askable = enabled && unreachable === undefined;
@@ -63,7 +66,7 @@ export async function gatherPreflightFacts(
   const rights = listNeededRights(manifests, mayCreate && state === 'missing');
   const objects = listNeededObjects(manifests);
   const verdict = store.get(request.ref)?.view.verdict;
-  return {
+  const facts: PreflightFacts = {
     request,
     cluster: {
       enabled: there !== undefined,
@@ -103,6 +106,23 @@ export async function gatherPreflightFacts(
     ...(holdsObjects && {
       pods: await readPods(gateway, request.ref, signal),
     }),
+  };
+  const [admission, backups] = await Promise.all([
+    metadata && state === 'exists'
+      ? tryAdmission(gateway, {
+          ref: request.ref,
+          manifests,
+          objects: facts.objects,
+          namespace: metadata,
+          signal,
+        })
+      : undefined,
+    askable ? checkBackups(gateway, request, signal) : undefined,
+  ]);
+  return {
+    ...facts,
+    ...(admission && { admission }),
+    ...(backups && { backups }),
   };
 }
 

@@ -17,7 +17,9 @@ export function knownObjects<R extends ResourceName>(
       watched?.cluster.message ?? 'The cluster is not being read.';
     return { known: false, message };
   }
-  const freshness = watcher.freshness().find(it => it.resource === resource);
+  const freshness = watcher
+    .freshness({ namespace })
+    .find(it => it.resource === resource);
   switch (freshness?.state) {
     case 'loading':
       return { known: false, message: `${resource} are still being read.` };

@@ -4,7 +4,7 @@ import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
-import { readKubeObject } from '../write/KubeObject';
+import { KubeObject, readKubeObject } from '../write/KubeObject';
 import { messageOf } from './messageOf';
 
 /** With these nothing else will be answered either. */
@@ -26,6 +26,7 @@ export async function readNamespace(
   message?: string;
   /** Why the cluster cannot be reached at all. */
   unreachable?: string;
+  metadata?: KubeObject['metadata'];
 }> {
   const { cluster, namespace: name, signal } = options;
   try {
@@ -35,7 +36,10 @@ export async function readNamespace(
     );
     if (raw === undefined) return { state: 'missing' };
     const { metadata } = readKubeObject(raw);
-    return { state: metadata.deletionTimestamp ? 'terminating' : 'exists' };
+    return {
+      state: metadata.deletionTimestamp ? 'terminating' : 'exists',
+      metadata,
+    };
   } catch (error) {
     const message = messageOf(error);
     const down = error instanceof GatewayError && UNREACHABLE.has(error.reason);
