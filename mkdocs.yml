@@ -1,28 +1,32 @@
 site_name: Stateful apps for Backstage
 docs_dir: docs
 nav:
-  - Overview: index.md
-  - Install: install.md
-  - Configuration: configuration.md
-  - Consul with tokens and TLS: consul-access.md
-  - Permissions: permissions.md
-  - Failure modes: failure-modes.md
-  - Views side by side: server-views.md
-  - What if: forecast.md
-  - Logs: logs.md
-  - To repair a lost quorum: repair.md
-  - Backup and restore: backup-restore.md
-  - Backup reference: backup-reference.md
-  - Track record of repairs: track-record.md
-  - Advice: advice.md
-  - Timeline: timeline.md
-  - Notifications and events: notifications.md
-  - Templates: templates.md
-  - Actions: actions.md
-  - Troubleshooting: troubleshooting.md
-  - Architecture: architecture.md
-  - Results on a real cluster: cluster-results.md
-  - Benchmarks: benchmarks.md
+  - Concepts: index.md
+  - Set up:
+      - Install: install.md
+      - Kubernetes RBAC: rbac.md
+      - Permissions: permissions.md
+      - Consul ACLs, TLS and Helm: consul-access.md
+      - Configuration: configuration.md
+      - Upgrade: upgrade.md
+  - Operate:
+      - The Stateful tab: stateful-tab.md
+      - Forecasts: forecast.md
+      - Alerts: notifications.md
+      - Recover from quorum loss: repair.md
+      - Maintenance operations: operations.md
+      - Backup and restore: backup-restore.md
+      - Templates: templates.md
+      - Troubleshooting: troubleshooting.md
+  - Reference:
+      - Failure modes: failure-modes.md
+      - Recommendations: advice.md
+      - Repair reference: repair-reference.md
+      - Backup reference: backup-reference.md
+      - Scaffolder actions: actions.md
+      - HTTP API: api.md
+      - Architecture: architecture.md
+      - Benchmarks: benchmarks.md
   - Decisions:
       - adr/index.md
       - adr/0001-clusters-come-from-plugin-kubernetes.md
@@ -54,5 +58,6 @@ nav:
       - adr/0027-of-env-and-arguments-a-fixed-list-is-shown.md
       - adr/0028-kinds-of-apps-are-not-added-from-outside.md
       - adr/0029-backups-are-age-encrypted-consul-snapshots.md
+      - adr/0030-created-consul-clusters-are-accessed-with-their-own-secrets.md
 plugins:
   - techdocs-core

@@ -22,7 +22,7 @@ export function measureAssessment(): Result[] {
 function row(size: string, inputs: AppInputs): Result {
   return {
     id: 'B8',
-    measure: 'assessments by one core',
+    measure: 'assessments per core',
     size,
     unit: '1/s',
     ours: perSecond(inputs),

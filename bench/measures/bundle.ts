@@ -24,7 +24,7 @@ export function measureBundle(checkout: string): Result[] {
   return [
     {
       id: 'B12',
-      measure: 'our code in the app’s first load, gzip',
+      measure: 'plugin code in first load, gzip',
       size: `${scripts.length} scripts`,
       unit: 'B',
       ours: gzipSync(added).length,

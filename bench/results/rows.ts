@@ -33,7 +33,7 @@ export function rowsOf(
     results.push(
       {
         id: 'B1',
-        measure: 'requests to the API server',
+        measure: 'API server requests',
         size,
         unit: '1/min',
         incumbent: theirs?.requestsAMinute,
@@ -42,7 +42,7 @@ export function rowsOf(
       },
       {
         id: 'B1',
-        measure: 'the same, plugin-kubernetes with pod metrics',
+        measure: 'as above, baseline with pod metrics',
         size,
         unit: '1/min',
         incumbent: withMetrics.byViewers.get(viewers)?.requestsAMinute,
@@ -50,14 +50,14 @@ export function rowsOf(
       },
       {
         id: 'B1',
-        measure: 'questions to members, which it does not ask',
+        measure: 'Consul health queries',
         size: `${size}, ${cluster.consulApps} Consul clusters`,
         unit: '1/min',
         ours: cost.probesAMinute,
       },
       {
         id: 'B3',
-        measure: 'bytes from the API server, objects',
+        measure: 'API server bytes, objects only',
         size,
         unit: 'B/min',
         incumbent: theirs?.bytesAMinute,
@@ -66,7 +66,7 @@ export function rowsOf(
       },
       {
         id: 'B3',
-        measure: 'the same with the answers of members',
+        measure: 'API server bytes, with health queries',
         size,
         unit: 'B/min',
         incumbent: theirs?.bytesAMinute,
@@ -104,7 +104,7 @@ function paintRows(
     },
     {
       ...tab,
-      measure: 'the same, plugin-kubernetes with pod metrics',
+      measure: 'as above, baseline with pod metrics',
       incumbent: withMetrics.firstPaint.rawBytes,
       ours: ours.firstPaint.rawBytes,
       goal: { kind: 'ratio', atLeast: PAINT_RATIO },
@@ -149,7 +149,7 @@ function timeRows(
     },
     {
       id: 'B2',
-      measure: `the same, a client of the raw watch`,
+      measure: 'as above, raw watch client',
       size,
       unit: 'ms',
       ours: percentile(floor, share),
@@ -157,10 +157,10 @@ function timeRows(
   ];
   return [
     ...change(0.5, 'median', 100),
-    ...change(0.99, '99 %', 300),
+    ...change(0.99, 'p99', 300),
     {
       id: 'B5',
-      measure: 'first list to the first apps',
+      measure: 'cold start to first apps',
       size,
       unit: 's',
       ours: firstAppsSeconds,
@@ -168,21 +168,21 @@ function timeRows(
     },
     {
       id: 'B5',
-      measure: 'first list to complete fleet',
+      measure: 'cold start to all apps',
       size,
       unit: 's',
       ours: completeSeconds,
     },
     {
       id: 'B5',
-      measure: 'the same lists, parsed and nothing else',
+      measure: 'parsing the same lists alone',
       size,
       unit: 's',
       ours: ours.parsingSeconds,
     },
     {
       id: 'B5',
-      measure: 'complete fleet, in times of parsing alone',
+      measure: 'cold start relative to parsing',
       size,
       unit: '×',
       ours: completeSeconds / ours.parsingSeconds,
@@ -190,7 +190,7 @@ function timeRows(
     },
     {
       id: 'B5',
-      measure: 'event loop blocked until then, 99 %',
+      measure: 'event loop delay in cold start, p99',
       size,
       unit: 'ms',
       ours: blockedMs,
@@ -198,7 +198,7 @@ function timeRows(
     },
     {
       id: 'B6',
-      measure: 'heap of the whole backend after a collection',
+      measure: 'backend heap after GC',
       size,
       unit: 'MB',
       incumbent: incumbent.heap / MEGABYTE,
@@ -206,7 +206,7 @@ function timeRows(
     },
     {
       id: 'B6',
-      measure: 'heap that the StatefulSets add',
+      measure: 'heap added by the StatefulSets',
       size,
       unit: 'MB',
       ours: Math.max(0, ours.heap - ours.heapOfOneApp) / MEGABYTE,
@@ -214,7 +214,7 @@ function timeRows(
     },
     {
       id: 'B7',
-      measure: 'processor time in steady state',
+      measure: 'steady-state CPU',
       size: `${size}, ${consulApps} of them Consul`,
       unit: 'cores',
       ours: ours.steadyCpu,

@@ -27,12 +27,15 @@ export async function write(
   }
   const text = `# Benchmarks
 
-${await circumstances(checkout)}
-Made by \`npm run bench -- --write\`. Absolute figures are of one machine; ratios carry over.
+## Load and latency
+
+Measured with \`npm run bench -- --write\` at ${await circumstances(
+    checkout,
+  )} The baseline is the Kubernetes plugin alone.
 
 ${toMarkdown(results)}
 
-## How it is measured
+### Method
 
 ${method(options)}
 
@@ -41,17 +44,16 @@ ${before.slice(end)}`;
   return file;
 }
 
-/** When, of what and on what the figures are. */
+/** The commit and the hardware of this run. */
 async function circumstances(checkout: string): Promise<string> {
   const [{ model }] = cpus();
   const gibibytes = Math.round(totalmem() / 2 ** 30);
   return [
-    new Date().toISOString().slice(0, 10),
     `commit ${await readCommit(checkout)}`,
     `${cpus().length} cores (${model})`,
     `${gibibytes} GiB`,
     `Node.js ${process.versions.node}`,
     // Other work on the machine shows here: the benchmark alone keeps it below 2.
-    `load of the last 15 minutes ${loadavg()[2].toFixed(1)}.`,
+    `15-minute load average ${loadavg()[2].toFixed(1)}.`,
   ].join(', ');
 }

@@ -10,7 +10,8 @@ import {
   VerdictTimes,
 } from './Report';
 
-const FILE = join('docs', 'cluster-results.md');
+/** A log of the run. Its figures are copied to `docs/benchmarks.md`. */
+const FILE = join('.cache', 'cluster-results.md');
 
 /** When a run began, and what was tested, as it was then. */
 interface Origin {
@@ -31,29 +32,26 @@ export async function writeResult(
     `# Results on a real cluster
 
 ${describeOrigin(origin, report)}
-Made by \`npm run test:cluster -- --full\`: what the API says is compared, field by field, with what \`kubectl\` and Consul's own command line say.
-What was played again since stands at the end, with its own commit.
+\`npm run test:cluster -- --full\` compares the API with \`kubectl\` and the \`consul\` CLI. Later partial runs are appended.
 
 **${report.summary}**
 
-## How long a repair of a lost quorum takes
+## Quorum repair
 
-Seconds from the approval until the first write of a client is accepted, and is still there in the end. The scripted expert (\`bench/scripted-expert.sh\`) does what Consul's guide says, without a look at anything and without time to think. Every other time the leader is among the lost servers.
+Seconds from approval to the first client write that is accepted and kept. The script, \`bench/scripted-expert.sh\`, runs Consul's recovery guide without checks or pauses. Every second repair loses the leader.
 
-| Consul | by the plugin | by the scripted expert |
+| Cluster | Plugin (s) | Script (s) |
 | --- | --- | --- |
 ${report.repairs.map(timesRow).join('\n')}
 
-## How soon a failure has its name
+## Failure detection
 
-Seconds from its cause until the API was seen to say so; it was asked every second or two. In brackets: for how many of them no server had known a leader.
-Where nodes are stopped, the cluster gives a node up after 20 s and its pods 20 s later; with Kubernetes' defaults that takes about six minutes.
+Seconds until the API reported each reason, polled every 1 to 2 seconds. A figure in parentheses is how many of those seconds no server knew a leader.
+The test cluster marks a node as failed after 20 seconds and evicts its pods 20 seconds later.
 
-| what happens | what is said |
+| Scenario | Reason and seconds |
 | --- | --- |
 ${report.verdicts.map(verdictsRow).join('\n')}
-
-For how long an app was called healthy though none of its servers knew a leader. What is said next may be that it is changing.
 
 ${leaderlessTable(report.verdicts)}
 
@@ -71,10 +69,12 @@ export async function appendResult(
   report: Report,
   origin: Origin,
 ): Promise<string> {
+  const file = join(checkout, FILE);
+  await mkdir(dirname(file), { recursive: true });
   await appendFile(
-    join(checkout, FILE),
+    file,
     `
-## Played again
+## Partial run
 
 ${describeOrigin(origin, report)}
 
@@ -87,8 +87,7 @@ ${checksTable(report)}
 }
 
 function describeOrigin({ started, commit }: Origin, report: Report): string {
-  const consul =
-    [...report.consulVersions].join(' and ') || 'not asked for its version';
+  const consul = [...report.consulVersions].join(' and ') || 'version unknown';
   const day = started.toISOString().slice(0, 10);
   const minutes = Math.round((Date.now() - started.getTime()) / 60_000);
   const machine = `${cpus().length} cores, ${type()} ${release()}`;
@@ -115,8 +114,8 @@ function leaderlessTable(verdicts: readonly VerdictTimes[]): string {
   return toMarkdown([
     {
       id: 'B10',
-      measure: 'called healthy without a leader, the longest',
-      size: `${seconds.length} scenarios that lose it`,
+      measure: 'longest time reported healthy without a leader',
+      size: `${seconds.length} scenarios that lose the leader`,
       unit: 's',
       ours: Math.max(0, ...seconds),
       goal: { kind: 'most', atMost: LEADERLESS_SECONDS },

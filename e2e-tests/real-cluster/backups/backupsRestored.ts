@@ -116,7 +116,7 @@ async function configureAccess(run: Run, ref: AppRef) {
   const script = await documentedCommands(
     run.checkout,
     'consul-access.md',
-    '1. A token that may read',
+    'Create a read token',
   );
   const output = await run.kubectl.script(
     script
@@ -134,7 +134,7 @@ async function configureAccess(run: Run, ref: AppRef) {
 }
 
 /** Backs up, kills all servers and restores. Returns the backup's ID if every check passed. */
-async function restoredAfterLoss(
+export async function restoredAfterLoss(
   run: Run,
   ref: AppRef,
   keys: ConsulKeys,

@@ -71,8 +71,8 @@ export async function consulReadToken(
   await report.check(
     'read token: the documented commands make it',
     async () => {
-      good = tokenIn(await follow('1. A token that may read'));
-      await follow("2. The authority that signs the servers' certificates");
+      good = tokenIn(await follow('Create a read token'));
+      await follow('Get the CA certificate');
       await writeFile(access.tokenFile, good);
     },
   );

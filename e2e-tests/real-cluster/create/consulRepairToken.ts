@@ -59,7 +59,7 @@ export async function consulRepairToken(
     const script = await documentedCommands(
       run.checkout,
       'consul-access.md',
-      '5. A token that may repair',
+      'Create a repair token',
     );
     const output = await run.kubectl.script(
       script

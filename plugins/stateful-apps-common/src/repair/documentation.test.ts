@@ -1,19 +1,176 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { REPAIR_GUARDS } from '../model';
 
 const ROOT = join(__dirname, '../../../..');
 
-const ROW = /^\| .*`(common|backend)\/(\S+)`: “(.+)” +\|$/gm;
+/** The regression tests of each safety rule, as `package/file` and test name. */
+const REGRESSION_TESTS = {
+  'Prove fencing': [
+    [
+      'common/repair/facts/fenceOfNode.test.ts',
+      'has ended a server only once its kubelet renewed its Lease late enough',
+    ],
+    [
+      'common/repair/facts/fenceOfNode.test.ts',
+      'names who said it, and is of one outage alone',
+    ],
+    [
+      'common/repair/planRepair.test.ts',
+      'does not take a new pod with the address of a lost server for a proof',
+    ],
+    [
+      'common/repair/facts/fenceOf.test.ts',
+      'may find its data where the volume %s',
+    ],
+    [
+      'common/repair/facts/knownServers.test.ts',
+      'may have joined after anybody was last asked',
+    ],
+  ],
+  'Remember exclusions': [
+    [
+      'common/repair/planRepair.test.ts',
+      'a server that an earlier repair left out',
+    ],
+    [
+      'backend/repair/journal/DatabaseRepairJournal.test.ts',
+      'never forgets which servers were left out',
+    ],
+    [
+      'backend/repair/execute/lateStatus.test.ts',
+      'is not taken for one that was never done',
+    ],
+  ],
+  'Prefer existing data': [
+    ['common/repair/leftData.test.ts', 'are not given up for %s'],
+    ['common/repair/leftData.test.ts', 'are bound again rather than given up'],
+    [
+      'common/repair/guards/noWayBack.test.ts',
+      'counts data on machines that are deleted and may register again',
+    ],
+    [
+      'common/repair/guards/holdRollout.test.ts',
+      'has another address, as its machine has started again',
+    ],
+  ],
+  'Keep the last writes': [
+    [
+      'common/repair/model/repairModel.test.ts',
+      'holds all invariants, and can end well',
+    ],
+    [
+      'backend/repairChain.test.ts',
+      'is repaired with the last write, which only the survivor has and nobody acknowledged',
+    ],
+  ],
+  'Protect the last copy': [
+    [
+      'common/repair/planRepair.test.ts',
+      'a node that may be drained while its server goes on in place',
+    ],
+    [
+      'common/repair/guards/canFormAgain.test.ts',
+      'has access control of which only the new servers know',
+    ],
+    [
+      'common/repair/small/follow.test.ts',
+      'deletes no more pods once another server has failed',
+    ],
+    [
+      'common/repair/small/claims.test.ts',
+      'keeps a pod that may have the only copy mounted',
+    ],
+    [
+      'backend/repair/actions/room.test.ts',
+      'restarts no server that has room for its data only where they are compressed',
+    ],
+  ],
+  'Leave no `peers.json`': [
+    [
+      'backend/repair/execute/lostGround.test.ts',
+      'leaves no peers.json behind',
+    ],
+    [
+      'backend/repair/execute/halfRestarted.test.ts',
+      'leaves no peers.json in one that follows the best as it is',
+    ],
+  ],
+  'Act once': [
+    [
+      'common/repair/moves/needsPerson.test.ts',
+      'is not told again by a person who has not looked for a leader',
+    ],
+    [
+      'backend/repair/execute/execute.test.ts',
+      'does not restore again where only the answer was lost',
+    ],
+    [
+      'backend/repair/execute/lateStatus.test.ts',
+      'is not done again to a server that may lead by now',
+    ],
+  ],
+  'Keep one executor': [
+    [
+      'backend/repair/execute/lostGround.test.ts',
+      'breaks off what it does before others begin when the database hangs',
+    ],
+    [
+      'backend/repair/execute/lostGround.test.ts',
+      'is taken by another Backstage',
+    ],
+  ],
+  'Finish what started': [
+    [
+      'common/repair/model/repairModel.test.ts',
+      'holds all invariants, and can end well',
+    ],
+    [
+      'backend/repair/execute/execute.test.ts',
+      'bears short failures once there is no way back',
+    ],
+  ],
+  'Verify the data': [
+    [
+      'common/repair/moves/conditions/leadsWithoutData.test.ts',
+      'waits no more once new servers have begun from nothing',
+    ],
+    [
+      'backend/repair/actions/verify.test.ts',
+      'looks for what was restored again where it was broken off',
+    ],
+    [
+      'common/repair/moves/conditions/leadsWithoutData.test.ts',
+      'lets others lead who have taken over all data by then',
+    ],
+  ],
+};
 
-describe('the track record of repairs', () => {
-  it('names a test that there is for each fault', () => {
-    const page = readFileSync(join(ROOT, 'docs/track-record.md'), 'utf8');
-    const rows = [...page.matchAll(ROW)];
-    // All but the headings and the line below them.
-    expect(rows).toHaveLength(page.match(/^\|/gm)!.length - 2);
-    for (const [, room, file, name] of rows) {
-      const path = `plugins/stateful-apps-${room}/src/${file}`;
-      expect(readFileSync(join(ROOT, path), 'utf8')).toContain(name);
-    }
+/** The first cell of each row of the table below a heading. */
+function rowsOf(heading: string): string[] {
+  const page = readFileSync(join(ROOT, 'docs/repair-reference.md'), 'utf8');
+  const section = page.split(/^## /m).find(it => it.startsWith(heading));
+  const cells = [...section!.matchAll(/^\| (.+?) +\|/gm)];
+  return cells.slice(2).map(([, cell]) => cell);
+}
+
+describe('the repair reference', () => {
+  it('lists the prechecks of a quorum repair in order', () => {
+    const names = Object.keys(REPAIR_GUARDS);
+    expect(rowsOf('Prechecks')).toEqual(
+      names.slice(0, names.indexOf('Applies')).map(name => `\`${name}\``),
+    );
   });
+
+  it('lists the safety rules that have regression tests', () => {
+    expect(rowsOf('Safety rules')).toEqual(Object.keys(REGRESSION_TESTS));
+  });
+
+  it.each(Object.values(REGRESSION_TESTS).flat())(
+    'relies on a test in %s: %s',
+    (location, name) => {
+      const file = `plugins/stateful-apps-${location.replace('/', '/src/')}`;
+      expect(readFileSync(join(ROOT, file), 'utf8')).toContain(name);
+    },
+  );
 });
