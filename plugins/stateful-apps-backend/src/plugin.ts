@@ -9,6 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { actionsRegistryServiceRef, registerActions } from './actions';
 import {
+  BackupRuns,
   BackupStatuses,
   createBackupRouter,
   createBackups,
@@ -22,7 +23,7 @@ import {
   repairGatewayServiceRef,
 } from './clusters';
 import { readCreateSettings } from './create';
-import { isInMemory, openDatabase } from './database';
+import { disableOnMysql, isInMemory, openDatabase } from './database';
 import { eventsServiceRef, publishVerdicts } from './events';
 import { DatabaseHistoryStore, scheduleRetention } from './history';
 import { AppLogs } from './logs';
@@ -44,10 +45,12 @@ import {
   createCreationRouter,
   createRepairRouter,
   createRouter,
+  createTrendsRouter,
 } from './router';
 import { createAppAccess, createService } from './service';
-import { AppStore, FleetKeeper } from './state';
+import { AppLookup, AppStore, FleetKeeper } from './state';
 import { DatabaseTimelineStore, TimelineKeeper } from './timeline';
+import { TrendRecorder, TrendsService, TrendTable } from './trends';
 import { DefaultFleetWatcher } from './watch';
 
 /**
@@ -96,6 +99,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         scheduler: coreServices.scheduler,
       },
       async init(deps) {
+        if (await disableOnMysql(deps)) return;
         const { clock, gateway, lifecycle, logger } = deps;
         const knex = await openDatabase(deps.database);
         const history = new DatabaseHistoryStore(knex);
@@ -107,7 +111,18 @@ export const statefulAppsPlugin = createBackendPlugin({
           store: notices,
           clock,
         });
-        const timeline = new TimelineKeeper({ store: timelines, logger });
+        const trendTable = new TrendTable(knex, clock);
+        const recorder = new TrendRecorder({
+          table: trendTable,
+          apps: store,
+          clock,
+          logger,
+        });
+        const timeline = new TimelineKeeper({
+          store: timelines,
+          logger,
+          onObserve: (inputs, view) => recorder.observe(inputs, view),
+        });
 
         const interest = new Interest(clock);
         const fleet = DefaultFleetWatcher.create({
@@ -170,6 +185,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const memories = [
           history,
           timelines,
+          trendTable,
           told,
           ...repairs.memories,
           ...backups.memories,
@@ -179,6 +195,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const watching = { ...deps, apps: store, timeline, store: notices };
         const endings = [publishVerdicts(watching), await tellOwners(watching)];
         const logs = new AppLogs({ fleet, gateway, clock });
+        recorder.start(clusters);
         const ending = new AbortController();
         lifecycle.addShutdownHook(async () => {
           ending.abort();
@@ -187,7 +204,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           await backups.stop();
           logs.stop();
           clusters.stop();
-          await fleet.stop();
+          await Promise.all([recorder.stop(), fleet.stop()]);
         });
 
         const { service, creator, repairer } = createService({
@@ -208,11 +225,20 @@ export const statefulAppsPlugin = createBackendPlugin({
           isPolicyAsked:
             deps.config.getOptionalBoolean('permission.enabled') === true,
         });
+        const trends = new TrendsService({
+          ...deps,
+          ...access,
+          recorder,
+          backupRuns: new BackupRuns(knex),
+          timelines,
+          apps: new AppLookup({ store, clusters, inputs: clusters }),
+        });
         const { httpAuth, httpRouter } = deps;
         registerActions(deps.actions, service);
         httpRouter.use(
           createRouter({ httpAuth, service, ending: ending.signal }),
         );
+        httpRouter.use(createTrendsRouter({ httpAuth, trends }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));
         httpRouter.use(createRepairRouter({ httpAuth, repairer }));
         httpRouter.use(

@@ -1,5 +1,6 @@
 export * from './appColumns';
 export * from './CommitGroup';
+export * from './disableOnMysql';
 export * from './freeBytes';
 export * from './inParts';
 export * from './isInMemory';

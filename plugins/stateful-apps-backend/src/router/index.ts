@@ -1,3 +1,4 @@
 export * from './createCreationRouter';
 export * from './createRepairRouter';
 export * from './createRouter';
+export * from './createTrendsRouter';

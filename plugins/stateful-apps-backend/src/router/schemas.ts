@@ -1,4 +1,7 @@
-import { HEALTH_STATES } from '@stateful-apps/backstage-plugin-common';
+import {
+  APP_SORT_KEYS,
+  HEALTH_STATES,
+} from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
@@ -43,6 +46,10 @@ export const listQuerySchema = z
     state: several(z.enum(HEALTH_STATES)),
     search: z.string().max(100).optional(),
     entityRef: z.string().min(1).max(400).optional(),
+    dataAtRisk: flag,
+    noRecentBackup: flag,
+    sort: z.enum(APP_SORT_KEYS).optional(),
+    order: z.enum(['asc', 'desc']).optional(),
     limit: z.coerce.number().int().min(1).max(200).default(50),
     cursor: z.string().min(1).max(2000).optional(),
   })

@@ -19,7 +19,7 @@ paths:
   /apps:
     get:
       operationId: ListApps
-      summary: Apps of all clusters, worst first, then by name
+      summary: Apps of all clusters, by default worst first, then by name
       parameters:
         - { $ref: '#/components/parameters/clusters' }
         - { $ref: '#/components/parameters/namespaces' }
@@ -36,6 +36,44 @@ paths:
           description: Only the apps that the annotations of this entity name, read as the caller may read it.
           example: component:default/consul
           schema: { type: string, minLength: 1, maxLength: 400 }
+        - name: dataAtRisk
+          in: query
+          allowReserved: true
+          description: If true, only apps whose data is lost with a container, pod or node, or whose storage is unknown.
+          schema: { type: boolean, default: false }
+        - name: noRecentBackup
+          in: query
+          allowReserved: true
+          description: >-
+            If true, only apps that hold data and have no known backup from the
+            last 25 hours, or whose latest backup failed or is overdue.
+          schema: { type: boolean, default: false }
+        - name: sort
+          in: query
+          allowReserved: true
+          description: >-
+            Ascending order puts first the worst state, the lowest or unknown
+            canLose, the least durable storage, a missing or the oldest backup,
+            and the latest change. Ties are sorted by name, namespace and cluster.
+          schema:
+            enum:
+              [
+                state,
+                name,
+                cluster,
+                namespace,
+                kind,
+                replicas,
+                canLose,
+                storage,
+                backup,
+                changed,
+              ]
+            default: state
+        - name: order
+          in: query
+          allowReserved: true
+          schema: { enum: [asc, desc], default: asc }
         - name: limit
           in: query
           allowReserved: true
@@ -204,6 +242,32 @@ paths:
           content:
             application/json:
               schema: { $ref: '#/components/schemas/TimelineView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/trends:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    get:
+      operationId: GetTrends
+      summary: State, leadership, replication lag, write rate, volume usage and backup size over time
+      description: Reads recorded samples. It does not query the cluster.
+      parameters:
+        - name: range
+          in: query
+          allowReserved: true
+          schema: { enum: [1h, 24h, 7d], default: 1h }
+      responses:
+        '200':
+          description: The samples in the range
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/TrendsView' }
         '400': { $ref: '#/components/responses/Error' }
         '401': { $ref: '#/components/responses/Error' }
         '403': { $ref: '#/components/responses/Error' }
@@ -1106,6 +1170,10 @@ components:
         name: { type: string }
         title: { type: string }
         state: { enum: [live, partial, stale, failed, loading] }
+        configProblems:
+          description: Mistakes in statefulApps that affect this cluster.
+          type: array
+          items: { type: string }
         message: { type: string }
         notLive:
           type: array
@@ -1372,6 +1440,14 @@ components:
           description: Left out where it is the default, RollingUpdate.
           enum: [OnDelete]
         partition: { $ref: '#/components/schemas/Count' }
+        claimRetention:
+          description: persistentVolumeClaimRetentionPolicy. Absent if both fields are the default, Retain.
+          type: object
+          additionalProperties: false
+          required: [whenDeleted, whenScaled]
+          properties:
+            whenDeleted: { enum: [Retain, Delete] }
+            whenScaled: { enum: [Retain, Delete] }
         currentRevision: { type: string }
         updateRevision:
           description: Left out where it is the current one.
@@ -2451,6 +2527,95 @@ components:
           items: { $ref: '#/components/schemas/TimelineEntry' }
         nextCursor: { type: string }
 
+    TrendsView:
+      type: object
+      additionalProperties: false
+      required:
+        [
+          range,
+          from,
+          asOf,
+          stepMs,
+          lanes,
+          events,
+          replicationLag,
+          writeRate,
+          volumeUsage,
+          backupSize,
+        ]
+      properties:
+        range: { enum: [1h, 24h, 7d] }
+        from: { $ref: '#/components/schemas/Instant' }
+        asOf: { $ref: '#/components/schemas/Instant' }
+        stepMs: { $ref: '#/components/schemas/Count' }
+        lanes:
+          description: The app's lane, which has no ordinal, then one lane for each replica.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [spans]
+            properties:
+              ordinal: { $ref: '#/components/schemas/Count' }
+              spans:
+                description: Oldest first. Time that no span covers was not observed.
+                type: array
+                maxItems: 200
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [from, to, state]
+                  properties:
+                    from: { $ref: '#/components/schemas/Instant' }
+                    to: { $ref: '#/components/schemas/Instant' }
+                    state: { $ref: '#/components/schemas/HealthState' }
+                    isLeader: { const: true }
+        events:
+          description: Oldest first. Each step has at most one backup and one failed backup.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [at, type]
+            properties:
+              at: { $ref: '#/components/schemas/Instant' }
+              type: { enum: [replacement, repair, backup, backup-failed] }
+              ordinal: { $ref: '#/components/schemas/Count' }
+              message: { type: string }
+        replicationLag:
+          description: Raft log entries that each server is behind the leader.
+          $ref: '#/components/schemas/TrendMetric'
+        writeRate:
+          description: Raft log entries committed per second.
+          $ref: '#/components/schemas/TrendMetric'
+        volumeUsage:
+          description: Bytes used on each volume.
+          $ref: '#/components/schemas/TrendMetric'
+        backupSize:
+          description: Bytes of the successful backups.
+          $ref: '#/components/schemas/TrendMetric'
+
+    TrendMetric:
+      type: object
+      additionalProperties: false
+      required: [series, total]
+      properties:
+        series:
+          description: The five series with the highest peaks, sorted by name.
+          type: array
+          maxItems: 5
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, values]
+            properties:
+              name: { type: string }
+              values:
+                description: The highest sample in each step, starting at from; null if there is no sample.
+                type: array
+                items: { type: [number, 'null'] }
+        total: { $ref: '#/components/schemas/Count' }
+
     Heartbeat:
       description: Nothing has changed.
       type: object
@@ -2682,6 +2847,7 @@ components:
         preset: { enum: [course, recommended] }
         servers: { enum: [1, 3, 5, 7, 9] }
         backupSchedule: { type: string, maxLength: 200 }
+        podSecurity: { type: string, enum: [restricted, arbitrary-uid] }
         image: { type: string, minLength: 1, maxLength: 512 }
         persistence:
           oneOf:
@@ -2741,6 +2907,7 @@ components:
       additionalProperties: false
       required: [kind, replicas, image, html, volume, resources]
       properties:
+        podSecurity: { type: string, enum: [restricted, arbitrary-uid] }
         kind: { const: nginx }
         replicas: { type: integer, minimum: 1, maximum: 50 }
         image: { type: string, minLength: 1, maxLength: 512 }
@@ -2800,6 +2967,9 @@ components:
           description: The catalog entity that the StatefulSet points back at.
           type: string
           example: component:default/web
+        expectedOwner:
+          description: The owner of the app if the catalog does not have entityRef yet.
+          type: string
         entity: { $ref: '#/components/schemas/EntityDescription' }
         options:
           oneOf:
@@ -2840,6 +3010,8 @@ components:
                   - nodes
                   - storage
                   - secrets
+                  - admission
+                  - backups
               level: { enum: [pass, warning, unknown, refusal] }
               sentence: { type: string }
               next: { type: string }
@@ -2932,6 +3104,10 @@ components:
                         False where it is made along with the app; left out
                         where it is not known.
                       type: boolean
+              namespacePatterns:
+                description: Patterns such as team-*. Any matching namespace can be entered.
+                type: array
+                items: { type: string }
               schedulableNodes:
                 description: Left out where nodes cannot be read.
                 type: integer

@@ -47,10 +47,17 @@ export class TimelineKeeper {
   readonly #store: TimelineStore;
   readonly #logger: LoggerService;
   readonly #outage: OutageLog;
+  readonly #onObserve?: (inputs: AppInputs, view: AppView) => void;
   readonly #apps = new Map<string, KeptTimeline>();
   readonly #listeners = new Set<(news: TimelineNews) => void>();
 
-  constructor(options: { store: TimelineStore; logger: LoggerService }) {
+  constructor(options: {
+    store: TimelineStore;
+    logger: LoggerService;
+    /** Also receives every observation, for the samples that accompany the timeline. */
+    onObserve?: (inputs: AppInputs, view: AppView) => void;
+  }) {
+    this.#onObserve = options.onObserve;
     this.#store = options.store;
     this.#logger = options.logger;
     this.#outage = new OutageLog('Timelines', options.logger);
@@ -69,6 +76,7 @@ export class TimelineKeeper {
 
   /** Takes in an observation, and what was concluded from it. */
   observe(inputs: AppInputs, view: AppView): void {
+    this.#onObserve?.(inputs, view);
     const app = this.#appOf(inputs.ref);
     app.seenAt = inputs.now;
     if (app.marks) {

@@ -33,6 +33,9 @@ export function setView(context: AssessContext, rollout: Rollout): SetView {
   }
   if (updateStrategy === 'OnDelete') view.updateStrategy = updateStrategy;
   if (set.partition > 0) view.partition = set.partition;
+  if (Object.values(set.claimRetention).includes('Delete')) {
+    view.claimRetention = { ...set.claimRetention };
+  }
   const { currentRevision, updateRevision } = set.status;
   if (currentRevision) view.currentRevision = currentRevision;
   if (updateRevision && updateRevision !== currentRevision) {

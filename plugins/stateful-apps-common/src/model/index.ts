@@ -22,4 +22,5 @@ export * from './repairRun';
 export * from './resources';
 export * from './timeline';
 export * from './serverViews';
+export * from './trends';
 export * from './view';

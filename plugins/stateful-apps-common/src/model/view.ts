@@ -205,6 +205,11 @@ export interface SetView {
   /** Left out where it is Kubernetes' default, `RollingUpdate`. */
   updateStrategy?: 'OnDelete';
   partition?: number;
+  /** `persistentVolumeClaimRetentionPolicy`. Absent if both fields are the default, `Retain`. */
+  claimRetention?: {
+    whenDeleted: 'Retain' | 'Delete';
+    whenScaled: 'Retain' | 'Delete';
+  };
   currentRevision?: string;
   /** Left out where it is the current one. */
   updateRevision?: string;
@@ -314,6 +319,8 @@ export interface ClusterStatusView {
   /** Why, and what to do next, unless live. */
   message?: string;
   notLive: ResourceFreshness[];
+  /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
+  configProblems?: string[];
 }
 
 /** Answer of `GET /apps`. @public */

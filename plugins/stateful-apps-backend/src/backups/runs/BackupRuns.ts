@@ -10,6 +10,8 @@ import { SetKey } from './BackupStates';
 
 const TABLE = 'backup_runs';
 const MAX_LISTED = 50;
+/** One run a minute for 7 days. */
+const MAX_CHARTED = 10_080;
 
 /** A run, with what only the backend needs. */
 export interface StoredRun extends BackupRun {
@@ -99,6 +101,16 @@ export class BackupRuns {
         { column: 'attempt', order: 'desc' },
       ])
       .limit(MAX_LISTED);
+    return rows.map(toRun);
+  }
+
+  /** The finished runs that started at or after `from`, newest first. */
+  async finishedSince(set: SetKey, from: string): Promise<BackupRun[]> {
+    const rows = await this.#of(set)
+      .where('started_at', '>=', from)
+      .whereNot({ state: 'running' })
+      .orderBy('started_at', 'desc')
+      .limit(MAX_CHARTED);
     return rows.map(toRun);
   }
 

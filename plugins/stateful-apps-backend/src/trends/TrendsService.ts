@@ -1,0 +1,77 @@
+import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
+import {
+  AppRef,
+  statefulAppsAppReadPermission,
+  TrendRange,
+  TrendsView,
+} from '@stateful-apps/backstage-plugin-common';
+import { BackupRuns } from '../backups';
+import { Clock } from '../clock';
+import { AppAccess, CallOptions } from '../service';
+import { CallAuditor } from '../service/CallAuditor';
+import { AppLookup } from '../state';
+import { MAX_ENTRIES, TimelineStore } from '../timeline';
+import { TrendRecorder } from './TrendRecorder';
+import { rangeStart, trendsView } from './trendsView';
+
+/** Serves an app's trends to callers who may read the app. */
+export class TrendsService {
+  readonly #audit: CallAuditor;
+
+  constructor(
+    private readonly options: {
+      recorder: TrendRecorder;
+      timelines: TimelineStore;
+      backupRuns: BackupRuns;
+      apps: AppLookup;
+      rights: AppAccess['rights'];
+      auditor: AuditorService;
+      auth: AuthService;
+      clock: Clock;
+    },
+  ) {
+    this.#audit = new CallAuditor(options);
+  }
+
+  get(
+    ref: AppRef,
+    range: TrendRange,
+    caller: CallOptions,
+  ): Promise<TrendsView> {
+    return this.#audit.audit(
+      { eventId: 'app-read', severityLevel: 'low' },
+      { queryType: 'trends', app: { ...ref } },
+      caller,
+      () => this.#read(ref, range, caller),
+    );
+  }
+
+  async #read(
+    ref: AppRef,
+    range: TrendRange,
+    { credentials }: CallOptions,
+  ): Promise<TrendsView> {
+    const { recorder, timelines, backupRuns, apps, rights } = this.options;
+    await rights.require(statefulAppsAppReadPermission, ref, credentials);
+    const { uid, creationTimestamp = '' } = apps.record(ref).statefulSet;
+    const { readsEarlier } = await rights.readableSets(ref, credentials);
+    const now = this.options.clock.now();
+    const from = rangeStart(range, now);
+    const [hours, { items }, backups] = await Promise.all([
+      recorder.read(ref, from),
+      timelines.list(ref, { limit: MAX_ENTRIES }),
+      backupRuns.finishedSince(
+        { cluster: ref.cluster, setUid: uid },
+        new Date(from).toISOString(),
+      ),
+    ]);
+    // As in the timeline, the repairs of an earlier StatefulSet belong to its owners.
+    const timeline = items.filter(
+      ({ lane, at }) =>
+        readsEarlier ||
+        lane !== 'action' ||
+        Date.parse(at) >= Date.parse(creationTimestamp),
+    );
+    return trendsView(ref, range, now, { hours, timeline, backups });
+  }
+}

@@ -1,0 +1,3 @@
+export * from './TrendRecorder';
+export * from './TrendsService';
+export * from './TrendTable';

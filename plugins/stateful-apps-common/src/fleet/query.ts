@@ -1,0 +1,113 @@
+import {
+  AppSummary,
+  decodeIdentityStates,
+  HEALTH_STATES,
+  parseAppId,
+  Survival,
+} from '../model';
+
+/** The columns that the fleet can be sorted by. @public */
+export const APP_SORT_KEYS = [
+  'state',
+  'name',
+  'cluster',
+  'namespace',
+  'kind',
+  'replicas',
+  'canLose',
+  'storage',
+  'backup',
+  'changed',
+] as const;
+
+/** A column that the fleet can be sorted by. @public */
+export type AppSortKey = (typeof APP_SORT_KEYS)[number];
+
+/** One hour more than a day, so that a daily backup stays recent until the next one has finished. */
+const RECENT_BACKUP_MS = 25 * 3_600_000;
+
+const LEAST_DURABLE_FIRST: readonly Survival[] = [
+  'dies-with-container',
+  'dies-with-pod',
+  'unknown',
+  'dies-with-node',
+  'survives-pod',
+  'not-data',
+];
+
+/**
+ * Whether a volume with data is lost with its container, pod or node, or its
+ * durability is unknown.
+ *
+ * @public
+ */
+export function isDataAtRisk({ storage }: AppSummary): boolean {
+  return storage !== 'survives-pod' && storage !== 'not-data';
+}
+
+/**
+ * Whether an app holds data and is not known to have a recent backup: it has
+ * none from the last 25 hours, or its latest backup failed or is overdue. Apps
+ * that this plugin does not back up match too, because their backups are unknown.
+ *
+ * @public
+ */
+export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
+  const { kind, storage, backup } = row;
+  if (kind !== 'consul' && storage === 'not-data') return false;
+  if (backup?.state !== 'ok' || !backup.lastAt) return true;
+  return nowMs - Date.parse(backup.lastAt) > RECENT_BACKUP_MS;
+}
+
+/**
+ * The value that a column sorts by. Ascending order puts first what needs
+ * attention: the worst state, the lowest or unknown failure tolerance, the least
+ * durable storage, a missing or the oldest backup, and the latest change.
+ *
+ * @public
+ */
+export function appSortValue(
+  row: AppSummary,
+  sort: AppSortKey,
+): string | number {
+  switch (sort) {
+    case 'state':
+      return HEALTH_STATES.length - HEALTH_STATES.indexOf(row.state);
+    case 'kind':
+      return row.kind;
+    case 'replicas':
+      return decodeIdentityStates(row.identities).length;
+    case 'canLose':
+      return row.canLose ?? -1;
+    case 'storage':
+      return LEAST_DURABLE_FIRST.indexOf(row.storage);
+    case 'backup':
+      return row.backup?.lastAt ? Date.parse(row.backup.lastAt) : 0;
+    case 'changed':
+      return row.changedAt ? -Date.parse(row.changedAt) : 0;
+    default:
+      return parseAppId(row.id)[sort];
+  }
+}
+
+/**
+ * The order of `GET /apps`. Ties are sorted by name, namespace and cluster,
+ * always ascending.
+ *
+ * @public
+ */
+export function compareApps(
+  sort: AppSortKey = 'state',
+  order: 'asc' | 'desc' = 'asc',
+): (a: AppSummary, b: AppSummary) => number {
+  const direction = order === 'asc' ? 1 : -1;
+  return (a, b) => {
+    const by = (key: AppSortKey) => {
+      const [left, right] = [appSortValue(a, key), appSortValue(b, key)];
+      return Number(left > right) - Number(left < right);
+    };
+    return (
+      direction * by(sort) || by('name') || by('namespace') || by('cluster')
+    );
+  };
+}
