@@ -16,10 +16,13 @@ import {
   RepairsView,
   ServerViewsView,
   TimelineEntry,
+  TrendRange,
+  TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { waitFor } from '@testing-library/react';
 import { delay, http, HttpResponse } from 'msw';
 import { appList } from './appList';
+import { emptyTrends } from './emptyTrends';
 import { NOW } from './now';
 
 const BASE = 'http://localhost:7007/api/stateful-apps';
@@ -46,6 +49,12 @@ export class FakeBackend {
   timeline: TimelineEntry[] = [];
   /** Answered instead of the timeline while it is set. */
   timelineFailure?: FakeBackend['failure'];
+  /** Replaces fields of the empty trends. */
+  trends: Partial<TrendsView> = {};
+  /** Returned instead of the trends while it is set. */
+  trendsFailure?: FakeBackend['failure'];
+  /** The ranges that were requested. */
+  readonly trendsAsked: TrendRange[] = [];
   advice: AdviceView = { items: [], notChecked: [], asOf: NOW };
   /** Answered instead of the advice while it is set. */
   adviceFailure?: FakeBackend['failure'];
@@ -127,6 +136,14 @@ export class FakeBackend {
         );
       },
     ),
+    http.get(`${BASE}/apps/:cluster/:namespace/:name/trends`, ({ request }) => {
+      const range = new URL(request.url).searchParams.get(
+        'range',
+      ) as TrendRange;
+      this.trendsAsked.push(range);
+      const trends = { ...emptyTrends(range), ...this.trends };
+      return this.#answer(trends, this.trendsFailure);
+    }),
     http.get(`${BASE}/apps/:cluster/:namespace/:name/advice`, () => {
       this.adviceAsked += 1;
       return this.#answer(this.advice, this.adviceFailure);

@@ -1,5 +1,6 @@
 import {
   AppKindName,
+  AppSortKey,
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
 
@@ -17,6 +18,14 @@ export interface AppListQuery {
   state?: HealthState;
   /** Text to find in the name, namespace, cluster or entity of an app. */
   search?: string;
+  /** Only apps for which `isDataAtRisk` is true. */
+  dataAtRisk?: boolean;
+  /** Only apps for which `hasNoRecentBackup` is true. */
+  noRecentBackup?: boolean;
+  /** The column to sort by. Default: `state`. */
+  sort?: AppSortKey;
+  /** Default: `asc`. `appSortValue` defines which values come first. */
+  order?: 'asc' | 'desc';
   /** `nextCursor` of the page before. */
   cursor?: string;
   /** How many apps a page may have. */

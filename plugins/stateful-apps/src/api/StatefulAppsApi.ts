@@ -21,6 +21,8 @@ import {
   RepairsView,
   ServerViewsView,
   TimelineView,
+  TrendRange,
+  TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery } from './AppListQuery';
 import { BackupsApi } from './BackupsApi';
@@ -60,6 +62,13 @@ export interface LogsOptions extends RequestOptions {
 export interface StatefulAppsApi {
   /** Backups of Consul apps. If an implementation omits this, the tab has no Backups section. */
   readonly backups?: BackupsApi;
+
+  /** State and metrics of an app over time. If an implementation omits this, the tab has no history lanes and no trend charts. */
+  getTrends?(
+    ref: AppRef,
+    range: TrendRange,
+    options?: RequestOptions,
+  ): Promise<TrendsView>;
 
   /** One page of the apps that the user may read, worst first. */
   listApps(query: AppListQuery, options?: RequestOptions): Promise<AppListView>;

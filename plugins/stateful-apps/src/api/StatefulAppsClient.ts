@@ -23,6 +23,8 @@ import {
   RepairsView,
   ServerViewsView,
   TimelineView,
+  TrendRange,
+  TrendsView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery } from './AppListQuery';
@@ -108,6 +110,16 @@ export class StatefulAppsClient implements StatefulAppsApi {
       `${appPath(ref)}/timeline?${parametersOf({ ...page })}`,
       options,
     );
+  }
+
+  /** {@inheritDoc StatefulAppsApi.getTrends} */
+  async getTrends(
+    ref: AppRef,
+    range: TrendRange,
+    options?: RequestOptions,
+  ): Promise<TrendsView> {
+    const query = parametersOf({ range });
+    return this.#getJson(`${appPath(ref)}/trends?${query}`, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getAdvice} */

@@ -24,6 +24,7 @@ export function Answered<TValue extends { asOf: string }>(props: {
     | 'repair'
     | 'serverViews'
     | 'timeline'
+    | 'trends'
     | 'whatIf';
   children: (value: TValue) => ReactNode;
 }) {
