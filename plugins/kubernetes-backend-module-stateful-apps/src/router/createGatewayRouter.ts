@@ -21,6 +21,8 @@ import { CredentialSource } from '../clusters/CredentialSource';
 import { readClusterSettings } from '../clusters/readClusterSettings';
 import { readWriteSettings, WRITE_USES } from '../clusters/readWriteSettings';
 import { ApiServerClient } from '../upstream/ApiServerClient';
+import { MemberClient } from '../upstream/MemberClient';
+import { AppSecrets } from '../upstream/consul/AppSecrets';
 import { MemberTunnels } from '../upstream/tunnel/MemberTunnels';
 import { serveSnapshot } from './backup/serveSnapshot';
 import { createRoutes } from './create/createRoutes';
@@ -103,9 +105,12 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
       }),
       auth,
       logger,
+      config,
     }),
     client,
     tunnels,
+    appSecrets: new AppSecrets(client),
+    members: new MemberClient(client, tunnels),
     auditor,
     off,
     shutdown: shutdown.signal,

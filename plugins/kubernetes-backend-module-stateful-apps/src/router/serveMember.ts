@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { accessTo } from '../clusters/accessTo';
-import { askMember, MemberQuestion } from '../upstream/askMember';
+import { MemberQuestion } from '../upstream/askMember';
 import { memberPaths } from '../upstream/memberPaths';
 import { audited } from './audited';
 import { GatewayContext } from './GatewayContext';
@@ -56,18 +56,23 @@ export async function serveMember(
  * client.
  */
 async function ask(
-  { client, tunnels }: GatewayContext,
+  { appSecrets, members, tunnels }: GatewayContext,
   question: MemberQuestion,
 ): Promise<MemberOutcome> {
-  const { settings, operation } = question;
+  const { operation } = question;
+  const { settings, problem } =
+    operation === 'web-page'
+      ? { settings: question.settings, problem: undefined }
+      : await appSecrets.settingsFor(question, question);
   const access = accessTo(settings, question);
   const usesTunnel =
     operation !== 'web-page' &&
     (access?.clientCertificate || !memberPaths[operation].isPublic);
   try {
-    return access && usesTunnel
-      ? await tunnels.ask(question, access)
-      : await askMember(client, question);
+    if (access && usesTunnel) return await tunnels.ask(question, access);
+    const answer = await members.ask(question);
+    // An unreadable Secret matters only to servers that require its token.
+    return problem && answer.status === 403 ? problem : answer;
   } catch (error) {
     return toGatewayError(error);
   }

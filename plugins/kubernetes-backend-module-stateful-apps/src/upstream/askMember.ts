@@ -66,6 +66,16 @@ export async function askMember(
   return askOnce(client, question);
 }
 
+/** The path and query that an operation requests. */
+export function requestOf({ operation, path }: MemberQuestion): {
+  path: readonly string[];
+  query?: Readonly<Record<string, string>>;
+} {
+  const { segments, query } = memberPaths[operation];
+  const isCustom = operation === 'web-page' && path;
+  return { path: isCustom ? path.slice(1).split('/') : segments, query };
+}
+
 /** Throws `unauthorized` where the API server itself rejects the credential, also a new one. */
 async function requireCredential(
   client: ApiServerClient,
@@ -95,10 +105,7 @@ async function askOnce(
   client: ApiServerClient,
   question: MemberQuestion,
 ): Promise<MemberAnswer & { isUnauthorized: boolean }> {
-  const { operation, path } = question;
-  const { segments: fixed, query } = memberPaths[operation];
-  const segments =
-    operation === 'web-page' && path ? path.slice(1).split('/') : fixed;
+  const { path: segments, query } = requestOf(question);
   const proxy = podProxyPath(question);
   return client.exchange(
     {
@@ -121,6 +128,7 @@ async function askOnce(
       if (isStatus && status !== 401) {
         const failure = failureFrom(response, body, {
           cluster: question.cluster,
+          settings: question.settings,
           use: 'probe',
         });
         if (failure.reason !== 'server-error') throw failure;

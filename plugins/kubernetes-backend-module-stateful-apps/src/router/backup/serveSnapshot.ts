@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { z } from 'zod';
 import { accessTo } from '../../clusters/accessTo';
 import { ConsulApi } from '../../upstream/consul/ConsulApi';
-import { proxiedConsul } from '../../upstream/consul/proxiedConsul';
 import { streamSnapshot } from '../../upstream/consul/streamSnapshot';
 import { requirePod } from '../../upstream/requirePod';
 import { audited } from '../audited';
@@ -87,16 +86,20 @@ export async function serveSnapshot(
 /**
  * Servers with configured access are reached through a tunnel, which verifies
  * the peer before it sends the token. All others are reached through the API
- * server's proxy, without a token.
+ * server's proxy or its port-forward fallback, without a token.
  */
 async function connect(
   context: GatewayContext,
   server: z.infer<typeof parameters>,
   signal: AbortSignal,
 ): Promise<Parameters<typeof streamSnapshot>[0]> {
-  const { client, tunnels } = context;
+  const { client, members, tunnels } = context;
   const target = await writeTarget(context, { ...server, use: 'backup' });
-  const access = accessTo(target.settings, server);
+  const { settings, problem } = await context.appSecrets.settingsFor(
+    target,
+    server,
+  );
+  const access = accessTo(settings, server);
   const within =
     (timeoutMs: number): ConsulApi =>
     (consulRequest, take) => {
@@ -107,7 +110,7 @@ async function connect(
         );
       }
       const upstream = { ...target, headTimeoutMs: timeoutMs, signal };
-      const api = proxiedConsul(client, upstream, server);
+      const api = members.consul(upstream, server);
       return api(consulRequest, async answer => {
         // The proxy addresses pods by name. If the pod still has its UID now,
         // the answer came from that pod.
@@ -116,6 +119,7 @@ async function connect(
           { ...upstream, headTimeoutMs: QUERY_TIMEOUT_MS },
           server,
         );
+        if (problem && answer.statusCode === 403) throw problem;
         return take(answer);
       });
     };

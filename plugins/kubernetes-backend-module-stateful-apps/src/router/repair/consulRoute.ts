@@ -4,6 +4,8 @@ import { ConsulAccess } from '../../clusters/ConsulAccess';
 import { TextSetting } from '../../clusters/TextSetting';
 import { UpstreamRequest } from '../../upstream/ApiServerClient';
 import { TunnelEnd } from '../../upstream/tunnel/MemberTunnels';
+import { GatewayContext } from '../GatewayContext';
+import { WriteTarget, writeTarget } from '../write/writeTarget';
 import { repairSchemas } from './repairSchemas';
 
 /** The container that a repair request addresses. */
@@ -17,6 +19,17 @@ export interface Tunnel {
   end: TunnelEnd;
   access: ConsulAccess;
   token?: TextSetting;
+}
+
+/** The cluster of a repair request. Its settings include the access that the app's own Secrets give. */
+export async function repairTarget(
+  context: GatewayContext,
+  target: Target,
+): Promise<WriteTarget> {
+  const found = await writeTarget(context, { ...target, use: 'repair' });
+  const server = { ...target, uid: target.podUid };
+  const { settings } = await context.appSecrets.settingsFor(found, server);
+  return { ...found, settings };
 }
 
 /**

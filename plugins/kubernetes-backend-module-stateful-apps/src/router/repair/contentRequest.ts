@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { GatewayContext } from '../GatewayContext';
 import { parseRequest } from '../parseRequest';
 import { requestSignal } from '../requestSignal';
-import { writeTarget } from '../write/writeTarget';
+import { repairTarget } from './consulRoute';
 import { repairSchemas } from './repairSchemas';
 
 /** 4 GiB, the default limit of a backup, at 1 MB/s. To load that much, `backend.server.requestTimeout` has to be as long. */
@@ -30,7 +30,7 @@ export function contentRequest<T extends string>(
     meta: { ...target, content },
     container: { ...target, uid: target.podUid, maxBytes: MAX_BYTES },
     upstream: async () => ({
-      ...(await writeTarget(context, { ...target, use: 'repair' })),
+      ...(await repairTarget(context, target)),
       headTimeoutMs: TIMEOUT_MS,
       signal,
     }),

@@ -11,7 +11,6 @@ import {
 } from '../../upstream/agentConfig';
 import { checkRights } from '../../upstream/consul/checkRights';
 import { ConsulApi } from '../../upstream/consul/ConsulApi';
-import { proxiedConsul } from '../../upstream/consul/proxiedConsul';
 import { readJson } from '../../upstream/consul/readJson';
 import { cutWords } from '../../upstream/cutWords';
 import { runInContainer } from '../../upstream/runInContainer';
@@ -50,7 +49,7 @@ const tokenSchema = z.object({
 
 /** Runs `read-restore-facts`: tries each part of the route that `load` takes, and changes nothing. */
 export async function readRestoreFacts(
-  { client, tunnels }: GatewayContext,
+  { client, members, tunnels }: GatewayContext,
   upstream: Upstream,
   target: Target,
   { isEmpty }: { isEmpty?: boolean },
@@ -116,7 +115,7 @@ export async function readRestoreFacts(
     ? await tunnels.run(tunnel.end, tunnel.access, tunnel.token, (api, token) =>
         check(api, direct && token),
       )
-    : await check(proxiedConsul(client, upstream, target));
+    : await check(members.consul(upstream, { ...target, uid: target.podUid }));
   if (result.exitCode !== 0 || direct) return result;
   // The empty input proves that the API server can close the CLI's stdin.
   const cli = await exec(

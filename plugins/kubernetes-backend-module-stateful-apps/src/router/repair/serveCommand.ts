@@ -8,7 +8,6 @@ import { Request, Response } from 'express';
 import { z } from 'zod';
 import { askConsul, isConsulCommand } from '../../upstream/consul/askConsul';
 import { LACKS } from '../../upstream/consul/checkRights';
-import { proxiedConsul } from '../../upstream/consul/proxiedConsul';
 import { requirePod } from '../../upstream/requirePod';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
@@ -17,8 +16,13 @@ import { GatewayContext } from '../GatewayContext';
 import { parseRequest } from '../parseRequest';
 import { requestSignal } from '../requestSignal';
 import { readJsonBody } from '../write/readJsonBody';
-import { writeTarget } from '../write/writeTarget';
-import { commandTunnel, settingOf, Target, Upstream } from './consulRoute';
+import {
+  commandTunnel,
+  repairTarget,
+  settingOf,
+  Target,
+  Upstream,
+} from './consulRoute';
 import { readRestoreFacts } from './readRestoreFacts';
 import { repairSchemas } from './repairSchemas';
 
@@ -53,7 +57,7 @@ export async function serveCommand(
   };
   const result = await audited(context, request, event, async () => {
     const upstream = {
-      ...(await writeTarget(context, { ...target, use: 'repair' })),
+      ...(await repairTarget(context, target)),
       headTimeoutMs: TIMEOUT_MS,
       signal,
     };
@@ -75,7 +79,7 @@ async function run(
   target: Target,
   command: ServerCommand,
 ): Promise<ContainerResult> {
-  const { client, tunnels } = context;
+  const { client, members, tunnels } = context;
   if (command.command === 'read-restore-facts') {
     return readRestoreFacts(context, upstream, target, command);
   }
@@ -108,7 +112,7 @@ async function run(
     case 'join-agents':
     case 'read-agents': {
       await requirePod(client, upstream, pod);
-      return askConsul(proxiedConsul(client, upstream, target), command);
+      return askConsul(members.consul(upstream, pod), command);
     }
     case 'check-rights':
       return noToken(upstream, target, command.rights);

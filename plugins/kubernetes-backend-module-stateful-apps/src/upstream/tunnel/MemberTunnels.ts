@@ -43,6 +43,8 @@ export interface TunnelEnd
 interface Way extends TunnelEnds {
   /** Left out where the server has no TLS. */
   identity?: TlsIdentity;
+  /** The connection carries no token or client certificate. */
+  isAnonymous?: boolean;
 }
 
 /**
@@ -138,13 +140,34 @@ export class MemberTunnels {
     });
   }
 
+  /**
+   * Sends what `pods/proxy` would send, without a token or client certificate.
+   * A write gets its own connection, as in `use`.
+   */
+  async forward<T>(
+    end: TunnelEnd,
+    request: ConsulRequest,
+    take: (response: IncomingMessage) => Promise<T>,
+  ): Promise<T> {
+    const isRead = (request.method ?? 'GET') === 'GET';
+    const agent = isRead ? this.#agent : new TunnelAgent();
+    try {
+      return await this.#exchange(end, { agent }, request, take);
+    } finally {
+      if (!isRead) agent.destroy();
+    }
+  }
+
   async #exchange<T>(
     end: TunnelEnd,
-    as: { access: ConsulAccess; token?: string; agent: TunnelAgent },
+    as: { agent: TunnelAgent } & (
+      | { access: ConsulAccess; token?: string }
+      | { access?: undefined; token?: undefined }
+    ),
     { method = 'GET', path, query, body }: ConsulRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
-    const way = await wayTo(end, as.access);
+    const way = as.access ? await wayTo(end, as.access) : anonymousWay(end);
     const options: TunnelRequestOptions = {
       method,
       agent: as.agent,
@@ -188,7 +211,7 @@ export class MemberTunnels {
     const { cluster, settings, namespace, pod, use = 'probe' } = question;
     const target = { cluster, settings, use };
     return this.client.connected(target, async connection => {
-      if (!way.identity) requireSafe(connection, way);
+      if (!way.identity && !way.isAnonymous) requireSafe(connection, way);
       const stream = await openPodStream(
         connection,
         { cluster, namespace, pod, port: way.port, use },
@@ -254,17 +277,34 @@ async function wayTo(question: TunnelEnd, access: ConsulAccess): Promise<Way> {
   };
 }
 
+function anonymousWay({ pod, port, scheme }: TunnelEnd): Way {
+  return {
+    pod,
+    port,
+    at: 'statefulApps.clusters[].consul',
+    serverName: pod,
+    isAnonymous: true,
+    ...(scheme === 'https' && {
+      identity: { serverName: pod, skipVerify: true },
+    }),
+  };
+}
+
 function isUnknownToken({ status, body }: MemberAnswer): boolean {
   return (
     status >= 400 && /ACL not found|token does not exist/.test(body.toString())
   );
 }
 
-function keyOf({ cluster, uid }: TunnelEnd, way: Way): string {
+/** Connections that were opened with different checks or credentials are never shared. */
+function keyOf(
+  { cluster, namespace, uid, use = 'probe' }: TunnelEnd,
+  way: Way,
+): string {
   const identity = createHash('sha256')
-    .update(JSON.stringify(way.identity ?? {}))
+    .update(JSON.stringify([way.identity, way.isAnonymous, use]))
     .digest('hex');
-  return `${cluster.name} ${uid} ${way.port} ${identity}`;
+  return `${cluster.name} ${namespace} ${uid} ${way.port} ${identity}`;
 }
 
 /** A request that has no connection yet does not heed its signal. */

@@ -8,12 +8,14 @@ export interface TlsIdentity {
   ca?: string;
   cert?: string;
   key?: string;
+  /** Accepts any certificate, as `pods/proxy` does. Never set it if a token is sent. */
+  skipVerify?: boolean;
 }
 
 /** TLS within a stream; it is there once the server has proven who it is. */
 export function secureStream(
   stream: Duplex,
-  { serverName, ...identity }: TlsIdentity,
+  { serverName, skipVerify, ...identity }: TlsIdentity,
 ): Promise<tls.TLSSocket> {
   return new Promise((resolve, reject) => {
     const socket = tls.connect({
@@ -21,7 +23,7 @@ export function secureStream(
       servername: serverName,
       ...identity,
       // Whatever NODE_TLS_REJECT_UNAUTHORIZED says.
-      rejectUnauthorized: true,
+      rejectUnauthorized: !skipVerify,
       ALPNProtocols: ['http/1.1'],
     });
     // Kept for good: what breaks later is told to whoever uses it.

@@ -2,6 +2,7 @@ import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { DetectedApp, NextStep } from '../../model';
 import { shellCommand } from '../../shell';
 import { AssessContext, IdentitySlot } from '../context';
+import { isReady } from '../identities/isReady';
 import { personStep } from './personStep';
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
@@ -62,7 +63,7 @@ export function reachStep(
     const isAllSilent = [...inputs.probes.values()].every(({ errors }) =>
       errors.some(({ message }) => FORWARD_DENIED.test(message)),
     );
-    return isAllSilent && pod?.ready
+    return isAllSilent && pod && isReady(pod)
       ? personStep(`${name} is Ready, so probably ${cause}. ${fix}`)
       : personStep(
           `Check the log of ${name}. If the server works, ${cause}. ${fix}`,
