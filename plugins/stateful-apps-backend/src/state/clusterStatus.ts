@@ -43,7 +43,10 @@ export function clusterStatus(
   const notLive = notLiveIn(watcher, namespace);
   const state = stateOf(notLive);
   if (state === 'live') return { ...about, state, notLive };
-  const mixed = namespace === undefined ? mixedStatus(watcher) : undefined;
+  if (namespace !== undefined) {
+    return { ...about, state, message: messageOf(notLive, 1), notLive };
+  }
+  const mixed = mixedStatus(watcher);
   return { ...about, state, message: messageOf(notLive), notLive, ...mixed };
 }
 
