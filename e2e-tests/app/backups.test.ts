@@ -22,8 +22,9 @@ test('a backup brings the data back after all three servers are lost', async ({
 }) => {
   const cluster = ClusterApi.create();
   const board = new AppBoard(page, 'consul');
-  const backups = page.getByRole('region', { name: 'Backups' });
+  const backups = page.getByRole('region', { name: 'Backups', exact: true });
   const manual = backups.getByRole('row', { name: /Manual/ }).first();
+  const isEmptied = board.reason('(AllLost|RecreatedEmpty)');
   const dialog = page.getByRole('dialog');
   const repair = page.getByRole('region', { name: 'Repair', exact: true });
   await open(TAB);
@@ -31,12 +32,12 @@ test('a backup brings the data back after all three servers are lost', async ({
   await cluster.putKey('course', 'consul-0', KEY, VALUE);
 
   await test.step('back up now', async () => {
-    await backups.getByRole('button', { name: 'Show backups' }).click();
+    await board.tab('Backups').click();
     await backups.getByRole('button', { name: 'Back up now' }).click();
     await expect(backups).toContainText('stored and verified', NOTICED);
     await expect(manual).toContainText('Not rehearsed');
     await expect(
-      page.getByRole('button', { name: /^Last backup .* ago$/ }),
+      page.getByRole('link', { name: /^Last backup .* ago$/ }),
     ).toBeVisible();
   });
 
@@ -55,7 +56,7 @@ test('a backup brings the data back after all three servers are lost', async ({
     await manual.getByRole('button', { name: /^Rehearse/ }).click();
     await expect(manual).toContainText('Passed', RECOVERED);
     await expectAccessible();
-    await backups.evaluate(section => section.scrollIntoView());
+    await board.root.evaluate(app => app.scrollIntoView());
     await picture('backups');
   });
 
@@ -74,9 +75,9 @@ test('a backup brings the data back after all three servers are lost', async ({
   await test.step('lose all three servers, in the dark theme', async () => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.reload();
-    await backups.getByRole('button', { name: 'Show backups' }).click();
+    await expect(manual).toBeVisible();
     await Promise.all(SERVERS.map(pod => cluster.losePod('course', pod)));
-    await expect(board.root).toContainText('All data were lost', RECOVERED);
+    await expect(isEmptied).toBeVisible(RECOVERED);
     expect(await cluster.getKey('course', 'consul-0', KEY)).toBeUndefined();
   });
 
@@ -101,8 +102,9 @@ test('a backup brings the data back after all three servers are lost', async ({
     for (const pod of SERVERS) {
       await expect.poll(() => cluster.getKey('course', pod, KEY)).toBe(VALUE);
     }
+    await board.tab('Overview').click();
     await expectHealthy(board, RECOVERED);
-    await expect(board.root).not.toContainText('All data were lost');
+    await expect(isEmptied).toHaveCount(0);
     await expect(
       repair.getByRole('button', { name: 'Undo the restore…' }),
     ).toBeVisible();

@@ -16,18 +16,24 @@ test('three Consul servers without volumes: pods, data that die with the contain
   ]);
   for (const ordinal of [0, 1, 2]) {
     await expect(board.cell('Pod', ordinal)).toContainText('Running, ready');
-    await expect(board.cell('Place', ordinal)).toContainText('node-');
-    await expect(board.cell('Volumes', ordinal)).toContainText('/consul/data');
-    await expect(board.cell('Volumes', ordinal)).toContainText(
-      'dies with the container',
-    );
+    await expect(board.cell('Node', ordinal)).toContainText('node-');
+
     await expect(board.cell('Member', ordinal)).toContainText(
       /(leader|follower), voter/,
     );
-    await expect(board.cell('Seen alive by', ordinal)).toContainText('3 of 3');
+    await board.inDetails(`consul-${ordinal}`, drawer =>
+      expect(drawer).toContainText(/Seen alive by\s*3 of 3/),
+    );
   }
+  await expect(board.row('Volumes').getByRole('cell')).toHaveText(
+    /^All 3 replicas\s*\/consul\/data: lost if the container restarts$/,
+  );
   await expect(board.row('Member').getByText('leader, voter')).toHaveCount(1);
-  await expect(board.root).toContainText(/Can lose 1 more server/i);
+  await expect(board.reason('Healthy')).toBeVisible();
+  await expect(board.root.getByRole('link', { name: /^Quorum/ })).toContainText(
+    '3 of 3 voters',
+  );
+  await expect(board.table).toBeInViewport({ ratio: 1 });
   await expect(board.root).toContainText(/as of \d+ s ago\s*· live/);
   await expectAccessible();
   await picture('tab');
@@ -37,20 +43,27 @@ test('three Consul servers with claims: each bound, of a size and a class, outli
   open,
   page,
   expectAccessible,
+  picture,
 }) => {
   await open('/catalog/default/component/consul-persistent/stateful');
   const board = new AppBoard(page, 'consul-persistent');
+  await board.tab('Volumes').click();
+  const rows = board.root
+    .getByRole('table', { name: 'Volumes' })
+    .locator('tbody tr');
+  await expect(rows).toHaveCount(3);
   for (const ordinal of [0, 1, 2]) {
-    const volumes = board.cell('Volumes', ordinal);
+    const volumes = rows.nth(ordinal);
     await expect(volumes).toContainText(
       `data-consul-persistent-${ordinal}: Bound`,
     );
     await expect(volumes).toContainText(
-      /(survives the pod|dies with the node)/,
+      /(survives pod deletion|lost if the node is lost)/,
     );
     await expect(volumes).toContainText(/\d+ ?[GM]i?B/);
   }
   await expectAccessible();
+  await picture('volumes');
 });
 
 test('two web servers: each serves a page of its own @main', async ({
@@ -64,11 +77,13 @@ test('two web servers: each serves a page of its own @main', async ({
   for (const ordinal of [0, 1]) {
     await expect(board.cell('Page', ordinal)).toContainText('HTTP 200');
     await expect(board.cell('Page', ordinal)).toContainText(
-      'differs from its siblings',
+      'differs from the other replicas',
     );
   }
   const hashOf = async (ordinal: number) =>
-    (await board.cell('Page', ordinal).innerText()).match(/sha256 \w+/)?.[0];
+    (
+      await board.inDetails(`web-${ordinal}`, drawer => drawer.innerText())
+    ).match(/sha256 \w+/)?.[0];
   expect(await hashOf(0)).toBeDefined();
   expect(await hashOf(0)).not.toBe(await hashOf(1));
   await expectAccessible();
@@ -77,7 +92,7 @@ test('two web servers: each serves a page of its own @main', async ({
 test('what a verdict rests on is one click away', async ({ open, page }) => {
   await open('/catalog/default/component/consul/stateful');
   const board = new AppBoard(page, 'consul');
-  await board.root.getByRole('button', { name: /Why do we say so/ }).click();
+  await board.root.getByRole('button', { name: /^Evidence/ }).click();
   const facts = board.root.getByRole('table').filter({ hasText: 'Object' });
   await expect(facts.getByRole('row').nth(1)).toContainText(/consul/i);
 });
@@ -92,11 +107,13 @@ test('a keyboard reaches every value, and it tells where it was read', async ({
   const source = (text: string) =>
     page.getByRole('tooltip').filter({ hasText: text });
   // Of what stands above the facts it comes last.
-  await board.root.getByRole('button', { name: 'Change consul-2' }).focus();
+  await board.root
+    .getByRole('button', { name: 'Actions for consul-2' })
+    .focus();
   await page.keyboard.press('Tab');
-  await expect(source('Pod/consul-0')).toBeVisible();
+  await expect(source('Consul/consul-0')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(source('Pod/consul-1')).toBeVisible();
+  await expect(source('Consul/consul-1')).toBeVisible();
   await page.keyboard.press('ArrowDown');
-  await expect(source('restartCount')).toBeVisible();
+  await expect(source('Pod/consul-1')).toBeVisible();
 });

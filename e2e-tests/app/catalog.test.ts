@@ -14,7 +14,7 @@ test('a guest signs in and finds the apps in the catalog @main', async ({
   await page.getByRole('link', { name: 'Stateful', exact: true }).click();
   await expect(page).toHaveURL(/\/component\/consul\/stateful$/);
   await expect(
-    page.getByRole('table', { name: 'Identities of consul' }),
+    page.getByRole('table', { name: 'Replicas of consul' }),
   ).toBeVisible();
   await expectAccessible();
 });

@@ -29,9 +29,12 @@ test('nginx with two identities comes from a form, each with a page of its own',
   await expectAccessible();
   await form.next();
 
-  await form.pick(/^Namespace/, 'course');
+  // The only namespace that exists is preselected.
+  await expect(page.getByRole('button', { name: /^Namespace/ })).toHaveText(
+    'course',
+  );
   await expect(
-    page.getByText('The volume is made where the pod is placed.'),
+    page.getByText('The volume is provisioned where the pod is scheduled.'),
   ).toBeVisible();
   await form.field('Size of each volume').fill('10Gb');
   await expect(page.getByText('did you mean `10Gi`?')).toBeVisible();
@@ -40,20 +43,22 @@ test('nginx with two identities comes from a form, each with a page of its own',
   await picture('create-place');
   await form.next();
 
-  await form.field('Written here').click();
-  await form.field('Page of identity 0').fill('<h1>Good morning</h1>');
-  await form.field('Page of identity 1').fill('<script>alert(1)</script>');
+  await form.field('Inline HTML').click();
+  await form.field('Page of replica 0').fill('<h1>Good morning</h1>');
+  await form.field('Page of replica 1').fill('<script>alert(1)</script>');
   await expectAccessible();
   await form.next();
   await expect(
-    page.getByText('The form is not complete or not valid'),
+    page.getByText('The form is incomplete or invalid'),
   ).toBeVisible();
   await page.getByRole('button', { name: 'Back' }).click();
-  await form.field('Page of identity 1').fill('<h1>Good night</h1>');
+  await form.field('Page of replica 1').fill('<h1>Good night</h1>');
   await form.next();
 
-  await expect(page.getByText('Ready to be created')).toBeVisible();
-  await expect(page.getByText('The namespace course exists.')).toBeVisible();
+  await expect(page.getByText('Ready to create')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Findings' })).toContainText(
+    /namespace course exists/i,
+  );
   await expectAccessible();
   await picture('create-preflight');
   await form.next('Review');
@@ -102,7 +107,7 @@ test('a Consul cluster comes from a form, with three servers alive @main', async
   await expectAccessible();
   await form.next();
 
-  await expect(page.getByText('Can be created, with warnings')).toBeVisible();
+  await expect(page.getByText('Ready to create, with warnings')).toBeVisible();
   await expectAccessible();
   await form.next('Review');
   await form.start();
@@ -134,12 +139,12 @@ test('a name that belongs to somebody else is refused before anything is written
   await form.pick(/^Namespace/, 'course');
   await form.next();
   await form.next();
-  await expect(page.getByText('It cannot be created like this')).toBeVisible();
+  await expect(page.getByText('The app cannot be created')).toBeVisible();
   await expect(
     page.getByRole('list', { name: 'Findings' }).getByText('refused').first(),
   ).toBeVisible();
   await form.next('Review');
   await expect(
-    page.getByText('The preflight refuses what is asked for.').first(),
+    page.getByText('A preflight check refused the request.').first(),
   ).toBeVisible();
 });

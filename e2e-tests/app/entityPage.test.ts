@@ -8,7 +8,7 @@ test('the overview has a card with the sentence and a way to the board', async (
   picture,
 }) => {
   await open('/catalog/default/component/consul');
-  const link = page.getByRole('link', { name: /Open the board/ });
+  const link = page.getByRole('link', { name: /Open the Stateful tab/ });
   await expect(link).toBeVisible();
   await expectAccessible();
   await picture('card');
@@ -29,7 +29,7 @@ test('the Kubernetes tab stands beside ours, and each links to the other', async
   await expect(page).toHaveURL(/\/component\/consul\/kubernetes/);
   await expect(page.getByText('Your Clusters')).toBeVisible();
   await page
-    .getByRole('link', { name: /tab Stateful|Stateful/ })
+    .getByRole('link', { name: /^Open the Stateful tab/ })
     .last()
     .click();
   await expect(page).toHaveURL(/\/component\/consul\/stateful/);

@@ -44,6 +44,36 @@ test('filters stand in the URL and are there again after a reload', async ({
   await expect(rows).toHaveCount(3);
 });
 
+test('columns sort the fleet, and the risk filters narrow it', async ({
+  open,
+  page,
+  expectAccessible,
+}) => {
+  await open('/stateful-apps');
+  const table = page.getByRole('table', { name: 'Stateful apps' });
+  const names = table.getByRole('rowheader');
+  const byName = table.getByRole('button', { name: 'App', exact: true });
+  await byName.press('Enter');
+  await expect(names).toHaveText(['consul', 'consul-persistent', 'web']);
+  await page.keyboard.press('Enter');
+  await expect(names).toHaveText(['web', 'consul-persistent', 'consul']);
+  await page.reload();
+  await expect(names).toHaveText(['web', 'consul-persistent', 'consul']);
+  for (const [name, parameter] of [
+    ['Data at risk', 'dataAtRisk'],
+    ['No recent backup', 'noRecentBackup'],
+  ]) {
+    const answered = page.waitForResponse(
+      new RegExp(`/apps\\?.*${parameter}=true`),
+    );
+    await page.getByRole('checkbox', { name }).click();
+    const { items } = await (await answered).json();
+    await expect(names).toHaveText(items.map(({ id }) => id.split('/')[2]));
+    await expect(page).toHaveURL(new RegExp(`${parameter}=true`));
+  }
+  await expectAccessible();
+});
+
 test('a kind can be chosen from a link', async ({ open, page }) => {
   await open('/stateful-apps?kind=web');
   const rows = page

@@ -34,10 +34,13 @@ test('a deleted pod is replaced in place, and its server comes back', async ({
   process.stdout.write(`a deleted pod shows on the page after ${took} ms\n`);
 
   await expect(board.cell('Pod', 1)).toContainText('Terminating');
-  await expect(board.cell('Pod', 1)).toContainText(
-    `replaced the pod with UID ${before.metadata.uid.slice(0, 8)}`,
-    { timeout: 60_000 },
+  await board.inDetails('consul-1', drawer =>
+    expect(drawer).toContainText(
+      `replaced the pod with UID ${before.metadata.uid.slice(0, 8)}`,
+      { timeout: 60_000 },
+    ),
   );
+  await expect(board.cell('Pod', 1)).toContainText('replaced');
   await expect(board.cell('Pod', 1)).toContainText('Running, ready', {
     timeout: 60_000,
   });

@@ -13,9 +13,9 @@ test('the logs of all identities are one, and go on while a pod is replaced', as
   await open('/catalog/default/component/consul/stateful');
   const board = new AppBoard(page, 'consul');
   const section = board.root.getByRole('region', { name: 'Logs' });
-  await section.getByRole('button', { name: 'Show the logs' }).click();
+  await board.tab('Logs').click();
   const log = section.getByRole('log');
-  const search = section.getByLabel('Only lines with');
+  const search = section.getByLabel('Filter by text');
   const first = log.getByText('==> Starting Consul agent');
   await search.fill('starting consul agent');
   for (const pod of ['consul-0', 'consul-1', 'consul-2']) {
@@ -30,12 +30,12 @@ test('the logs of all identities are one, and go on while a pod is replaced', as
   await expect(first).toHaveCount(before + 1, {
     timeout: 60_000,
   });
-  for (const note of ['ended', 'started']) {
+  for (const note of ['exited', 'started']) {
     await search.fill(note);
     await expect(log).toContainText(`container consul ${note}`);
   }
   await search.fill('');
-  await section.scrollIntoViewIfNeeded();
+  await board.root.evaluate(app => app.scrollIntoView());
   await picture('logs');
 });
 
@@ -55,7 +55,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(log).toContainText('web-1');
       await expect(log).not.toContainText('web-0');
       await expectAccessible();
-      await page.getByLabel('Only lines with').fill('no line has this');
+      await page.getByLabel('Filter by text').fill('no line has this');
       await expect(log).toHaveText('');
       await expectAccessible();
     });

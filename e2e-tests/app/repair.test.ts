@@ -38,9 +38,12 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     await Promise.all(
       ['consul-1', 'consul-2'].map(pod => cluster.losePod('course', pod)),
     );
-    await expect(board.root).toContainText('Quorum is lost', NOTICED);
+    await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
+    await expect(board.table).toBeInViewport({ ratio: 1 });
     await page.getByRole('button', { name: /^Repair: / }).click();
-    await expect(dialog.getByRole('alert')).toContainText('Not yet.');
+    await expect(dialog.getByRole('alert')).toContainText(
+      'Blocked by a precheck.',
+    );
     await expectAccessible('[role=dialog]');
     await picture('repair-not-yet');
   });
@@ -49,7 +52,7 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
   await test.step('a template waits for the plan, and has a link to it', async () => {
     await page.goto('/create/templates/default/repair-consul-cluster');
     const form = new TemplateForm(page);
-    await form.pick(/^App/, /^course\/consul on practice: Needs a person/);
+    await form.pick(/^App/, /^course\/consul on practice: Action required/);
     await expectAccessible();
     await picture('repair-template-form');
     await form.next('Review');
@@ -64,7 +67,7 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
   await test.step('its plan is carried out once somebody consents', async () => {
     await expect(dialog.getByRole('checkbox')).toBeVisible(NOTICED);
     const begin = dialog.getByRole('button', {
-      name: 'Repair the lost quorum',
+      name: 'Recover from quorum loss',
     });
     await expect(begin).toBeDisabled();
     await picture('repair-plan');
@@ -79,13 +82,18 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     await expectAccessible('[role=dialog]');
     await begin.click();
     await expect(dialog).toHaveCount(0);
-    await expect(repair).toContainText('It runs.');
+    await expect(repair).toContainText('Running.');
+    await expect(repair.getByRole('progressbar')).toHaveAttribute(
+      'aria-valuetext',
+      /^[1-9]\d* of \d+ steps done$/,
+      NOTICED,
+    );
     await picture('repair-runs');
   });
 
   await test.step('whoever comes later finds it, and sees it end well', async () => {
     await page.goto(TAB);
-    await page.getByRole('link', { name: 'Watch it' }).click();
+    await page.getByRole('link', { name: 'View progress' }).click();
     await expect(repair).toContainText(/Step \d+ of \d+/);
     // Its owners have been told by now.
     await expect(
@@ -112,9 +120,10 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     expect(bytes.subarray(0, 2)).toEqual(Buffer.from([0x1f, 0x8b]));
     expect(await page.content()).not.toContain(SECRET);
     await repair.getByRole('button', { name: 'Close' }).click();
+    await board.tab('History').click();
     await expect(
       page.getByRole('table', { name: 'Repairs' }).getByRole('row').nth(1),
-    ).toContainText('Repair the lost quorum');
+    ).toContainText('Recover from quorum loss');
   });
 
   await test.step('which the task has, too', async () => {
@@ -146,12 +155,14 @@ test('one pod is restarted from its column, by keyboard', async ({
   const before = await cluster.getPod('course', 'web-1');
   await open('/catalog/default/component/web/stateful');
   const dialog = page.getByRole('dialog');
-  await page.getByRole('button', { name: 'Change web-1' }).focus();
+  await page.getByRole('button', { name: 'Actions for web-1' }).focus();
   await page.keyboard.press('Enter');
-  const item = page.getByRole('menuitem', { name: 'Restart web-1…' });
+  const item = page.getByRole('menuitem', {
+    name: 'Delete pod web-1 to restart it…',
+  });
   await expect(item).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(dialog).toContainText('What will be done', NOTICED);
+  await expect(dialog).toContainText('Steps', NOTICED);
   await expect(dialog.getByRole('checkbox')).toHaveCount(0);
   await expectAccessible('[role=dialog]');
   await dialog.getByLabel(/^Name of the StatefulSet/).fill('web');

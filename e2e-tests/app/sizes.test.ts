@@ -43,8 +43,9 @@ test('a board of one identity, of twelve and of twenty', async ({
   });
 
   await test.step('a keyboard walks its rows and sorts them', async () => {
-    const head = (name: string) => board.table.getByRole('button', { name });
-    await head('Identity').focus();
+    const head = (name: string) =>
+      board.table.getByRole('button', { name, exact: true });
+    await head('Replica').focus();
     await page.keyboard.press('Enter');
     await expect(board.table.getByRole('rowheader').first()).toContainText(
       'web-11',

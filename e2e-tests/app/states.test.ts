@@ -39,7 +39,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await open('/catalog/default/component/stateful-apps-backstage-plugin');
       const tab = page.getByRole('link', { name: 'Stateful', exact: true });
       await expect(tab).toBeVisible();
-      await expect(page.getByText('Open the board')).toHaveCount(0);
+      await expect(page.getByText('Open the Stateful tab')).toHaveCount(0);
       await tab.click();
       await expect(page.locator('pre')).toContainText(
         'stateful-apps.io/statefulset: <namespace>/stateful-apps-backstage-plugin',

@@ -29,7 +29,7 @@ test('what happens if we lose a pod, two, three', async ({
     const lost = board.identities().nth(1);
     await expect(lost).not.toContainText('Healthy', NOTICED);
     // While its name is still held by the old address.
-    await expect(board.cell('Member', 1)).toContainText('not in raft', NOTICED);
+    await expect(board.cell('Member', 1)).toContainText('not in Raft', NOTICED);
     await expect(board.root).toContainText('Healing');
     await expectAccessible();
     await picture('lost-one');
@@ -38,19 +38,28 @@ test('what happens if we lose a pod, two, three', async ({
 
   await test.step('two: the last one has the data, and a person is needed', async () => {
     await lose('consul-1', 'consul-2');
-    await expect(board.root).toContainText('Quorum is lost', NOTICED);
-    await expect(board.root).toContainText('consul-0 has the data');
+    await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
+    await expect(board.root).toContainText(/consul-0 has .*data/);
     await expect(board.cell('Pod', 2)).toContainText('Running, ready', NOTICED);
     await expectAccessible();
     await picture('lost-two');
+    await board.tab('Raft').click();
+    await expect(
+      board.root.getByRole('table', { name: 'Raft by server' }),
+    ).toContainText('empty');
+    await expectAccessible();
+    await board.root.evaluate(app => app.scrollIntoView());
+    await picture('raft');
   });
 
   await test.step('the timeline tells what happened', async () => {
     const timeline = board.root.getByRole('region', { name: 'Timeline' });
-    await timeline.getByRole('button', { name: 'Show the timeline' }).click();
-    await expect(timeline.getByRole('table')).toContainText('Quorum is lost');
+    await board.tab('History').click();
+    await expect(timeline.getByRole('table')).toContainText(
+      /Action required.*quorum/i,
+    );
     await expectAccessible();
-    await timeline.evaluate(section => section.scrollIntoView());
+    await board.root.evaluate(app => app.scrollIntoView());
     await picture('timeline');
     // What follows is looked at from the top of the page again.
     await open(TAB);
@@ -58,7 +67,7 @@ test('what happens if we lose a pod, two, three', async ({
 
   await test.step('three: a new cluster looks well, and is empty', async () => {
     await lose('consul-0', 'consul-1', 'consul-2');
-    await expect(board.root).toContainText('All data were lost', NOTICED);
+    await expect(board.reason('(AllLost|RecreatedEmpty)')).toBeVisible(NOTICED);
     await expect(board.cell('Member', 0)).toContainText('voter', NOTICED);
     await expectAccessible();
     await picture('lost-three');

@@ -1,4 +1,4 @@
-import { Locator, Page } from '@playwright/test';
+import { expect, Locator, Page } from '@playwright/test';
 
 /** The board of one app on an entity's tab. */
 export class AppBoard {
@@ -6,13 +6,37 @@ export class AppBoard {
   readonly table: Locator;
 
   constructor(private readonly page: Page, app: string) {
-    this.table = page.getByRole('table', { name: `Identities of ${app}` });
-    this.root = page.getByRole('article').filter({ has: this.table });
+    this.table = page.getByRole('table', { name: `Replicas of ${app}` });
+    const tabs = page.getByRole('tablist', { name: `Views of ${app}` });
+    this.root = page.getByRole('article').filter({ has: tabs });
+  }
+
+  /** A sub-tab, by the start of its name. */
+  tab(name: string): Locator {
+    return this.root.getByRole('tab', { name: new RegExp(`^${name}`) });
+  }
+
+  /** The link from the status to the manual. It exists while the status has this reason code. */
+  reason(code: string): Locator {
+    return this.root.getByRole('link', { name: new RegExp(`^${code}:`) });
+  }
+
+  /** Opens the drawer of a replica for the duration of a check. */
+  async inDetails<T>(
+    pod: string,
+    check: (drawer: Locator) => Promise<T>,
+  ): Promise<T> {
+    await this.root.getByRole('button', { name: `Details of ${pod}` }).click();
+    const drawer = this.page.getByRole('dialog', { name: pod });
+    await expect(drawer).toBeVisible();
+    const result = await check(drawer);
+    await drawer.getByRole('button', { name: 'Close' }).click();
+    return result;
   }
 
   /** The heads of the identities' columns, in their order. */
   identities(): Locator {
-    return this.table.locator('thead th').filter({ hasNotText: 'Identity' });
+    return this.table.locator('thead th').filter({ hasNotText: 'Replica' });
   }
 
   /** One row, by its head. */

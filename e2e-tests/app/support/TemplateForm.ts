@@ -20,8 +20,8 @@ export class TemplateForm {
   async nameApp(name: string): Promise<void> {
     await this.field(/^Name/).fill(name);
     await this.field(/^Description/).fill('Made by a template');
-    await this.field(/^Owner/).click();
-    await this.page.getByRole('option', { name: /guests/ }).click();
+    // The guest's only group is preselected.
+    await expect(this.field(/^Owner/)).toHaveValue(/guests/);
   }
 
   /** The page that follows, once it is shown. */

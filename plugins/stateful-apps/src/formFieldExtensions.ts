@@ -21,6 +21,13 @@ export const formFieldExtensions = [
     },
   }),
   FormFieldBlueprint.make({
+    name: 'owner-picker',
+    params: {
+      field: () =>
+        import('./features/owner/ownerField').then(module => module.ownerField),
+    },
+  }),
+  FormFieldBlueprint.make({
     name: 'storage-class-picker',
     params: {
       field: () =>

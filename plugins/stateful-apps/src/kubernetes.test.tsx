@@ -41,7 +41,7 @@ describe('the module of the Kubernetes plugin', () => {
     });
     expect(
       await screen.findByRole('link', {
-        name: 'Identities, volumes and members: the tab Stateful',
+        name: 'Open the Stateful tab: replicas, volumes and members',
       }),
     ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
     expect(

@@ -59,17 +59,43 @@ describe('the plugin for the old frontend system', () => {
   it('has the tab', async () => {
     await show(<EntityStatefulContent />);
     expect(
-      await screen.findByRole('table', { name: 'Identities of consul' }),
+      await screen.findByRole('table', { name: 'Replicas of consul' }),
+    ).toBeInTheDocument();
+  });
+
+  it('opens the sub-tab that the URL names, and links to the others', async () => {
+    await show(
+      <StatefulAppsPage />,
+      consulEntity,
+      '/practice/course/consul?tab=volumes',
+    );
+    expect(
+      await screen.findByRole('table', { name: 'Volumes' }),
+    ).toBeInTheDocument();
+    expect(screen.getByRole('tab', { name: 'Raft' })).toHaveAttribute(
+      'href',
+      '/practice/course/consul?tab=raft',
+    );
+  });
+
+  it('opens the plan that the URL names', async () => {
+    await show(
+      <EntityStatefulContent />,
+      consulEntity,
+      '/?repair=restart-pod&ordinal=1',
+    );
+    expect(
+      await screen.findByRole('dialog', { name: /consul-1/ }),
     ).toBeInTheDocument();
   });
 
   it('has the card', async () => {
     await show(<EntityStatefulCard />);
     expect(
-      await screen.findByRole('link', { name: 'Open the board' }),
+      await screen.findByRole('link', { name: 'Open the Stateful tab' }),
     ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
     expect(
-      await screen.findByText('Can lose 1 more server.'),
+      await screen.findByText('Tolerates 1 server failure.'),
     ).toBeInTheDocument();
   });
 
@@ -77,7 +103,7 @@ describe('the plugin for the old frontend system', () => {
     await show(<StatefulTabLink />);
     expect(
       await screen.findByRole('link', {
-        name: 'Identities, volumes and members: the tab Stateful',
+        name: 'Open the Stateful tab: replicas, volumes and members',
       }),
     ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
   });
@@ -92,14 +118,14 @@ describe('the plugin for the old frontend system', () => {
   it('has a page for each app', async () => {
     await show(<StatefulAppsPage />, consulEntity, '/practice/course/consul');
     expect(
-      await screen.findByRole('table', { name: 'Identities of consul' }),
+      await screen.findByRole('table', { name: 'Replicas of consul' }),
     ).toBeInTheDocument();
   });
 
   it('gives the line to add on the tab of an entity that names nothing', async () => {
     await show(<EntityStatefulContent />, entity());
     expect(
-      await screen.findByText('consul names no StatefulSet'),
+      await screen.findByText('consul is not linked to a StatefulSet'),
     ).toBeInTheDocument();
   });
 

@@ -161,7 +161,7 @@ export const backupsMessages = {
     source: 'Backup of {{app}}, taken {{time}} ({{trigger}}).',
     foreign:
       'I confirm that this backup of an app with another owner belongs in this cluster',
-    missingForeign: 'that you confirm the backup’s origin',
+    missingForeign: 'your confirmation of the backup’s origin',
     noSafety:
       'No safety backup will be taken, so you cannot undo this restore.',
     undo: 'Undo the restore',

@@ -2,7 +2,7 @@
 export const diagnosisMessages = {
   next: 'Next:',
   left: 'about {{age}} left',
-  overdue: 'takes longer than usual, {{age}} so far',
+  overdue: 'taking longer than usual, {{age}} so far',
   lasting: 'for {{age}}',
   copyCommand: 'Copy the command',
 } as const;

@@ -1,18 +1,19 @@
 /** The English text of where the pods and volumes of one app are. */
 export const placesMessages = {
-  title: 'Places',
-  description: 'Where the pods are, and which nodes their volumes are tied to.',
+  title: 'Placement',
+  description:
+    'The nodes that run the pods, and the nodes that their volumes are pinned to.',
   zone: 'Zone',
   node: 'Node',
-  identities: 'Identities',
+  identities: 'Replicas',
   nodeNotReady: 'not ready',
-  nodeUnknown: 'does not report',
+  nodeUnknown: 'unreachable',
   pod: 'pod',
   volume: 'volume',
   verdict: {
-    kept: 'Kept apart',
-    'by-chance': 'Apart by chance',
-    shared: 'Not apart',
+    kept: 'Spread enforced',
+    'by-chance': 'Spread not enforced',
+    shared: 'Pods share a node',
   },
-  notPlaced: 'On no node: {{names}}.',
+  notPlaced: 'Not scheduled: {{names}}.',
 } as const;

@@ -1,3 +1,4 @@
+import { annotationErrorMessages } from './features/entity/messages';
 import { adviceMessages } from './messages.advice';
 import { backupsMessages } from './messages.backups';
 import { boardMessages } from './messages.board';
@@ -10,6 +11,12 @@ import { serverViewsMessages } from './messages.serverViews';
 import { placesMessages } from './messages.places';
 import { whatIfMessages } from './messages.whatIf';
 import { timelineMessages } from './messages.timeline';
+import { appMessages } from './features/app/messages';
+import { overviewMessages } from './features/board/messages';
+import { historyMessages } from './features/history/messages';
+import { trendsMessages } from './features/trends/messages';
+import { manualMessages } from './features/manual/messages';
+import { volumesMessages } from './features/volumes/messages';
 
 /** The English text of the plugin, by the place where it stands. */
 export const messages = {
@@ -17,14 +24,14 @@ export const messages = {
   tab: { title: 'Stateful' },
   card: {
     title: 'Stateful apps',
-    openTab: 'Open the board',
+    openTab: 'Open the Stateful tab',
     ready: '{{ready}} of {{replicas}} ready',
   },
   state: {
     healthy: 'Healthy',
     healing: 'Healing',
     unknown: 'Unknown',
-    needsPerson: 'Needs a person',
+    needsPerson: 'Action required',
   },
   kind: { consul: 'Consul', web: 'Web', other: 'Other' },
   age: {
@@ -36,68 +43,73 @@ export const messages = {
   },
   live: {
     live: 'live',
-    polling: 'asked every 5 s',
+    polling: 'polling every 5 s',
     pollingWhy:
-      'Changes are asked for, because the event stream does not get through. A proxy that buffers answers is the usual reason.',
+      'The event stream is not getting through, so the page polls. The usual cause is a proxy that buffers responses.',
     queuedWhy:
-      'Browsers open few connections at once, and others on this page hold them. Fold one of those, and this one is live again.',
+      'Other live views on this page use up the browser’s connections. Collapse one of them to make this view live.',
     asOf: 'as of {{age}} ago',
-    old: 'data of {{age}} ago, nothing newer from the cluster',
+    old: 'data from {{age}} ago, no newer data from the cluster',
     stale: 'last seen {{age}} ago, reconnecting',
     reconnecting: 'last seen {{age}} ago, reconnecting: {{message}}',
     paused: 'paused while the page is hidden',
-    gone: 'no longer there',
+    gone: 'no longer exists',
   },
   failed: {
     title: 'The stateful apps could not be loaded',
     unreachable:
-      'The backend did not answer. Check that it runs and that the plugin @stateful-apps/backstage-plugin-backend is installed.',
+      'The backend did not respond. Check that it is running and that @stateful-apps/backstage-plugin-backend is installed.',
     serverError:
-      'The backend answered, but could not do it. Its log says why; search there for "stateful-apps".',
+      'The backend returned an error. Search its log for "stateful-apps".',
     notInstalled:
-      'The backend does not know the plugin. Add @stateful-apps/backstage-plugin-backend to it.',
+      'The backend plugin is not installed. Add @stateful-apps/backstage-plugin-backend to the backend.',
     badRequest:
-      'The backend does not accept what was asked, for the reason below. Check the filters in the address.',
-    signedOut: 'Your session has ended. Sign in again.',
-    retrying: 'It is tried again by itself.',
+      'The backend rejected the request for the reason below. Check the filters in the URL.',
+    signedOut: 'Your session has expired. Sign in again.',
+    retrying: 'Retrying automatically.',
     retry: 'Try again',
-    details: 'What the backend said',
+    details: 'Backend response',
   },
   notAllowed: {
-    title: 'You may not see these stateful apps',
+    title: 'You do not have permission to see these stateful apps',
     description:
-      'It needs the permission {{permission}}. Ask whoever looks after this portal, or have the StatefulSet point back at an entity that you own.',
+      'This requires the permission {{permission}}. Ask your Backstage administrator, or link the StatefulSet to an entity that you own.',
   },
   notFound: {
     title: 'No StatefulSet found for {{entity}}',
     description:
-      'The annotations below were looked up in every cluster that can be read. Check the names, that the set runs in one of these clusters, and that you may see it (permission {{permission}}).',
-    pods: 'Pods that no StatefulSet makes have no identity, and are not shown.',
-    nginx: 'Make nginx a StatefulSet of two, each with pages of its own',
+      'The annotations below match nothing in any readable cluster. Check the names, that the StatefulSet runs in one of these clusters, and that you have the permission {{permission}}.',
+    pods: 'Pods that do not belong to a StatefulSet are not shown.',
+    nginx: 'Create an nginx StatefulSet with two replicas and a page for each',
     annotations: 'Annotations of the entity',
-    clusters: 'Clusters that were asked',
+    clusters: 'Clusters searched',
     noClusters: 'none: no cluster is configured or readable',
-    problems: 'What keeps the list from being whole',
-    fleet: 'All stateful apps that you may see',
+    problems: 'Why the list may be incomplete',
+    fleet: 'All stateful apps that you can see',
     create: 'Create one from a template',
   },
   notAnnotated: {
-    title: '{{entity}} names no StatefulSet',
+    title: '{{entity}} is not linked to a StatefulSet',
     description:
-      'If it runs as one, add this annotation to its catalog-info.yaml, with the namespace and the name of the StatefulSet. With several clusters, put the name of the right one before: cluster/namespace/name.',
+      'Add this annotation to the entity’s catalog-info.yaml, with the namespace and name of the StatefulSet. If you have several clusters, use cluster/namespace/name.',
     copy: 'Copy the annotation',
   },
   gone: {
-    title: '{{app}} is no longer there',
-    neverSeen: '{{app}} is not there',
-    description: 'The board below is the last that was seen of it.',
+    title: '{{app}} no longer exists',
+    neverSeen: '{{app}} was not found',
+    description: 'The page shows its last known state.',
   },
-  copy: { done: 'Copied', failed: 'The browser refuses to copy: {{text}}' },
+  copy: { done: 'Copied', failed: 'The browser blocked copying: {{text}}' },
   apps: {
     heading_one: '{{count}} stateful app',
     heading_other: '{{count}} stateful apps',
   },
   advice: adviceMessages,
+  app: appMessages,
+  manual: manualMessages,
+  overview: overviewMessages,
+  volumes: volumesMessages,
+  annotationError: annotationErrorMessages,
   backups: backupsMessages,
   board: boardMessages,
   create: createMessages,
@@ -109,4 +121,6 @@ export const messages = {
   places: placesMessages,
   whatIf: whatIfMessages,
   timeline: timelineMessages,
+  history: historyMessages,
+  trends: trendsMessages,
 } as const;

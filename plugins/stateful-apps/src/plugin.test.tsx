@@ -52,7 +52,7 @@ describe('the plugin', () => {
       config: { backend: { baseUrl: 'http://localhost:7007' } },
     });
     expect(
-      await screen.findByRole('table', { name: 'Identities of single' }),
+      await screen.findByRole('table', { name: 'Replicas of single' }),
     ).toBeInTheDocument();
     expect(
       screen.getByRole('link', { name: 'All stateful apps' }),
@@ -97,13 +97,14 @@ describe('the plugin', () => {
       await screen.findByRole('link', { name: 'Create one from a template' }),
     ).toHaveAttribute('href', '/templates');
     expect(
-      await screen.findByRole('link', { name: /^Make nginx a StatefulSet/ }),
+      await screen.findByRole('link', { name: /^Create an nginx StatefulSet/ }),
     ).toHaveAttribute('href', '/templates/default/nginx-with-identities');
   });
 
   it.each([
     ['cluster-namespace-picker', 'ClusterNamespacePicker'],
     ['stateful-app-picker', 'StatefulAppPicker'],
+    ['owner-picker', 'StatefulAppOwnerPicker'],
     ['storage-class-picker', 'StorageClassPicker'],
     ['identity-pages-picker', 'IdentityPagesPicker'],
     ['preflight-review', 'PreflightReview'],

@@ -37,7 +37,11 @@ export function AppAccordion(props: {
         <AppLine summary={summary} />
       </AccordionSummary>
       <AccordionDetails className={classes.details}>
-        <AppBoard app={parseAppId(summary.id)} entityRef={entityRef} />
+        <AppBoard
+          app={parseAppId(summary.id)}
+          entityRef={entityRef}
+          isOneOfSeveral
+        />
       </AccordionDetails>
     </Accordion>
   );

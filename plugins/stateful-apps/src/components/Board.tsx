@@ -1,5 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { lazy, Suspense, useCallback, useState } from 'react';
+import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
+import { overviewModel } from '../features/board/overviewModel';
+import { useText } from '../hooks/useText';
 import { BoardModel, IdentityModel } from '../viewModel/boardModel';
 import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
@@ -22,6 +24,8 @@ export function Board(props: {
   onLogs: (pod: string) => void;
 }) {
   const { app, board, onLogs } = props;
+  const t = useText();
+  const overview = useMemo(() => overviewModel(board, t), [board, t]);
   const [inspected, setInspected] = useState<{
     ordinal: number;
     inspection: Inspected;
@@ -42,7 +46,7 @@ export function Board(props: {
     <>
       <Oriented
         caption={props.caption}
-        board={board}
+        board={overview}
         asOf={props.asOf}
         onInspect={onInspect}
       />
@@ -51,6 +55,8 @@ export function Board(props: {
           <Inspector
             app={app}
             identity={identity}
+            aspects={board.aspects}
+            asOf={props.asOf}
             inspection={inspected.inspection}
             onChange={inspection => setInspected({ ...inspected, inspection })}
             onClose={() => setInspected(undefined)}

@@ -1,8 +1,10 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
+import { InlineFacts } from '../features/board/InlineFacts';
+import { OverviewModel } from '../features/board/overviewModel';
 import { useText } from '../hooks/useText';
-import { BoardModel, IdentityModel } from '../viewModel/boardModel';
-import { FactList } from './FactList';
+import { IdentityModel } from '../viewModel/boardModel';
+
 import { IdentityHead } from './IdentityHead';
 import { Inspection, InspectButtons } from './InspectButtons';
 import { useFactNavigation } from './useFactNavigation';
@@ -17,22 +19,23 @@ const useStyles = makeStyles(
       borderCollapse: 'separate',
       borderSpacing: 0,
       '& th, & td': {
-        padding: theme.spacing(1.25, 1.5),
+        padding: theme.spacing(0.75, 1.5),
         textAlign: 'left',
         verticalAlign: 'top',
         borderTop: `1px solid ${theme.palette.divider}`,
         borderLeft: `1px solid ${theme.palette.divider}`,
       },
-      '& th:first-child': { borderLeft: 0 },
+      '& th:first-child': { borderLeft: 0, paddingLeft: theme.spacing(2) },
       '& thead th': { borderTop: 0 },
     },
     label: {
-      width: 112,
+      width: 84,
+      lineHeight: '20px',
       fontSize: '0.8125rem',
       fontWeight: 600,
       color: toneColor('quiet', theme),
     },
-    identity: { width: 220 },
+    identity: { width: 180 },
     absent: {
       'th&, td&': { borderLeftStyle: 'dashed', borderTopStyle: 'dashed' },
       backgroundImage: `repeating-linear-gradient(135deg, ${theme.palette.action.hover} 0 1px, transparent 1px 9px)`,
@@ -44,7 +47,7 @@ const useStyles = makeStyles(
 /** The board with one column for each identity. */
 export function ColumnBoard(props: {
   caption: string;
-  board: BoardModel;
+  board: OverviewModel;
   asOf: string;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
@@ -81,13 +84,31 @@ export function ColumnBoard(props: {
               </th>
               {board.identities.map(identity => (
                 <td key={identity.ordinal} className={columnOf(identity)}>
-                  <FactList facts={identity.cells[aspect]} asOf={asOf} />
+                  <InlineFacts facts={identity.cells[aspect]} asOf={asOf} />
                 </td>
               ))}
             </tr>
           ))}
+          {board.shared.map(({ aspect, label, facts }) => (
+            <tr key={aspect}>
+              <th scope="row" className={classes.label}>
+                {label}
+              </th>
+              <td colSpan={board.identities.length}>
+                <InlineFacts
+                  lead={t('overview.all', {
+                    total: String(board.identities.length),
+                  })}
+                  facts={facts}
+                  asOf={asOf}
+                />
+              </td>
+            </tr>
+          ))}
           <tr>
+            {' '}
             <th scope="row" className={classes.label}>
+              {' '}
               {t('board.inside')}
             </th>
             {board.identities.map(identity => (

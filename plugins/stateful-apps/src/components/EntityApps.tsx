@@ -4,7 +4,7 @@ import {
   AppListView,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import { keepPlaces } from '../hooks/keepPlaces';
 import { useText } from '../hooks/useText';
 import { AppAccordion } from './AppAccordion';
@@ -12,6 +12,7 @@ import { AppBoard } from './AppBoard';
 
 const useStyles = makeStyles(
   theme => ({
+    head: { display: 'flex', justifyContent: 'space-between' },
     heading: {
       marginBottom: theme.spacing(1),
       fontSize: '1rem',
@@ -22,8 +23,12 @@ const useStyles = makeStyles(
 );
 
 /** The apps of an entity: one board, or a list that begins with the worst, unfolded, and keeps its order. */
-export function EntityApps(props: { list: AppListView; entityRef: string }) {
-  const { list, entityRef } = props;
+export function EntityApps(props: {
+  list: AppListView;
+  entityRef: string;
+  links?: ReactNode;
+}) {
+  const { list, entityRef, links } = props;
   const classes = useStyles();
   const t = useText();
   const [{ items, of }, setShown] = useState({ items: list.items, of: list });
@@ -31,13 +36,22 @@ export function EntityApps(props: { list: AppListView; entityRef: string }) {
     setShown({ items: keepPlaces(list.items, items), of: list });
   }
   if (items.length === 1) {
-    return <AppBoard app={parseAppId(items[0].id)} entityRef={entityRef} />;
+    return (
+      <AppBoard
+        app={parseAppId(items[0].id)}
+        entityRef={entityRef}
+        links={links}
+      />
+    );
   }
   return (
     <>
-      <Typography component="h2" className={classes.heading}>
-        {t('apps.heading', { count: items.length })}
-      </Typography>
+      <div className={classes.head}>
+        <Typography component="h2" className={classes.heading}>
+          {t('apps.heading', { count: items.length })}
+        </Typography>
+        {links}
+      </div>
       {items.map((summary, index) => (
         <AppAccordion
           key={summary.id}

@@ -11,6 +11,7 @@ import { NOW } from '../__testUtils__/now';
 import { renderWithBackend } from '../__testUtils__/renderWithBackend';
 import { consulQuorumLost, webPartial } from '../__testUtils__/scenes';
 import { EntityStateful } from './EntityStateful';
+import { detailsOf, openTab } from '../__testUtils__/subTabs';
 
 describe('EntityStateful', () => {
   const server = setupServer();
@@ -27,7 +28,7 @@ describe('EntityStateful', () => {
     return { backend, container };
   }
 
-  const board = () => screen.findByRole('table', { name: /Identities of/ });
+  const board = () => screen.findByRole('table', { name: /Replicas of/ });
 
   function row(name: string) {
     return screen.getByRole('row', { name: new RegExp(`^${name}`) });
@@ -49,7 +50,7 @@ describe('EntityStateful', () => {
         .getAllByRole('columnheader')
         .map(({ textContent }) => textContent),
     ).toEqual([
-      'Identity',
+      'Replica',
       'consul-0Healthy',
       'consul-1Healthy',
       'consul-2Healthy',
@@ -57,14 +58,18 @@ describe('EntityStateful', () => {
     const cells = within(row('Member')).getAllByRole('cell');
     expect(cells[0]).toHaveTextContent('leader, voter');
     expect(cells[1]).toHaveTextContent('follower, voter');
-    expect(cells[1]).toHaveTextContent('index 812 · term 9');
+
     expect(row('Pod')).toHaveTextContent('Running, ready');
-    expect(row('Place')).toHaveTextContent('node-2');
-    expect(row('Name')).toHaveTextContent('consul-1.consul.course.svc');
-    expect(row('Volumes')).toHaveTextContent('survives the pod');
-    expect(row('Volumes')).toHaveTextContent('310 MiB of 1 GiB used');
-    expect(row('Seen alive by')).toHaveTextContent('3 of 3');
+    expect(row('Node')).toHaveTextContent('node-2');
+    expect(row('Volumes')).toHaveTextContent('survives pod deletion');
     expect(screen.getByText('Can lose 1 more server.')).toBeInTheDocument();
+    await expectNoViolations(container);
+    const details = await detailsOf('consul-1');
+    expect(details).toContain('index 812 · term 9');
+    expect(details).toContain('consul-1.consul.course.svc');
+    expect(details).toContain('310 MiB of 1 GiB used');
+    expect(details).toContain('Seen alive by3 of 3');
+    await openTab('Config');
     const settings = screen.getByRole('table', { name: 'Settings' });
     within(settings).getByRole('row', {
       name: 'data-dir /consul/data arguments',
@@ -76,15 +81,14 @@ describe('EntityStateful', () => {
     const { container } = show([consulQuorumLost()]);
     await board();
     expect(screen.getAllByText(/Quorum lost/)[0]).toBeInTheDocument();
-    expect(row('Volumes')).toHaveTextContent('dies with the container');
+    expect(row('Volumes')).toHaveTextContent('lost if the container restarts');
+    await openTab('Raft');
     const others = screen.getByRole('table', { name: 'Other members' });
     expect(
       within(others).getByRole('row', { name: /consul-old/ }),
     ).toHaveTextContent('failed');
 
-    await userEvent.click(
-      screen.getByRole('button', { name: 'Why do we say so? 4 facts' }),
-    );
+    await userEvent.click(screen.getByRole('button', { name: 'Evidence (4)' }));
     expect(
       screen.getByRole('cell', { name: 'GET /v1/status/leader' }),
     ).toBeInTheDocument();
@@ -95,13 +99,12 @@ describe('EntityStateful', () => {
     const { container } = show([webPartial()]);
     await board();
     expect(
-      screen.getByText(
-        'persistentvolumes unknown: may not list persistentvolumes (missing verb list)',
-      ),
+      screen.getByText('Permission denied: cannot list persistentvolumes'),
     ).toBeInTheDocument();
-    expect(row('Page')).toHaveTextContent('differs from its siblings');
+    expect(row('Page')).toHaveTextContent('differs from the other replicas');
+    await openTab('Volumes');
     expect(
-      screen.getByRole('table', { name: 'Claims left over' }),
+      screen.getByRole('table', { name: 'Leftover PVCs' }),
     ).toHaveTextContent('data-web-2');
     await expectNoViolations(container);
   });
@@ -121,12 +124,12 @@ describe('EntityStateful', () => {
     show([view]);
     await board();
     expect(
-      screen.getByText('Not everything has been read yet'),
+      screen.getByText('Some resources are still loading'),
     ).toBeInTheDocument();
     expect(
       screen.getByText('persistentvolumeclaims still loading'),
     ).toBeInTheDocument();
-    expect(screen.getByText('Unknown.')).toBeInTheDocument();
+    expect(screen.getByText('Unknown')).toBeInTheDocument();
     expect(screen.queryByRole('alert')).not.toBeInTheDocument();
   });
 
@@ -211,7 +214,7 @@ describe('EntityStateful', () => {
       backend.send({ type: 'gone', revision: 2, reason: 'It was deleted.' }),
     );
     expect(
-      await screen.findByText('consul is no longer there'),
+      await screen.findByText('consul no longer exists'),
     ).toBeInTheDocument();
     expect(await board()).toBeInTheDocument();
     await expectNoViolations(container);
@@ -238,12 +241,12 @@ describe('EntityStateful', () => {
         .map(({ textContent }) => /store-\d+/.exec(textContent ?? '')?.[0]);
     expect(names().slice(0, 2)).toEqual(['store-0', 'store-1']);
     expect(names().length).toBeLessThan(20);
-    expect(screen.getByText(/^50 identities\. Scroll/)).toBeInTheDocument();
+    expect(screen.getByText(/^50 replicas\. Scroll/)).toBeInTheDocument();
 
-    await userEvent.click(screen.getByRole('button', { name: 'State' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Status' }));
     expect(names().slice(0, 2)).toEqual(['store-12', 'store-0']);
-    await userEvent.click(screen.getByRole('button', { name: 'Identity' }));
-    await userEvent.click(screen.getByRole('button', { name: 'Identity' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Replica' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Replica' }));
     expect(names()[0]).toBe('store-49');
     await expectNoViolations(container);
     jest.restoreAllMocks();
@@ -259,17 +262,19 @@ describe('EntityStateful', () => {
   });
 
   it('is one stop of the Tab key, with the arrow keys between its values', async () => {
-    show([consulView(3)]);
+    const view = consulView(3);
+    view.identities[1].pod!.restarts = 2;
+    show([view]);
     const table = await board();
     expect(table.querySelectorAll('[tabindex="0"][data-fact]')).toHaveLength(1);
     while (!document.activeElement?.hasAttribute('data-fact')) {
       await userEvent.tab();
     }
-    expect(document.activeElement).toHaveTextContent('Running, ready');
-    await userEvent.keyboard('{ArrowRight}{ArrowDown}');
+    expect(document.activeElement).toHaveTextContent('leader, voter');
+    await userEvent.keyboard('{ArrowRight}{ArrowDown}{ArrowDown}');
     const [, second] = within(row('Pod')).getAllByRole('cell');
     expect(second).toContainElement(document.activeElement as HTMLElement);
-    expect(document.activeElement).toHaveTextContent('0 restarts');
+    expect(document.activeElement).toHaveTextContent('2 restarts');
     await userEvent.keyboard('{ArrowDown}');
     expect(document.activeElement).toHaveTextContent('node-2');
     await userEvent.keyboard('{ArrowUp}{ArrowLeft}');
@@ -284,7 +289,7 @@ describe('EntityStateful', () => {
     expect(
       await screen.findByRole('heading', { name: /2 stateful apps/ }),
     ).toBeInTheDocument();
-    expect(await board()).toHaveAccessibleName('Identities of consul');
+    expect(await board()).toHaveAccessibleName('Replicas of consul');
     expect(screen.getByRole('button', { name: /^consul / })).toHaveAttribute(
       'aria-expanded',
       'true',
@@ -303,14 +308,14 @@ describe('EntityStateful', () => {
       path: '/?app=practice%2Fcourse%2Fstore',
     });
     expect(
-      await screen.findByRole('table', { name: 'Identities of store' }),
+      await screen.findByRole('table', { name: 'Replicas of store' }),
     ).toBeInTheDocument();
   });
 
   it('gives the line to add to an entity that names nothing', async () => {
     const { container } = show([], {}, entity());
     expect(
-      await screen.findByText('consul names no StatefulSet'),
+      await screen.findByText('consul is not linked to a StatefulSet'),
     ).toBeInTheDocument();
     expect(
       await screen.findByText(/stateful-apps\.io\/statefulset/),
@@ -378,7 +383,7 @@ describe('EntityStateful', () => {
       },
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(
-      /could not be loaded.*Its log says why.*the database is locked/,
+      /could not be loaded.*Search its log.*the database is locked/,
     );
     await expectNoViolations(container);
   });

@@ -1,5 +1,7 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { useEntity } from '@backstage/plugin-catalog-react';
+import Box from '@material-ui/core/Box';
+import { OpenManual } from '../features/manual/ReasonLink';
 import { useEntityApps } from '../hooks/useEntityApps';
 import { isStatefulAppsAvailable } from '../isStatefulAppsAvailable';
 import { EntityApps } from './EntityApps';
@@ -15,8 +17,8 @@ export function EntityStateful() {
   const { entity } = useEntity();
   return isStatefulAppsAvailable(entity) ? (
     <>
-      <KubernetesTabLink entity={entity} />
       <AnnotatedEntity entity={entity} />
+      <OpenManual />
     </>
   ) : (
     <NotAnnotated entity={entity} />
@@ -27,18 +29,38 @@ function AnnotatedEntity(props: { entity: Entity }) {
   const { entity } = props;
   const state = useEntityApps(entity);
   if (state.status === 'connecting') return <BoardSkeleton />;
-  if (state.status === 'failed') return <Failed error={state.error} />;
-  if (!state.data?.items.length) {
-    return state.data ? (
-      <NotFound entity={entity} list={state.data} />
-    ) : (
-      <BoardSkeleton />
+  const link = <KubernetesTabLink entity={entity} />;
+  const above = (
+    <Box mb={1} textAlign="right">
+      {link}
+    </Box>
+  );
+  if (state.status === 'failed') {
+    return (
+      <>
+        {above}
+        <Failed error={state.error} />
+      </>
+    );
+  }
+  if (!state.data) return <BoardSkeleton />;
+  if (state.data.items.length === 0) {
+    return (
+      <>
+        {above}
+        <NotFound entity={entity} list={state.data} />
+      </>
     );
   }
   return (
     <>
+      {' '}
       <ListProblems problems={state.data.problems} />
-      <EntityApps list={state.data} entityRef={stringifyEntityRef(entity)} />
+      <EntityApps
+        list={state.data}
+        entityRef={stringifyEntityRef(entity)}
+        links={link}
+      />
     </>
   );
 }

@@ -8,15 +8,35 @@ import { NextStep } from './NextStep';
 import { ToneIcon } from './ToneIcon';
 import { toneColor, useToneStyles } from './useToneStyles';
 import { WhyTable } from './WhyTable';
+import { GuideLinks } from '../features/manual/GuideLinks';
+import { ReasonLink } from '../features/manual/ReasonLink';
 
 const useStyles = makeStyles(
   theme => ({
     root: {
       display: 'flex',
-      gap: theme.spacing(1.5),
-      padding: theme.spacing(1.5, 2),
+      flexWrap: 'wrap',
+      overflow: 'hidden',
       borderBottom: `1px solid ${theme.palette.divider}`,
       boxShadow: 'inset 4px 0 0 currentColor',
+    },
+    main: {
+      flex: '999 1 520px',
+      display: 'flex',
+      gap: theme.spacing(1.5),
+      minWidth: 0,
+      padding: theme.spacing(1.5, 2, 1),
+    },
+    aside: {
+      flex: '1 1 400px',
+      minWidth: 0,
+      // The divider is on the left, or on top if the row wraps. The root clips the other one.
+      boxShadow: `-1px -1px 0 ${theme.palette.divider}`,
+    },
+    evidence: {
+      flex: '1 1 100%',
+      minWidth: 0,
+      padding: theme.spacing(0, 2, 1),
     },
     loud: {
       backgroundColor:
@@ -29,20 +49,20 @@ const useStyles = makeStyles(
     top: {
       display: 'flex',
       flexWrap: 'wrap',
-      alignItems: 'flex-start',
-      gap: theme.spacing(0, 2),
+      alignItems: 'center',
+      gap: theme.spacing(0, 1.5),
+      minHeight: 28,
     },
-    status: { flex: '1 1 320px', minWidth: 0 },
     sentence: {
       margin: 0,
-      fontSize: '1.0625rem',
-      lineHeight: 1.5,
+      fontSize: '0.9375rem',
+      lineHeight: 1.45,
       overflowWrap: 'anywhere',
     },
-    word: { fontWeight: 700 },
+    word: { fontSize: '1.125rem', fontWeight: 700 },
     quorum: {
       margin: 0,
-      fontSize: '0.9375rem',
+      fontSize: '0.875rem',
       color: toneColor('quiet', theme),
     },
     why: { marginLeft: -5, textTransform: 'none', fontWeight: 400 },
@@ -53,6 +73,8 @@ const useStyles = makeStyles(
 /** The one sentence on the whole app; what it rests on unfolds below. */
 export function Headline(props: {
   headline: HeadlineModel;
+  /** The reason code of the status. */
+  reason: string;
   /** What can be done about it. */
   children?: ReactNode;
   /** Shown beside the status message, outside its live region. */
@@ -69,37 +91,44 @@ export function Headline(props: {
         [classes.loud]: tone === 'bad',
       })}
     >
-      <ToneIcon tone={tone} className={classes.icon} />
-      <div className={classes.text}>
-        <div className={classes.top}>
-          <div aria-live="polite" className={classes.status}>
-            <p className={classes.sentence}>
+      <div className={classes.main}>
+        <ToneIcon tone={tone} className={classes.icon} />
+        <div className={classes.text}>
+          <div aria-live="polite">
+            <div className={classes.top}>
               <span className={classNames(classes.word, tones[tone])}>
-                {word}.
+                {word}
               </span>{' '}
-              {sentence}
+              <ReasonLink reason={props.reason} />
+            </div>
+            <p className={classes.sentence}>
+              <GuideLinks text={sentence} />
             </p>
             {quorum && <p className={classes.quorum}>{quorum}</p>}
           </div>
-          {props.aside}
+          {next && <NextStep step={next} />}
+          {props.children}
+          {evidence.length > 0 && (
+            <Button
+              size="small"
+              color="primary"
+              className={classes.why}
+              aria-expanded={isWhyShown}
+              onClick={() => setWhyShown(!isWhyShown)}
+            >
+              {isWhyShown
+                ? t('board.whyHide')
+                : t('board.whyShow', { count: evidence.length })}
+            </Button>
+          )}
         </div>
-        {next && <NextStep step={next} />}
-        {props.children}
-        {evidence.length > 0 && (
-          <Button
-            size="small"
-            color="primary"
-            className={classes.why}
-            aria-expanded={isWhyShown}
-            onClick={() => setWhyShown(!isWhyShown)}
-          >
-            {isWhyShown
-              ? t('board.whyHide')
-              : t('board.whyShow', { count: evidence.length })}
-          </Button>
-        )}
-        {isWhyShown && <WhyTable evidence={evidence} />}
       </div>
+      <div className={classes.aside}>{props.aside}</div>
+      {isWhyShown && (
+        <div className={classes.evidence}>
+          <WhyTable evidence={evidence} />
+        </div>
+      )}
     </div>
   );
 }

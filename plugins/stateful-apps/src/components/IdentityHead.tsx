@@ -9,11 +9,19 @@ import { useToneStyles } from './useToneStyles';
 
 const useStyles = makeStyles(
   theme => ({
-    name: {
+    top: {
       display: 'flex',
-      justifyContent: 'space-between',
       alignItems: 'flex-start',
-      fontSize: '1rem',
+      justifyContent: 'space-between',
+    },
+    title: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(0, 1.25),
+    },
+    name: {
+      fontSize: '0.9375rem',
       fontWeight: 600,
       overflowWrap: 'anywhere',
       color: theme.palette.text.primary,
@@ -45,14 +53,16 @@ export function IdentityHead(props: { identity: IdentityModel }) {
   const tones = useToneStyles();
   return (
     <>
-      <div className={classes.name}>
-        <span>{name}</span>
+      <div className={classes.top}>
+        <div className={classes.title}>
+          <span className={classes.name}>{name}</span>
+          <div className={classNames(classes.state, tones[tone])}>
+            <ToneIcon tone={tone} className={classes.icon} />
+            <ChangingText text={word} />
+            {absent && <span className={classes.absent}>· {absent}</span>}
+          </div>
+        </div>
         <RepairMenu name={name} ordinal={ordinal} />
-      </div>
-      <div className={classNames(classes.state, tones[tone])}>
-        <ToneIcon tone={tone} className={classes.icon} />
-        <ChangingText text={word} />
-        {absent && <span className={classes.absent}>· {absent}</span>}
       </div>
       {sentence && (
         <div className={classNames(classes.sentence, tones.quiet)}>

@@ -18,14 +18,14 @@ const useStyles = makeStyles(
 );
 
 /** What is shown beside the board. */
-export type Inspected = 'yaml' | 'events';
+export type Inspected = 'details' | 'yaml' | 'events';
 
 /** What can be looked at of one identity; the logs have a place of their own. */
 export type Inspection = Inspected | 'logs';
 
-const INSPECTIONS: Inspection[] = ['yaml', 'events', 'logs'];
+const INSPECTIONS: Inspection[] = ['details', 'yaml', 'events', 'logs'];
 
-/** Opens the YAML, the events or the logs of an identity's pod. */
+/** Opens the details, the YAML, the events or the logs of an identity's pod. */
 export function InspectButtons(props: {
   identity: IdentityModel;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
@@ -37,13 +37,14 @@ export function InspectButtons(props: {
     <div className={classes.root}>
       {INSPECTIONS.map(inspection => {
         const what = t(`board.inspect.${inspection}`);
+        const needsPod = inspection === 'yaml' || inspection === 'logs';
         return (
           <Button
             key={inspection}
             size="small"
             color="primary"
             className={classes.button}
-            disabled={!identity.hasPod && inspection !== 'events'}
+            disabled={needsPod && !identity.hasPod}
             aria-label={t('board.inspect.open', { what, pod: identity.name })}
             onClick={() => onInspect(identity, inspection)}
           >

@@ -8,8 +8,7 @@ import { useEntityLink } from './useEntityLink';
 const useStyles = makeStyles(
   theme => ({
     root: {
-      marginBottom: theme.spacing(1),
-      textAlign: 'right',
+      fontSize: '0.8125rem',
       fontFamily: theme.typography.fontFamily,
     },
   }),

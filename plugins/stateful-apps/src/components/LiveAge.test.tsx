@@ -14,7 +14,7 @@ describe('LiveAge', () => {
 
   async function showBoard() {
     renderWithBackend(<AppBoard app={consulView(3).ref} />);
-    await screen.findByRole('table', { name: 'Identities of consul' });
+    await screen.findByRole('table', { name: 'Replicas of consul' });
   }
 
   it('says that the data are old though the backend goes on speaking', async () => {
@@ -53,7 +53,7 @@ describe('LiveAge', () => {
     );
     await showBoard();
     expect(
-      await screen.findByText(/asked every 5 s: 256 event streams are open/),
+      await screen.findByText(/polling every 5 s: 256 event streams are open/),
     ).toBeInTheDocument();
   });
 });

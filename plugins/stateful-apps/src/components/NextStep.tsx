@@ -5,12 +5,13 @@ import { StepModel } from '../viewModel/stepModel';
 import { CopyButton } from './CopyButton';
 import { StepTime } from './StepTime';
 import { toneColor } from './useToneStyles';
+import { GuideLinks } from '../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
   theme => ({
     root: {
       marginTop: theme.spacing(0.5),
-      fontSize: '0.9375rem',
+      fontSize: '0.875rem',
       lineHeight: 1.5,
       color: toneColor('quiet', theme),
     },
@@ -30,7 +31,11 @@ export function NextStep(props: { step: StepModel }) {
   return (
     <div className={classes.root}>
       <span className={classes.label}>{t('diagnosis.next')}</span>{' '}
-      {link ? <Link to={link}>{sentence}</Link> : sentence}{' '}
+      {link ? (
+        <Link to={link}>{sentence}</Link>
+      ) : (
+        <GuideLinks text={sentence} />
+      )}{' '}
       <StepTime step={step} />
       {step.command && (
         <span className={classes.command}>

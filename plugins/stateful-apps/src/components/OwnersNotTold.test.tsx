@@ -19,12 +19,12 @@ describe('whom changes are told', () => {
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
     });
-    await screen.findByRole('table', { name: 'Identities of consul' });
+    await screen.findByRole('table', { name: 'Replicas of consul' });
     return { backend, container };
   }
 
   const notice = () =>
-    screen.queryByText(/does not point back at component:default\/consul:/);
+    screen.queryByText(/is not linked to component:default\/consul,/);
 
   it('says that owners hear nothing until the StatefulSet points back', async () => {
     const { backend, container } = await show(

@@ -16,7 +16,7 @@ describe('SetSection', () => {
     const rows = [
       row('Replicas', '2 of 2'),
       row('Update strategy', 'RollingUpdate'),
-      row('Disruption budgets', 'first', 'second'),
+      row('PodDisruptionBudgets', 'first', 'second'),
     ];
     renderInTestApp(<SetSection rows={rows} asOf={NOW} />);
     await screen.findByText('2 of 2');

@@ -26,12 +26,12 @@ describe('StatefulCard', () => {
   it('has a line for each app, the worst first, and the way to the board', async () => {
     const { container } = show([appView(2), consulQuorumLost()]);
     const worst = await screen.findByText(/^Quorum lost/);
-    const other = screen.getByText('2 identities are ready.');
+    const other = screen.getByText('2 replicas are ready.');
     expect(worst.compareDocumentPosition(other)).toBe(
       Node.DOCUMENT_POSITION_FOLLOWING,
     );
     expect(
-      screen.getByRole('link', { name: 'Open the board' }),
+      screen.getByRole('link', { name: 'Open the Stateful tab' }),
     ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
     await expectNoViolations(container);
   });
@@ -53,7 +53,7 @@ describe('StatefulCard', () => {
     expect(screen.queryByText(/No StatefulSet found/)).not.toBeInTheDocument();
     backend.list = list;
     expect(
-      await screen.findByText('Can lose 1 more server.'),
+      await screen.findByText('Tolerates 1 server failure.'),
     ).toBeInTheDocument();
   });
 
@@ -75,7 +75,7 @@ describe('StatefulCard', () => {
     const views = [consulView(3)];
     const { list } = new FakeBackend(views, { problems: ['It is malformed.'] });
     show(views, { list });
-    await screen.findByText('Can lose 1 more server.');
+    await screen.findByText('Tolerates 1 server failure.');
     expect(screen.getByRole('alert')).toHaveTextContent('It is malformed.');
   });
 
@@ -87,7 +87,7 @@ describe('StatefulCard', () => {
     expect(
       await screen.findByText(/last seen .* ago, reconnecting/),
     ).toBeInTheDocument();
-    expect(screen.getByText('Can lose 1 more server.')).toBeInTheDocument();
+    expect(screen.getByText('Tolerates 1 server failure.')).toBeInTheDocument();
   });
 
   it('says what failed, and what to do', async () => {
@@ -95,7 +95,7 @@ describe('StatefulCard', () => {
       failure: { status: 500, name: 'Error', message: 'disk is full' },
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(
-      /could not be loaded.*Its log says why/,
+      /could not be loaded.*Search its log/,
     );
     await expectNoViolations(container);
   });

@@ -2,8 +2,10 @@ import TableSortLabel from '@material-ui/core/TableSortLabel';
 import { makeStyles } from '@material-ui/core/styles';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useMemo, useRef, useState } from 'react';
+import { InlineFacts } from '../features/board/InlineFacts';
+import { OverviewModel } from '../features/board/overviewModel';
 import { useText } from '../hooks/useText';
-import { BoardModel, IdentityModel } from '../viewModel/boardModel';
+import { IdentityModel } from '../viewModel/boardModel';
 import { IdentityOrder, sortIdentities } from '../viewModel/sortIdentities';
 import { Inspection } from './InspectButtons';
 import { TurnedRow } from './TurnedRow';
@@ -11,31 +13,34 @@ import { useFactNavigation } from './useFactNavigation';
 import { toneColor } from './useToneStyles';
 
 /** Before it is measured. */
-const ROW_HEIGHT = 150;
+const ROW_HEIGHT = 40;
 
 /** Shares of the width; a kind of app has some of them. */
 const WIDTHS = {
-  identity: 16,
-  pod: 13,
-  place: 10,
+  identity: 24,
+  pod: 18,
+  place: 14,
   name: 17,
-  volumes: 19,
-  member: 15,
-  page: 15,
+  volumes: 22,
+  member: 16,
+  page: 24,
   seenAlive: 10,
 };
 
+/** The percentage of the width that the columns share. The buttons get the rest. */
+const SHARED_WIDTH = 80;
+
 const useStyles = makeStyles(
   theme => ({
-    scroll: { overflow: 'auto', maxHeight: 'max(420px, 72vh)' },
+    scroll: { overflow: 'auto', maxHeight: 'max(420px, 60vh)' },
     table: {
       width: '100%',
-      minWidth: 980,
+      minWidth: 720,
       tableLayout: 'fixed',
       borderCollapse: 'separate',
       borderSpacing: 0,
       '& th, & td': {
-        padding: theme.spacing(1, 1.25),
+        padding: theme.spacing(0.75, 1, 0.75, 2),
         textAlign: 'left',
         verticalAlign: 'top',
         borderBottom: `1px solid ${theme.palette.divider}`,
@@ -50,9 +55,26 @@ const useStyles = makeStyles(
         backgroundColor: theme.palette.background.paper,
       },
     },
+
+    shared: {
+      margin: 0,
+      '& > div': {
+        display: 'flex',
+        gap: theme.spacing(2),
+        padding: theme.spacing(1, 2),
+        borderBottom: `1px solid ${theme.palette.divider}`,
+      },
+      '& dt': {
+        fontSize: '0.8125rem',
+        lineHeight: '20px',
+        fontWeight: 600,
+        color: toneColor('quiet', theme),
+      },
+      '& dd': { margin: 0 },
+    },
     count: {
       margin: 0,
-      padding: theme.spacing(1, 1.25),
+      padding: theme.spacing(1, 2),
       fontSize: '0.8125rem',
       color: toneColor('quiet', theme),
       borderTop: `1px solid ${theme.palette.divider}`,
@@ -65,7 +87,7 @@ const useStyles = makeStyles(
 /** The board with one row for each identity, for sets of many; only rows in sight are rendered. */
 export function TurnedBoard(props: {
   caption: string;
-  board: BoardModel;
+  board: OverviewModel;
   asOf: string;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
@@ -73,6 +95,7 @@ export function TurnedBoard(props: {
   const classes = useStyles();
   const t = useText();
   const navigation = useFactNavigation();
+  const sharedNavigation = useFactNavigation<HTMLDListElement>();
   const scrollRef = useRef<HTMLDivElement>(null);
   const [{ order, descending }, setSort] = useState<{
     order: IdentityOrder;
@@ -102,11 +125,28 @@ export function TurnedBoard(props: {
       width: WIDTHS[aspect],
     })),
   ];
+  const totalWidth = columns.reduce((sum, { width }) => sum + width, 0);
   const sortBy = (id: IdentityOrder) =>
     setSort({ order: id, descending: id === order && !descending });
 
   return (
     <>
+      {board.shared.length > 0 && (
+        <dl {...sharedNavigation} className={classes.shared}>
+          {board.shared.map(({ aspect, label, facts }) => (
+            <div key={aspect}>
+              <dt>{label}</dt>
+              <dd>
+                <InlineFacts
+                  lead={t('overview.all', { total: String(identities.length) })}
+                  facts={facts}
+                  asOf={asOf}
+                />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
       <div className={classes.scroll} ref={scrollRef}>
         <table
           {...navigation}
@@ -120,7 +160,7 @@ export function TurnedBoard(props: {
                 <th
                   key={id}
                   scope="col"
-                  style={{ width: `${width}%` }}
+                  style={{ width: `${(SHARED_WIDTH * width) / totalWidth}%` }}
                   aria-sort={sortState(id === order, descending)}
                 >
                   <TableSortLabel
@@ -146,11 +186,12 @@ export function TurnedBoard(props: {
                   )}
                 </th>
               ))}
+              <th scope="col">{t('board.inside')}</th>
             </tr>
           </thead>
           <tbody>
             <tr className={classes.spacer} aria-hidden>
-              <td colSpan={columns.length} style={{ height: before }} />
+              <td colSpan={columns.length + 1} style={{ height: before }} />
             </tr>
             {items.map(item => (
               <TurnedRow
@@ -164,7 +205,7 @@ export function TurnedBoard(props: {
               />
             ))}
             <tr className={classes.spacer} aria-hidden>
-              <td colSpan={columns.length} style={{ height: after }} />
+              <td colSpan={columns.length + 1} style={{ height: after }} />
             </tr>
           </tbody>
         </table>

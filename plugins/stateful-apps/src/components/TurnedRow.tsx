@@ -1,8 +1,9 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { forwardRef } from 'react';
+import { InlineFacts } from '../features/board/InlineFacts';
 import { BoardModel, IdentityModel } from '../viewModel/boardModel';
-import { FactList } from './FactList';
+
 import { IdentityHead } from './IdentityHead';
 import { Inspection, InspectButtons } from './InspectButtons';
 
@@ -40,13 +41,15 @@ export const TurnedRow = forwardRef<
     >
       <th scope="row">
         <IdentityHead identity={identity} />
-        <InspectButtons identity={identity} onInspect={onInspect} />
       </th>
       {aspects.map(({ aspect }) => (
         <td key={aspect}>
-          <FactList facts={identity.cells[aspect]} asOf={asOf} />
+          <InlineFacts facts={identity.cells[aspect]} asOf={asOf} />
         </td>
       ))}
+      <td>
+        <InspectButtons identity={identity} onInspect={onInspect} />
+      </td>
     </tr>
   );
 });

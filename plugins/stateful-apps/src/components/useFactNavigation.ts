@@ -66,7 +66,8 @@ function factsBeyond(cell: Element, to: Direction): HTMLElement[] {
   const column = [...(cell.parentElement?.children ?? [])].indexOf(cell);
   let row = cell.parentElement?.[to];
   while (row) {
-    const other = row.children[column];
+    // A cell that all replicas share spans the columns, and is the last of its row.
+    const other = row.children[column] ?? row.lastElementChild;
     if (other?.querySelector(FACT)) return factsOf(other);
     row = row[to];
   }

@@ -2,8 +2,6 @@ import {
   AppListView,
   AppSummary,
   FleetStreamMessage,
-  HEALTH_STATES,
-  isWorse,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../api';
 import { refusalOf } from '../api/refusalOf';
@@ -16,6 +14,7 @@ import { Clock, systemClock } from './live/Clock';
 import { LiveSource, LiveStep } from './live/LiveSource';
 import { sentOf } from './live/sentOf';
 import { ToldRows } from './ToldRows';
+import { fleetOrder } from '../viewModel/fleetRows';
 
 /** How many rows are shown at first, and added when more are asked for. */
 const STEP = 50;
@@ -120,18 +119,17 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
         ...told,
       }),
     );
-    const rank = ({ state }: AppSummary) => HEALTH_STATES.indexOf(state);
-    return { ...data, items: data.items.sort((a, b) => rank(b) - rank(a)) };
+    return { ...data, items: data.items.sort(fleetOrder(this.#query)) };
   }
 
   /** What was told of apps that are not in a list and belong there. */
-  #awaitedIn({ items, nextCursor }: FleetData): AppSummary[] | undefined {
-    // What is no worse than the last row may be on a page that is not loaded.
+  #awaitedIn({ items, nextCursor, asOf }: FleetData): AppSummary[] | undefined {
+    // A row that sorts after the last row may be on a page that is not loaded.
     const last = nextCursor ? items.at(-1) : undefined;
     const awaited = this.#told
       .beyond(items)
-      .filter(row => !last || isWorse(row.state, last.state))
-      .filter(row => isAskedFor(row, this.#query));
+      .filter(row => !last || fleetOrder(this.#query)(row, last) < 0)
+      .filter(row => isAskedFor(row, this.#query, Date.parse(asOf)));
     return awaited.length > 0 ? awaited : undefined;
   }
 
@@ -152,10 +150,13 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     return { ...first, items, nextCursor: cursor };
   }
 
-  /** Without the rows that have left the state which is filtered by. */
+  /** Drops the rows that no longer match the filters on state, storage and backups. */
   #matching(data: FleetData): FleetData {
-    const { state } = this.#query;
-    const items = data.items.filter(item => !state || item.state === state);
+    const { state, dataAtRisk, noRecentBackup } = this.#query;
+    const now = Date.parse(data.asOf);
+    const items = data.items.filter(item =>
+      isAskedFor(item, { state, dataAtRisk, noRecentBackup }, now),
+    );
     const total = data.total - (data.items.length - items.length);
     return { ...data, items, total };
   }

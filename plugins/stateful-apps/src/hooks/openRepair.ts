@@ -84,9 +84,18 @@ export function writeOpenRepair(
   open: OpenRepair | undefined,
 ): URLSearchParams {
   const next = new URLSearchParams(parameters);
+  const id = stringifyAppRef(app);
+  const addressed = parameters.get('app');
   for (const name of OURS) next.delete(name);
+  // `tab` and `pod` belong to the app that `app` names.
+  if (addressed && addressed !== id) {
+    next.delete('tab');
+    next.delete('pod');
+  } else if (addressed && next.has('tab')) {
+    next.set('app', id);
+  }
   if (!open) return next;
-  next.set('app', stringifyAppRef(app));
+  next.set('app', id);
   if ('id' in open) next.set('repair', open.id);
   else
     repairQuery(open.request).forEach((value, name) =>

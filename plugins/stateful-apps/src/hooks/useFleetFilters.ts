@@ -1,4 +1,5 @@
 import {
+  APP_SORT_KEYS,
   AppKindName,
   HEALTH_STATES,
   HealthState,
@@ -10,7 +11,15 @@ import { AppListQuery } from '../api';
 /** What the fleet page can be filtered by; kept in the URL, so that a view can be shared. */
 export type FleetFilters = Pick<
   AppListQuery,
-  'cluster' | 'namespace' | 'kind' | 'state' | 'search'
+  | 'cluster'
+  | 'namespace'
+  | 'kind'
+  | 'state'
+  | 'search'
+  | 'dataAtRisk'
+  | 'noRecentBackup'
+  | 'sort'
+  | 'order'
 >;
 
 /** The kinds that can be chosen. */
@@ -18,7 +27,7 @@ export const APP_KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 
 /** A value in the URL that a filter does not know. */
 export interface UnknownFilter {
-  name: 'kind' | 'state';
+  name: 'kind' | 'state' | 'sort' | 'order';
   value: string;
 }
 
@@ -38,6 +47,12 @@ export function useFleetFilters(): [
         | HealthState
         | undefined,
       search: parameters.get('search') || undefined,
+      dataAtRisk: parameters.get('dataAtRisk') === 'true' || undefined,
+      noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
+      sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),
+      order: (['asc', 'desc'] as const).find(
+        order => order === parameters.get('order'),
+      ),
     }),
     [parameters],
   );
@@ -46,16 +61,18 @@ export function useFleetFilters(): [
       previous => {
         const next = new URLSearchParams(previous);
         for (const [name, value] of Object.entries(change)) {
-          if (value) next.set(name, value);
+          if (value) next.set(name, String(value));
           else next.delete(name);
         }
         return next;
       },
       { replace: true },
     );
-  const unknown = (['kind', 'state'] as const).flatMap(name => {
-    const value = parameters.get(name);
-    return value && !filters[name] ? [{ name, value }] : [];
-  });
+  const unknown = (['kind', 'state', 'sort', 'order'] as const).flatMap(
+    name => {
+      const value = parameters.get(name);
+      return value && !filters[name] ? [{ name, value }] : [];
+    },
+  );
   return [filters, setFilters, unknown];
 }

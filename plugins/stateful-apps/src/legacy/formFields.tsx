@@ -32,6 +32,11 @@ const LazyStatefulAppPicker = lazy(() =>
     default: module.StatefulAppPicker,
   })),
 );
+const LazyOwnerPicker = lazy(() =>
+  import('../features/owner/StatefulAppOwnerPicker').then(module => ({
+    default: module.StatefulAppOwnerPicker,
+  })),
+);
 const LazyStorageClassPicker = lazy(() =>
   import('../scaffolder/StorageClassPicker').then(module => ({
     default: module.StorageClassPicker,
@@ -130,5 +135,20 @@ export const PreflightReviewFieldExtension: FieldExtensionComponent<
     ),
     validation: validatePreflight,
     schema: preflightSchema.schema,
+  }),
+);
+
+/** The field StatefulAppOwnerPicker; put it into `ScaffolderFieldExtensions`. @public */
+export const StatefulAppOwnerPickerFieldExtension: FieldExtensionComponent<
+  string,
+  {}
+> = statefulAppsPlugin.provide(
+  createScaffolderFieldExtension<string>({
+    name: 'StatefulAppOwnerPicker',
+    component: props => (
+      <Suspense fallback={null}>
+        <LazyOwnerPicker {...props} />
+      </Suspense>
+    ),
   }),
 );

@@ -9,6 +9,7 @@ export {
   ClusterNamespacePickerFieldExtension,
   IdentityPagesPickerFieldExtension,
   PreflightReviewFieldExtension,
+  StatefulAppOwnerPickerFieldExtension,
   StatefulAppPickerFieldExtension,
   StorageClassPickerFieldExtension,
 } from './formFields';

@@ -13,6 +13,6 @@ it('shows the page of an identity that there is no more, to be taken away', asyn
       onChange={onChange}
     />,
   );
-  await userEvent.clear(await screen.findByLabelText('Page of identity 1'));
+  await userEvent.clear(await screen.findByLabelText('Page of replica 1'));
   expect(onChange).toHaveBeenLastCalledWith({});
 });

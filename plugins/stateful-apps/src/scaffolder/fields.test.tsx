@@ -94,7 +94,7 @@ describe('the fields by which apps are created', () => {
         screen.getByRole('option', { name: 'East (east)' }),
       );
       expect(
-        screen.getByText('It has 3 nodes that pods can be placed on.'),
+        screen.getByText('The cluster has 3 schedulable nodes.'),
       ).toBeInTheDocument();
       await userEvent.click(screen.getByRole('button', { name: /^Namespace/ }));
       await userEvent.click(
@@ -128,7 +128,7 @@ describe('the fields by which apps are created', () => {
       await show();
       expect(
         await screen.findByRole('status', {
-          name: 'Asking where apps may be created',
+          name: 'Loading clusters and namespaces',
         }),
       ).toBeInTheDocument();
     });
@@ -177,7 +177,9 @@ describe('the fields by which apps are created', () => {
           name: 'course/consul on practice: Healthy',
         }),
       );
-      expect(screen.getByText('Can lose 1 more server.')).toBeInTheDocument();
+      expect(
+        screen.getByText('Tolerates 1 server failure.'),
+      ).toBeInTheDocument();
       const { ref } = consulView(3);
       expect(data().app).toEqual(ref);
       expect(backend.listsAsked[0].get('kind')).toBe('consul');
@@ -217,7 +219,7 @@ describe('the fields by which apps are created', () => {
         accessMode: 'ReadWriteOnce',
       });
       const slow = screen.getByRole('radio', {
-        name: /class slow .* before the pod is placed.*keeps the data/,
+        name: /StorageClass slow .* provisioned first.*keeps the data/,
       });
       await userEvent.click(slow);
       expect(data().storage.storageClass).toBe('slow');
@@ -234,7 +236,7 @@ describe('the fields by which apps are created', () => {
       offer([bare]);
       await show('bare');
       expect(
-        await screen.findByText(/no storage provider: data die with the pod/),
+        await screen.findByText(/no StorageClass, so data is lost/),
       ).toBeInTheDocument();
       await waitFor(() => expect(data().storage).toEqual({ type: 'emptyDir' }));
     });
@@ -243,7 +245,7 @@ describe('the fields by which apps are created', () => {
       offer([bare]);
       await show('bare', { type: 'claim', storageClass: 'gone', size: '1Gi' });
       expect(await screen.findByRole('alert')).toHaveTextContent(
-        'The class gone is not among those of bare.',
+        'The StorageClass gone does not exist in bare.',
       );
       expect(data().storage.storageClass).toBe('gone');
     });
@@ -264,15 +266,15 @@ describe('the fields by which apps are created', () => {
         />,
       );
       expect(data().html).toEqual({ source: 'generated' });
-      await userEvent.click(screen.getByLabelText(/^Written here/));
+      await userEvent.click(screen.getByLabelText(/^Inline HTML/));
       expect(screen.getAllByRole('textbox')).toHaveLength(2);
       await userEvent.type(
-        screen.getByLabelText('Page of identity 1'),
+        screen.getByLabelText('Page of replica 1'),
         '<p>B</p>',
       );
       const written = { source: 'inline', pages: { '1': '<p>B</p>' } };
       expect(data().html).toEqual(written);
-      await userEvent.click(screen.getByLabelText(/^From a git/));
+      await userEvent.click(screen.getByLabelText(/^From a Git/));
       await userEvent.type(
         screen.getByLabelText(/^Repository/),
         'https://a:b@c.d/e',
@@ -280,7 +282,7 @@ describe('the fields by which apps are created', () => {
       expect(screen.getByText(/a user or a password in it/)).toBeVisible();
       expect(Object.keys(data().html)).toEqual(['source', 'repository']);
       // An arrow key is enough to leave a choice by accident.
-      await userEvent.click(screen.getByLabelText(/^Written here/));
+      await userEvent.click(screen.getByLabelText(/^Inline HTML/));
       expect(data().html).toEqual(written);
     });
   });
@@ -334,7 +336,7 @@ describe('the fields by which apps are created', () => {
       });
       const { container } = await show({ servers: 5 });
       expect(
-        await screen.findByText('Can be created, with warnings'),
+        await screen.findByText('Ready to create, with warnings'),
       ).toBeInTheDocument();
       const findings = within(
         screen.getByRole('list', { name: 'Findings' }),
@@ -367,10 +369,10 @@ describe('the fields by which apps are created', () => {
       );
       await waitFor(() => expect(data().preflight).toBe('refused'));
       answer({ allowed: true, findings: [] });
-      await userEvent.click(screen.getByRole('button', { name: 'Look again' }));
-      expect(
-        await screen.findByText('Ready to be created'),
-      ).toBeInTheDocument();
+      await userEvent.click(
+        screen.getByRole('button', { name: 'Check again' }),
+      );
+      expect(await screen.findByText('Ready to create')).toBeInTheDocument();
       await waitFor(() => expect(data().preflight).toBe('allowed'));
     });
 
@@ -388,7 +390,7 @@ describe('the fields by which apps are created', () => {
       refuse('/create/preflight', 503, 'The gateway is away.');
       await show({});
       const alert = await screen.findByRole('alert');
-      expect(alert).toHaveTextContent('It could not be looked at beforehand');
+      expect(alert).toHaveTextContent('The preflight checks could not run');
       expect(alert).toHaveTextContent('The gateway is away.');
       await waitFor(() => expect(data().preflight).toBe('unknown'));
     });

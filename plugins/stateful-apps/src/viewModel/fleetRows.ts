@@ -2,7 +2,9 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
-  isWorse,
+  compareApps,
+  isDataAtRisk,
+  HEALTH_STATES,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from './Fact';
@@ -11,6 +13,7 @@ import { summarySentence } from './summarySentence';
 import { survivalText } from './survivalText';
 import { Translate } from '../Translate';
 import { visibleText } from './visibleText';
+import { AppListQuery } from '../api';
 
 /** One row of the fleet page, ready to be shown. */
 export interface FleetRow {
@@ -26,6 +29,7 @@ export interface FleetRow {
   identities: string;
   canLose: string;
   storage: string;
+  storageTone: Tone;
   entityRefs: string[];
   /** Where its board is below the fleet page. */
   boardPath: string;
@@ -33,6 +37,8 @@ export interface FleetRow {
   claimLine?: string;
   changedAt?: string;
   backup?: BackupStatus;
+  /** Shown if there is no `backup`. */
+  noBackup: string;
 }
 
 /** The row of an app. */
@@ -54,6 +60,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     identities: summary.identities,
     canLose: loss,
     storage: survivalText(summary.storage, t),
+    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
     entityRefs,
     boardPath: [ref.cluster, ref.namespace, ref.name]
       .map(encodeURIComponent)
@@ -62,13 +69,19 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
       entityRefs.length === 0 ? `${ANNOTATION_STATEFULSET}: ${id}` : undefined,
     changedAt: summary.changedAt,
     backup: summary.backup,
+    noBackup: t(kind === 'consul' ? 'fleet.noBackups' : 'fleet.notChanged'),
   };
 }
 
-/** Whether no app stands below one that is worse. */
-export function isWorstFirst(items: readonly AppSummary[]): boolean {
-  return items.every(
-    (item, index) =>
-      index === 0 || !isWorse(item.state, items[index - 1].state),
-  );
+/** Compares rows in the chosen order. By default only the state counts, worst first. */
+export function fleetOrder({
+  sort,
+  order,
+}: Pick<AppListQuery, 'sort' | 'order'>): (
+  a: AppSummary,
+  b: AppSummary,
+) => number {
+  if (sort || order) return compareApps(sort, order);
+  return (a, b) =>
+    HEALTH_STATES.indexOf(b.state) - HEALTH_STATES.indexOf(a.state);
 }

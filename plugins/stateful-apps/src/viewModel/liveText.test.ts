@@ -67,7 +67,7 @@ describe('liveText', () => {
     expect(text()).toBe('as of 15 s ago');
     await browser.advance(30_000);
     expect(state.status).toBe('live');
-    expect(text()).toBe('data of 45 s ago, nothing newer from the cluster');
+    expect(text()).toBe('data from 45 s ago, no newer data from the cluster');
 
     frozenAt = undefined;
     await browser.advance(10_000);

@@ -28,6 +28,7 @@ export interface StepRunModel {
   tone: Tone;
   word: string;
   isRunning: boolean;
+  isPointOfNoReturn: boolean;
   /** Milliseconds since the epoch, by the backend's clock. */
   startedAt?: number;
   endedAt?: number;
@@ -66,6 +67,7 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
       tone: STEPS[stepState],
       word: t(`repair.run.stepState.${stepState}`),
       isRunning: stepState === 'running',
+      isPointOfNoReturn: plan.steps[index].isPointOfNoReturn ?? false,
       ...(startedAt && { startedAt: Date.parse(startedAt) }),
       ...(endedAt && { endedAt: Date.parse(endedAt) }),
       notes: notes.map(({ at, text }, note) => ({

@@ -89,11 +89,13 @@ describe('summarySentence', () => {
   const sentenceOf = (view: AppView) => summarySentence(summarizeApp(view), t);
 
   it('words the row of a healthy app', () => {
-    expect(sentenceOf(consulView(3))).toBe('Can lose 1 more server.');
-    expect(sentenceOf(consulView(5))).toBe('Can lose 2 more servers.');
-    expect(sentenceOf(consulView(1))).toBe('One more loss stops writes.');
-    expect(sentenceOf(appView(1))).toBe('1 identity is ready.');
-    expect(sentenceOf(appView(3))).toBe('3 identities are ready.');
+    expect(sentenceOf(consulView(3))).toBe('Tolerates 1 server failure.');
+    expect(sentenceOf(consulView(5))).toBe('Tolerates 2 server failures.');
+    expect(sentenceOf(consulView(1))).toBe(
+      'One more server failure stops writes.',
+    );
+    expect(sentenceOf(appView(1))).toBe('1 replica is ready.');
+    expect(sentenceOf(appView(3))).toBe('3 replicas are ready.');
   });
 
   it('says of any other what is said of it', () => {
@@ -138,9 +140,9 @@ describe('failureModel', () => {
   it('tells what to do next by what happened', () => {
     expect(failure(403)).toMatchObject({ kind: 'not-allowed' });
     expect(failure(403).next).toContain('stateful-apps.app.read');
-    expect(failure(404).next).toContain('does not know the plugin');
-    expect(failure(400).next).toContain('does not accept');
-    expect(failure().next).toContain('did not answer');
+    expect(failure(404).next).toContain('plugin is not installed');
+    expect(failure(400).next).toContain('rejected the request');
+    expect(failure().next).toContain('did not respond');
     expect(failure(500).details).toBe('why');
   });
 });
@@ -230,7 +232,7 @@ describe('boardModel', () => {
     const [volume] = identity.volumes;
     const unknown = () =>
       boardModel(view, t).identities[0].cells.volumes!.find(
-        ({ text }) => text === 'disk use unknown',
+        ({ text }) => text === 'usage unknown',
       );
     expect(unknown()).toBeUndefined();
     delete volume.usedBytes;
@@ -240,7 +242,7 @@ describe('boardModel', () => {
     });
     delete view.usageUnknown;
     expect(unknown()?.detail).toBe(
-      'There are no figures of it yet, or the kubelet has none.',
+      'The kubelet has not reported statistics for this volume.',
     );
     const { pod } = identity;
     delete identity.pod;
@@ -254,16 +256,13 @@ describe('boardModel', () => {
     const view = appView(4);
     view.identities[1].turn = { at: 2, of: 3 };
     expect(texts(boardModel(view, t), 1)).toContain(
-      'number 2 of 3 still to be updated',
+      'position 2 of 3 in the rollout',
     );
   });
 
   it.each([
-    ['web', 'UID d4cc800c-b498. Claim: the same.'],
-    [
-      'consul',
-      'UID d4cc800c-b498. Claim: the same. Consul node id: a new one.',
-    ],
+    ['web', 'UID d4cc800c-b498. PVC: unchanged.'],
+    ['consul', 'UID d4cc800c-b498. PVC: unchanged. Consul node ID: new.'],
   ] as const)('names the pod that was replaced (%s)', (kind, detail) => {
     const view = appView(1, { kind });
     view.identities[0].replaced = {
@@ -286,7 +285,7 @@ describe('boardModel', () => {
     expect(texts(boardModel(view, t), 0)).toContain('1 GiB, local-path');
     view.identities[0].volumes[0].claim!.requestedBytes = 2 * 1024 ** 3;
     expect(texts(boardModel(view, t), 0)).toContain(
-      'asks for 2 GiB, has 1 GiB, local-path',
+      'requests 2 GiB, has 1 GiB, local-path',
     );
   });
 

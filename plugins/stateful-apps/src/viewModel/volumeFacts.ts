@@ -15,7 +15,7 @@ import { Translate } from '../Translate';
 /** From this share on a full disk is near. */
 const NEARLY_FULL = 0.85;
 
-const SURVIVAL_TONES: Record<Survival, Tone> = {
+export const SURVIVAL_TONES: Record<Survival, Tone> = {
   'survives-pod': 'good',
   'dies-with-node': 'warn',
   'dies-with-pod': 'warn',

@@ -11,6 +11,7 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
 
 /** What the backend says about the course's Consul without volumes. */
 function recorded(): AdviceView {
@@ -29,19 +30,21 @@ describe('Advice', () => {
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
     });
-    const section = await screen.findByRole('region', { name: 'Advice' });
-    return { backend, container, section, view };
+    const tab = await screen.findByRole('tab', { name: /^Recommendations/ });
+    return { backend, container, tab, view };
   }
 
   async function open(options: Partial<FakeBackend> = {}) {
     const shown = await show(options);
-    await user.click(screen.getByRole('button', { name: 'Show the advice' }));
-    return shown;
+    await openTab('Recommendations');
+    const section = screen.getByRole('region', { name: 'Recommendations' });
+    return { ...shown, section };
   }
 
-  it('counts, and asks for nothing before it is unfolded', async () => {
-    const { backend, section } = await show({ advice: recorded() });
-    expect(section).toHaveTextContent('1 high, 3 medium, 2 low');
+  it('counts, and asks for nothing before its sub-tab is opened', async () => {
+    const { backend, tab } = await show({ advice: recorded() });
+    expect(tab).toHaveTextContent('Recommendations (6)');
+    expect(screen.getByText('1 high, 3 medium, 2 low')).toBeVisible();
     expect(backend.adviceAsked).toBe(0);
   });
 
@@ -52,14 +55,12 @@ describe('Advice', () => {
     ).closest('li')!;
     expect(backend.adviceAsked).toBe(1);
     expect(entry).toHaveTextContent(/^High\./);
-    expect(entry).toHaveTextContent(/What it may cost.*lose the quorum/);
-    expect(entry).toHaveTextContent(/What to do.*Give each identity a claim/);
+    expect(entry).toHaveTextContent(/Risk.*lose the quorum/);
+    expect(entry).toHaveTextContent(/Fix.*Give each identity a claim/);
     expect(entry).toHaveTextContent(
       /WhereIn StatefulSet common-fixtures\/consul/,
     );
-    await user.click(
-      within(entry).getByRole('button', { name: /Why do we say so/ }),
-    );
+    await user.click(within(entry).getByRole('button', { name: /^Evidence/ }));
     expect(
       within(entry).getByRole('cell', { name: 'spec.volumeClaimTemplates' }),
     ).toBeInTheDocument();
@@ -72,7 +73,7 @@ describe('Advice', () => {
       await within(section).findByText(/No PodDisruptionBudget covers/)
     ).closest('li')!;
     const button = within(entry).getByRole('button', {
-      name: 'Show the change',
+      name: 'Show the patch',
     });
     button.focus();
     await user.keyboard('{Enter}');
@@ -104,9 +105,9 @@ describe('Advice', () => {
       await within(section).findByText(/lies on no volume/)
     ).closest('li')!;
     await user.click(
-      within(entry).getByRole('button', { name: 'Show the change' }),
+      within(entry).getByRole('button', { name: 'Show the patch' }),
     );
-    expect(entry).toHaveTextContent(/Kubernetes refuses this change/);
+    expect(entry).toHaveTextContent(/Kubernetes rejects this change/);
     expect(entry).toHaveTextContent(
       /> after\.yaml && kubectl replace --force --cascade=orphan/,
     );
@@ -115,9 +116,9 @@ describe('Advice', () => {
   it('says that it loads', async () => {
     const { backend, container } = await show({ advice: recorded() });
     backend.isSilent = true;
-    await user.click(screen.getByRole('button', { name: 'Show the advice' }));
+    await openTab('Recommendations');
     expect(
-      await screen.findByRole('status', { name: 'Looking for advice' }),
+      await screen.findByRole('status', { name: 'Loading recommendations' }),
     ).toBeInTheDocument();
     await expectNoViolations(container);
   });
@@ -125,9 +126,9 @@ describe('Advice', () => {
   it('says that there is nothing to advise only when all was looked at', async () => {
     const { section } = await open();
     expect(
-      await within(section).findByText(/^Nothing to advise: all/),
+      await within(section).findByText(/^No recommendations\. All checks ran/),
     ).toBeInTheDocument();
-    expect(section).not.toHaveTextContent('could not be looked at');
+    expect(section).not.toHaveTextContent('Skipped checks');
   });
 
   it('names what could not be looked at, and why', async () => {
@@ -142,7 +143,7 @@ describe('Advice', () => {
     });
     expect(await within(section).findByText(why)).toBeInTheDocument();
     expect(section).toHaveTextContent(
-      'Nothing to advise on what could be looked at.',
+      'No recommendations from the checks that ran.',
     );
     await expectNoViolations(container);
   });
@@ -152,7 +153,9 @@ describe('Advice', () => {
       advice: { ...recorded(), source: { tool: 'Argo CD', name: 'shop' } },
     });
     expect(
-      await within(section).findByText(/Argo CD makes these objects \(shop\)/),
+      await within(section).findByText(
+        /Argo CD manages these objects \(shop\)/,
+      ),
     ).toBeInTheDocument();
   });
 
@@ -162,7 +165,7 @@ describe('Advice', () => {
       adviceFailure: { status: 500, name: 'Error', message: 'out of memory' },
     });
     expect(await within(section).findByRole('alert')).toHaveTextContent(
-      'The advice could not be loaded: out of memory',
+      'The recommendations could not be loaded: out of memory',
     );
     await expectNoViolations(container);
     backend.adviceFailure = undefined;
@@ -187,7 +190,7 @@ describe('Advice', () => {
       backend.send({ type: 'view', revision: 2, view: changed }),
     );
     expect(await within(section).findByRole('alert')).toHaveTextContent(
-      /could not be loaded again: down\. What follows is of/,
+      /could not be refreshed: down\. Showing data from/,
     );
     expect(section).toHaveTextContent(/lies on no volume/);
     expect(section).toHaveTextContent('0 high, 3 medium, 2 low');

@@ -8,6 +8,7 @@ import { Unfold } from '../Unfold';
 import { toneColor, useToneStyles } from '../useToneStyles';
 import { WhyTable } from '../WhyTable';
 import { CopyBlock } from './CopyBlock';
+import { GuideLinks } from '../../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
   theme => ({
@@ -62,7 +63,9 @@ export function AdviceEntry(props: { entry: AdviceEntryModel }) {
         <dt>{t('advice.risk')}</dt>
         <dd>{risk}</dd>
         <dt>{t('advice.remedy')}</dt>
-        <dd>{remedy}</dd>
+        <dd>
+          <GuideLinks text={remedy} />
+        </dd>
         <dt>{t('advice.where')}</dt>
         <dd>{where}</dd>
       </dl>

@@ -30,13 +30,13 @@ describe('AppPage', () => {
     const name = await screen.findByRole('rowheader', { name: 'orphan' });
     await userEvent.click(within(name).getByRole('link'));
     expect(
-      await screen.findByRole('table', { name: 'Identities of orphan' }),
+      await screen.findByRole('table', { name: 'Replicas of orphan' }),
     ).toBeInTheDocument();
     expect(
       screen.getByText('stateful-apps.io/statefulset: east/1/course/orphan'),
     ).toBeInTheDocument();
     expect(
-      screen.getByRole('button', { name: /makes orphan an entity/ }),
+      screen.getByRole('button', { name: /links an entity to orphan/ }),
     ).toBeInTheDocument();
     expect(
       screen.getByText('stateful-apps.io/entity: component.<namespace>.<name>'),
@@ -53,7 +53,7 @@ describe('AppPage', () => {
 
   it('follows the app that its address names', async () => {
     const { backend } = show('/east%2F1/course/orphan');
-    await screen.findByRole('table', { name: 'Identities of orphan' });
+    await screen.findByRole('table', { name: 'Replicas of orphan' });
     await backend.streamOpened();
     expect(backend.streamsAsked[0]).toMatch(
       /apps\/east%2F1\/course\/orphan\/events/,
@@ -62,7 +62,7 @@ describe('AppPage', () => {
 
   it('names the entity of an app that has one, also where its stream does not', async () => {
     const { backend } = show('/practice/course/consul');
-    await screen.findByRole('table', { name: 'Identities of consul' });
+    await screen.findByRole('table', { name: 'Replicas of consul' });
     await backend.streamOpened();
     const view = consulView(3, { revision: 2, entityRefs: [] });
     view.identities[1].sentence = 'consul-1 is coming back.';
@@ -74,7 +74,7 @@ describe('AppPage', () => {
       '/catalog/default/component/consul',
     );
     expect(
-      screen.queryByRole('button', { name: /an entity’s own/ }),
+      screen.queryByRole('button', { name: /links an entity to/ }),
     ).not.toBeInTheDocument();
   });
 
@@ -97,7 +97,7 @@ describe('AppPage', () => {
       path: '/practice/course/typo',
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(
-      /typo is not there.*There is no StatefulSet typo in namespace course/,
+      /typo was not found.*There is no StatefulSet typo in namespace course/,
     );
     await expectNoViolations(container);
   });

@@ -5,6 +5,7 @@ import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
 import { AppBoard } from '../AppBoard';
 import { AppOwner } from './AppOwner';
+import { OpenManual } from '../../features/manual/ReasonLink';
 
 /** The board of one app by its address, whether or not an entity claims it. */
 export function AppPage() {
@@ -21,6 +22,7 @@ export function AppPage() {
         {view && <AppOwner app={app} entityRefs={view.entityRefs} />}
       </ContentHeader>
       <AppBoard app={app} />
+      <OpenManual />
     </Content>
   );
 }

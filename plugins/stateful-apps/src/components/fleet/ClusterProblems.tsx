@@ -24,7 +24,16 @@ export function ClusterProblems(props: {
   const troubled = props.clusters.filter(({ state }) => state !== 'live');
   return (
     <>
-      <ListProblems problems={props.problems} />
+      <ListProblems
+        problems={[
+          ...new Set([
+            ...(props.problems ?? []),
+            ...props.clusters.flatMap(
+              ({ configProblems = [] }) => configProblems,
+            ),
+          ]),
+        ]}
+      />
       {troubled.map(cluster => {
         const { name, title, state, message, notLive } = cluster;
         const notices = noticesModel({ notLive }, t);

@@ -46,19 +46,19 @@ describe('Fleet', () => {
     const { container } = show();
     await table();
     expect(names()[0]).toBe('consul');
-    expect(row('consul')).toHaveTextContent('Needs a person');
+    expect(row('consul')).toHaveTextContent('Action required');
     expect(
       within(row('consul')).getByRole('img', {
-        name: '0 healing, 1 needs a person, 2 needs a person',
+        name: '0 healing, 1 action required, 2 action required',
       }),
     ).toBeInTheDocument();
     expect(row('consul-large')).toHaveTextContent('9');
-    expect(row('consul-large')).toHaveTextContent('survives the pod');
+    expect(row('consul-large')).toHaveTextContent('survives pod deletion');
     expect(
       within(row('consul')).getByRole('rowheader').querySelector('a'),
     ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
     expect(
-      screen.getByRole('button', { name: 'Needs a person 1' }),
+      screen.getByRole('button', { name: 'Action required 1' }),
     ).toBeInTheDocument();
     await expectNoViolations(container);
   });
@@ -68,7 +68,7 @@ describe('Fleet', () => {
     show();
     await table();
     const button = within(row('single')).getByRole('button', {
-      name: /makes single an entity/,
+      name: /links an entity to single/,
     });
     await userEvent.hover(button);
     expect(await screen.findByRole('tooltip')).toHaveTextContent(
@@ -118,7 +118,7 @@ describe('Fleet', () => {
     });
     await expectNoViolations(container);
     await userEvent.click(
-      screen.getByRole('button', { name: 'Clear it from the address' }),
+      screen.getByRole('button', { name: 'Remove from the URL' }),
     );
     await waitFor(() =>
       expect(screen.queryByText(/nonsense/)).not.toBeInTheDocument(),
@@ -155,7 +155,7 @@ describe('Fleet', () => {
     // What the stream says of entities is not what the catalog does.
     expect(row('single')).toHaveTextContent('no entity');
     expect(
-      screen.getByRole('button', { name: 'Needs a person 2' }),
+      screen.getByRole('button', { name: 'Action required 2' }),
     ).toBeInTheDocument();
 
     backend.list = new FakeBackend([...allScenes().slice(0, 5), view]).list;
@@ -307,7 +307,7 @@ describe('Fleet', () => {
     expect(screen.getByText(/plugin is not installed/)).toBeInTheDocument();
     expect(
       screen.getByText(/east: some resources cannot be read/),
-    ).toHaveTextContent('may not watch nodes (missing verb watch)');
+    ).toHaveTextContent('Permission denied: cannot watch nodes');
     await expectNoViolations(container);
   });
 
@@ -352,7 +352,7 @@ describe('Fleet', () => {
     expect(
       await screen.findByText(/last seen .* ago, reconnecting/),
     ).toBeInTheDocument();
-    expect(row('consul')).toHaveTextContent('Needs a person');
+    expect(row('consul')).toHaveTextContent('Action required');
   });
 
   it('says when nothing matches, and lets go of the filters', async () => {

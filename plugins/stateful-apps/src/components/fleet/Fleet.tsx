@@ -18,11 +18,20 @@ export function Fleet() {
   const t = useText();
   const [filters, setFilters, unknown] = useFleetFilters();
   const { state, sortAgain, showMore } = useFleet(filters);
+  const { sort, order, ...restrictions } = filters;
   const known = 'data' in state ? state : undefined;
   const data = known?.data;
   // A new filter begins without data, and its button must not go with the focus on it.
   const [counts, setCounts] = useState(data?.counts);
   if (data && data.counts !== counts) setCounts(data.counts);
+  // A new order also begins without data. The old rows stay meanwhile, so that the header keeps the focus.
+  const restriction = JSON.stringify(restrictions);
+  const [last, setLast] = useState({ restriction, data });
+  if (data && (data !== last.data || restriction !== last.restriction))
+    setLast({ restriction, data });
+  const isSorting =
+    state.status === 'connecting' && last.restriction === restriction;
+  const shown = isSorting ? last.data : data;
   return (
     <Content>
       <ContentHeader
@@ -52,16 +61,22 @@ export function Fleet() {
           }
         />
       )}
-      {state.status === 'connecting' && (
+      {state.status === 'connecting' && !shown && (
         <FleetSkeleton label={t('fleet.loading')} />
       )}
       {state.status === 'failed' && <Failed error={state.error} />}
-      {data && (
+      {shown && (
         <ServerClock.Provider value={known?.ahead ?? 0}>
-          <ClusterProblems clusters={data.clusters} problems={data.problems} />
+          <ClusterProblems
+            clusters={shown.clusters}
+            problems={shown.problems}
+          />
           <FleetTable
-            data={data}
-            isFiltered={Object.values(filters).some(Boolean)}
+            data={shown}
+            isSorting={isSorting}
+            sorting={{ sort, order }}
+            onSort={setFilters}
+            isFiltered={Object.values(restrictions).some(Boolean)}
             onClearFilters={() =>
               setFilters({
                 cluster: undefined,
@@ -69,6 +84,8 @@ export function Fleet() {
                 kind: undefined,
                 state: undefined,
                 search: undefined,
+                dataAtRisk: undefined,
+                noRecentBackup: undefined,
               })
             }
             onSortAgain={sortAgain}

@@ -1,3 +1,6 @@
+import Checkbox from '@material-ui/core/Checkbox';
+import FormControlLabel from '@material-ui/core/FormControlLabel';
+import Typography from '@material-ui/core/Typography';
 import IconButton from '@material-ui/core/IconButton';
 import InputAdornment from '@material-ui/core/InputAdornment';
 import TextField from '@material-ui/core/TextField';
@@ -29,8 +32,9 @@ const useStyles = makeStyles(
       gap: theme.spacing(1.5),
       marginBottom: theme.spacing(2),
     },
+    risks: { display: 'flex', marginLeft: theme.spacing(0.5) },
     search: {
-      flex: '1 1 220px',
+      flex: '1 1 180px',
       backgroundColor: theme.palette.background.paper,
     },
     label: { color: toneColor('quiet', theme) },
@@ -131,6 +135,25 @@ export function FleetFilterBar(props: {
           onChange({ state: state as HealthState | undefined })
         }
       />
+      <div className={classes.risks}>
+        {(['dataAtRisk', 'noRecentBackup'] as const).map(name => (
+          <FormControlLabel
+            key={name}
+            title={t(`fleet.${name}Help`)}
+            label={
+              <Typography variant="body2">{t(`fleet.${name}`)}</Typography>
+            }
+            control={
+              <Checkbox
+                size="small"
+                color="primary"
+                checked={filters[name] ?? false}
+                onChange={(_event, checked) => onChange({ [name]: checked })}
+              />
+            }
+          />
+        ))}
+      </div>
     </div>
   );
 }

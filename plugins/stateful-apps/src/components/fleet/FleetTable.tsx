@@ -1,11 +1,14 @@
 import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
+import TableSortLabel from '@material-ui/core/TableSortLabel';
 import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import { AppSortKey } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
+import { AppListQuery } from '../../api';
 import { FleetData } from '../../hooks/FleetData';
 import { useText } from '../../hooks/useText';
-import { fleetRow, isWorstFirst } from '../../viewModel/fleetRows';
+import { fleetRow, fleetOrder } from '../../viewModel/fleetRows';
 import { toneColor } from '../useToneStyles';
 import { FleetTableRow } from './FleetTableRow';
 
@@ -14,7 +17,7 @@ const useStyles = makeStyles(
     scroll: { overflowX: 'auto' },
     table: {
       width: '100%',
-      minWidth: 960,
+      minWidth: 1120,
       tableLayout: 'fixed',
       fontFamily: theme.typography.fontFamily,
       borderCollapse: 'collapse',
@@ -31,7 +34,19 @@ const useStyles = makeStyles(
         fontWeight: 600,
         color: toneColor('quiet', theme),
         overflowWrap: 'normal',
+        verticalAlign: 'bottom',
       },
+    },
+    sort: {
+      position: 'relative',
+      minHeight: 24,
+      '& svg': {
+        position: 'absolute',
+        left: '100%',
+        margin: 0,
+        fontSize: '0.875rem',
+      },
+      '&:focus-visible': { outline: `2px solid ${theme.palette.primary.main}` },
     },
     foot: {
       display: 'flex',
@@ -49,12 +64,45 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsFleetTable' },
 );
 
-/** In pixels; the state takes what is left. */
-const WIDTHS = [124, 84, 96, 64, undefined, 100, 60, 98, 112, 76];
+/** Widths are in pixels, and the status takes the rest. */
+const COLUMNS: ReadonlyArray<{
+  id:
+    | 'app'
+    | 'cluster'
+    | 'namespace'
+    | 'kind'
+    | 'state'
+    | 'identities'
+    | 'canLose'
+    | 'storage'
+    | 'backup'
+    | 'entity'
+    | 'changed';
+  key?: AppSortKey;
+  width?: number;
+}> = [
+  { id: 'app', key: 'name', width: 112 },
+  { id: 'state', key: 'state' },
+  { id: 'identities', key: 'replicas', width: 76 },
+  { id: 'canLose', key: 'canLose', width: 80 },
+  { id: 'storage', key: 'storage', width: 116 },
+  { id: 'backup', key: 'backup', width: 112 },
+  { id: 'cluster', key: 'cluster', width: 80 },
+  { id: 'namespace', key: 'namespace', width: 100 },
+  { id: 'kind', key: 'kind', width: 68 },
+  { id: 'entity', width: 88 },
+  { id: 'changed', key: 'changed', width: 80 },
+];
+
+type Sorting = Pick<AppListQuery, 'sort' | 'order'>;
 
 /** One row for each app; rows change in place. */
 export function FleetTable(props: {
   data: FleetData;
+  sorting: Sorting;
+  onSort: (sorting: Sorting) => void;
+  /** Whether the rows are still in the previous order. */
+  isSorting: boolean;
   isFiltered: boolean;
   onClearFilters: () => void;
   onSortAgain: () => void;
@@ -64,18 +112,12 @@ export function FleetTable(props: {
   const classes = useStyles();
   const t = useText();
   const rows = useMemo(() => items.map(item => fleetRow(item, t)), [items, t]);
-  const columns = [
-    t('fleet.columns.app'),
-    t('fleet.columns.cluster'),
-    t('fleet.columns.namespace'),
-    t('fleet.columns.kind'),
-    t('fleet.state'),
-    t('fleet.columns.identities'),
-    t('fleet.columns.canLose'),
-    t('fleet.columns.storage'),
-    t('fleet.columns.entity'),
-    t('fleet.columns.changed'),
-  ];
+  const { sort = 'state', order = 'asc' } = props.sorting;
+  const compare = fleetOrder(props.sorting);
+  const isSorted = items.every(
+    (item, at) => at === 0 || compare(items[at - 1], item) <= 0,
+  );
+  const direction = order === 'asc' ? 'ascending' : 'descending';
   if (rows.length === 0) {
     return (
       <Paper variant="outlined" className={classes.empty}>
@@ -98,14 +140,47 @@ export function FleetTable(props: {
   return (
     <Paper variant="outlined">
       <div className={classes.scroll}>
-        <table className={classes.table} aria-label={t('fleet.caption')}>
+        <table
+          className={classes.table}
+          aria-label={t('fleet.caption')}
+          aria-busy={props.isSorting}
+        >
           <thead>
             <tr>
-              {columns.map((column, index) => (
-                <th key={column} scope="col" style={{ width: WIDTHS[index] }}>
-                  {column}
-                </th>
-              ))}
+              {COLUMNS.map(({ id, key, width }) => {
+                const label = t(
+                  id === 'state' ? 'fleet.state' : `fleet.columns.${id}`,
+                );
+                return (
+                  <th
+                    key={id}
+                    scope="col"
+                    style={{ width }}
+                    aria-sort={key === sort ? direction : undefined}
+                  >
+                    {key ? (
+                      <TableSortLabel
+                        active={key === sort}
+                        direction={key === sort ? order : 'asc'}
+                        className={classes.sort}
+                        onClick={() =>
+                          props.onSort({
+                            sort: key,
+                            order:
+                              key === sort && order === 'asc'
+                                ? 'desc'
+                                : undefined,
+                          })
+                        }
+                      >
+                        {label}
+                      </TableSortLabel>
+                    ) : (
+                      label
+                    )}
+                  </th>
+                );
+              })}
             </tr>
           </thead>
           <tbody>
@@ -132,7 +207,7 @@ export function FleetTable(props: {
             {t('fleet.more')}
           </Button>
         )}
-        {!isWorstFirst(items) && (
+        {!isSorted && !props.isSorting && (
           <Button
             size="small"
             color="primary"

@@ -19,6 +19,8 @@ const useStyles = makeStyles(
     name: { fontWeight: 600 },
     state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
     icon: { fontSize: '1.125rem', flex: 'none' },
+    storage: { display: 'flex', gap: 4, fontSize: '0.8125rem' },
+    small: { fontSize: '1rem', flex: 'none' },
     sentence: {
       fontSize: '0.8125rem',
       color: toneColor('quiet', theme),
@@ -51,9 +53,7 @@ export function FleetTableRow(props: { row: FleetRow }) {
           {row.name}
         </Link>
       </th>
-      <td>{row.cluster}</td>
-      <td>{row.namespace}</td>
-      <td>{row.kind}</td>
+
       <td>
         <div className={classNames(classes.state, tones[row.tone])}>
           <ToneIcon tone={row.tone} className={classes.icon} />
@@ -62,7 +62,6 @@ export function FleetTableRow(props: { row: FleetRow }) {
         <div className={classes.sentence} title={row.sentence}>
           <ChangingText text={row.sentence} />
         </div>
-        {row.backup && <BackupAge status={row.backup} />}
       </td>
       <td>
         <Squares identities={row.identities} />
@@ -70,7 +69,22 @@ export function FleetTableRow(props: { row: FleetRow }) {
       <td>
         <ChangingText text={row.canLose} />
       </td>
-      <td>{row.storage}</td>
+      <td>
+        <div className={classNames(classes.storage, tones[row.storageTone])}>
+          <ToneIcon tone={row.storageTone} className={classes.small} />
+          {row.storage}
+        </div>
+      </td>
+      <td>
+        {row.backup ? (
+          <BackupAge status={row.backup} />
+        ) : (
+          <span className={classes.none}>{row.noBackup}</span>
+        )}
+      </td>
+      <td>{row.cluster}</td>
+      <td>{row.namespace}</td>
+      <td>{row.kind}</td>
       <td>
         {row.entityRefs.map(ref => (
           <div key={ref}>

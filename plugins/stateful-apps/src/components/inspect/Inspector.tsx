@@ -10,10 +10,11 @@ import { kubernetesApiRef } from '@backstage/plugin-kubernetes-react';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
-import { IdentityModel } from '../../viewModel/boardModel';
+import { BoardModel, IdentityModel } from '../../viewModel/boardModel';
 import { Inspected } from '../InspectButtons';
 import { IdentityEvents } from './IdentityEvents';
 import { IdentityYaml } from './IdentityYaml';
+import { ReplicaDetails } from '../../features/board/ReplicaDetails';
 
 const useStyles = makeStyles(
   theme => ({
@@ -24,10 +25,12 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsInspector' },
 );
 
-/** The YAML and the events of an identity's pod, as the Kubernetes plugin shows them. */
+/** The drawer of one replica: all its facts, and its pod's YAML and events from the Kubernetes plugin. */
 export function Inspector(props: {
   app: AppRef;
   identity: IdentityModel;
+  aspects: BoardModel['aspects'];
+  asOf: string;
   inspection: Inspected;
   onChange: (inspection: Inspected) => void;
   onClose: () => void;
@@ -63,6 +66,7 @@ export function Inspector(props: {
         onChange={(_event, value) => onChange(value)}
         indicatorColor="primary"
       >
+        <Tab value="details" label={t('board.inspect.details')} />
         <Tab
           value="yaml"
           label={t('board.inspect.yaml')}
@@ -70,7 +74,14 @@ export function Inspector(props: {
         />
         <Tab value="events" label={t('board.inspect.events')} />
       </Tabs>
-      {!isInstalled && (
+      {inspection === 'details' && (
+        <ReplicaDetails
+          identity={identity}
+          aspects={props.aspects}
+          asOf={props.asOf}
+        />
+      )}
+      {!isInstalled && inspection !== 'details' && (
         <Alert severity="info">{t('board.inspect.notInstalled')}</Alert>
       )}
       {isInstalled && inspection === 'yaml' && (

@@ -15,6 +15,7 @@ import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
 
 const PREFIX = '2026-11-22T10:00:00.000Z [INFO]  agent.server';
 
@@ -61,7 +62,7 @@ describe('Logs', () => {
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
     });
-    const section = await screen.findByRole('region', { name: 'Logs' });
+    const section = await screen.findByRole('tabpanel');
     const write = (...entries: LogEntry[]) =>
       act(async () => {
         backend.send({ type: 'entries', revision: 101, entries }, 'logs');
@@ -71,7 +72,7 @@ describe('Logs', () => {
 
   async function open(options: Partial<FakeBackend> = {}, servers = 3) {
     const shown = await show({ logs: THREE, ...options }, servers);
-    await user.click(screen.getByRole('button', { name: 'Show the logs' }));
+    await openTab('Logs');
     return shown;
   }
 
@@ -106,10 +107,10 @@ describe('Logs', () => {
     expect(new Set(names.map(({ style }) => style.color)).size).toBe(3);
   });
 
-  it('reads nothing before it is unfolded, then goes on with what is written', async () => {
+  it('reads nothing before its sub-tab is opened, then goes on with what is written', async () => {
     const { backend, container, write } = await show({ logs: THREE });
     expect(backend.streamsAsked.join()).not.toContain('logs');
-    await user.click(screen.getByRole('button', { name: 'Show the logs' }));
+    await openTab('Logs');
     expect(await lines()).toEqual([
       'consul-0 ….raft: entering leader state',
       'consul-1 ….serf.lan: serf: EventMemberJoin',
@@ -124,7 +125,7 @@ describe('Logs', () => {
     );
     expect((await linesOnceThereAre(6)).slice(3)).toEqual([
       'consul-0 late',
-      'consul-1 container consul ended: OOMKilled',
+      'consul-1 container consul exited: OOMKilled',
       'consul-1 container consul started',
     ]);
     expect(await region()).toHaveAttribute('aria-live', 'off');
@@ -144,7 +145,7 @@ describe('Logs', () => {
     await user.click(chip('raft'));
     expect(await lines()).toEqual(['consul-0 ….raft: entering leader state']);
     await user.type(
-      within(section).getByRole('textbox', { name: 'Only lines with' }),
+      within(section).getByRole('textbox', { name: 'Filter by text' }),
       'nothing has this',
     );
     expect(await lines()).toEqual([]);
@@ -168,6 +169,7 @@ describe('Logs', () => {
     await user.click(screen.getByRole('button', { name: 'Logs of consul-2' }));
     expect(await lines()).toEqual(['consul-2 …: New leader elected']);
     expect(section).toContainElement(document.activeElement as HTMLElement);
+    await openTab('Overview');
     await user.click(screen.getByRole('button', { name: 'Logs of consul-0' }));
     expect(await lines()).toEqual(['consul-0 ….raft: entering leader state']);
   });
@@ -226,7 +228,7 @@ describe('Logs', () => {
       ),
     );
     const [gap, after] = (await linesOnceThereAre(5)).slice(3);
-    expect(gap).toMatch(/1234 lines left out/);
+    expect(gap).toMatch(/1234 lines dropped/);
     expect(after).toBe('consul-0 after it');
   });
 
@@ -237,7 +239,7 @@ describe('Logs', () => {
     await region();
     await user.click(
       within(section).getByRole('checkbox', {
-        name: 'Before the last restart',
+        name: 'Previous container',
       }),
     );
     await waitFor(async () =>
@@ -290,9 +292,9 @@ describe('Logs', () => {
   it('says that it loads, that there is nothing, and why it fails', async () => {
     const { backend, container, section } = await show({ isSilent: false });
     backend.isSilent = true;
-    await user.click(screen.getByRole('button', { name: 'Show the logs' }));
+    await openTab('Logs');
     expect(
-      await within(section).findByRole('status', { name: 'Reading the logs' }),
+      await within(section).findByRole('status', { name: 'Loading the logs' }),
     ).toBeInTheDocument();
     await expectNoViolations(container);
   });
@@ -301,7 +303,7 @@ describe('Logs', () => {
     const { section } = await open({ logs: logsOf([]) });
     await region();
     expect(within(section).getByRole('status')).toHaveTextContent(
-      'No container of this app has written anything yet.',
+      'No container of this app has logged anything yet.',
     );
   });
 

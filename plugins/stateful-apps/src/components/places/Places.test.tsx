@@ -10,7 +10,7 @@ describe('Places', () => {
     const view = consulView(3);
     change(view);
     const { container } = renderInTestApp(<Places view={view} />);
-    const table = await screen.findByRole('table', { name: 'Places' });
+    const table = await screen.findByRole('table', { name: 'Placement' });
     const rows = within(table)
       .getAllByRole('row')
       .slice(1)
@@ -30,7 +30,7 @@ describe('Places', () => {
       'bnode-2consul-1 pod, volume',
       'cnode-3consul-2 pod, volume',
     ]);
-    expect(screen.getByText('Kept apart.')).toBeInTheDocument();
+    expect(screen.getByText('Spread enforced.')).toBeInTheDocument();
     await expectNoViolations(container);
   });
 
@@ -48,10 +48,10 @@ describe('Places', () => {
     expect(rows).toEqual([
       'node-2consul-1 volume',
       'node-3consul-2 volume',
-      'anode-1 (does not report)consul-0 pod, volumeconsul-1 pod',
+      'anode-1 (unreachable)consul-0 pod, volumeconsul-1 pod',
     ]);
-    expect(screen.getByText('On no node: consul-2.')).toBeInTheDocument();
-    expect(screen.getByText('Not apart.')).toBeInTheDocument();
+    expect(screen.getByText('Not scheduled: consul-2.')).toBeInTheDocument();
+    expect(screen.getByText('Pods share a node.')).toBeInTheDocument();
     await expectNoViolations(container);
   });
 });

@@ -28,7 +28,7 @@ export function CancelButton({ run }: { run: RepairRun }) {
     [api, ref, id],
   );
   if (isForwardOnly(run)) {
-    return <span className={classes.note}>{t('repair.noReturn')}</span>;
+    return <span className={classes.note}>{t('repair.run.cannotCancel')}</span>;
   }
   if (run.isCancelled || value) {
     return (

@@ -7,6 +7,7 @@ import { ToneIcon } from '../ToneIcon';
 import { Unfold } from '../Unfold';
 import { useToneStyles } from '../useToneStyles';
 import { WhyTable } from '../WhyTable';
+import { GuideLinks } from '../../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
   theme => ({
@@ -36,7 +37,8 @@ export function GuardEntry(props: {
       <div className={classes.text}>
         <Typography variant="body2">
           <span className={classes.title}>{title}</span>:{' '}
-          <span className={tones[tone]}>{word}</span>. {sentence}
+          <span className={tones[tone]}>{word}</span>.{' '}
+          <GuideLinks text={sentence} />
         </Typography>
         {(evidence.length > 0 || command) && (
           <Unfold

@@ -10,6 +10,7 @@ import { visibleText } from '../../viewModel/visibleText';
 import { toneColor } from '../useToneStyles';
 import { GuardEntry } from './GuardEntry';
 import { StepEntry } from './StepEntry';
+import { GuideLinks } from '../../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
   theme => ({
@@ -62,7 +63,7 @@ export function PlanDetails(props: {
         className={classes.alert}
         severity={model.isRefused ? 'warning' : 'info'}
       >
-        {model.headline}
+        <GuideLinks text={model.headline} />
       </Alert>
       {isByHand && !model.isRefused && (
         <Alert className={classes.alert} severity="info">

@@ -56,14 +56,14 @@ describe('the plan of a repair', () => {
     renderWithBackend(<EntityStateful />, { entity: consulEntity });
     await user.click(await screen.findByRole('button', { name: /^Repair: / }));
     const dialog = await screen.findByRole('dialog', {
-      name: 'Repair the lost quorum',
+      name: 'Recover from quorum loss',
     });
-    await within(dialog).findByText('What is checked first');
+    await within(dialog).findByText('Prechecks');
     return { backend, dialog };
   }
 
   const approveButton = (dialog: HTMLElement) =>
-    within(dialog).getByRole('button', { name: 'Repair the lost quorum' });
+    within(dialog).getByRole('button', { name: 'Recover from quorum loss' });
   const type = (name: RegExp, text: string) =>
     user.type(screen.getByLabelText(name), text);
 
@@ -71,15 +71,17 @@ describe('the plan of a repair', () => {
     const { dialog } = await open();
     expect(
       screen.getByRole('button', { name: /^Repair: /, hidden: true }),
-    ).toHaveTextContent('Repair: save the data of consul-0 and rebuild…');
+    ).toHaveTextContent(
+      'Repair: back up consul-0, delete all pods and restore…',
+    );
     expect(dialog).toHaveTextContent('All checks pass.');
     expect(dialog).toHaveTextContent(
-      'The lost servers can never start again: holds.',
+      'Excluded servers cannot restart with their old data: passed.',
     );
     expect(dialog).toHaveTextContent(
       'consul-0 has everything up to entry 40 of term 2.',
     );
-    expect(dialog).toHaveTextContent('From here on there is only the way');
+    expect(dialog).toHaveTextContent('Point of no return: you cannot cancel');
     expect(dialog).toHaveTextContent(/plan expires in (10:00|9:\d\d)/);
     expect(dialog).not.toHaveTextContent(/snapshot save/);
     await user.click(
@@ -95,15 +97,15 @@ describe('the plan of a repair', () => {
     });
     expect(approveButton(dialog)).toBeDisabled();
     expect(dialog).toHaveTextContent(
-      'Still missing: that you accept the loss, the name, a reason.',
+      'Still required: your acceptance of the data loss, the name, a reason.',
     );
     await user.click(
-      within(dialog).getByRole('checkbox', { name: 'I accept this loss' }),
+      within(dialog).getByRole('checkbox', { name: 'I accept this data loss' }),
     );
     await type(/^Name of the/, 'consu');
     await type(/^Reason/, 'Two nodes were lost');
     expect(approveButton(dialog)).toBeDisabled();
-    expect(dialog).toHaveTextContent('Still missing: the name.');
+    expect(dialog).toHaveTextContent('Still required: the name.');
     await type(/^Name of the/, 'l');
     await user.click(approveButton(dialog));
     await waitFor(() => expect(backend.approvals).toHaveLength(1));
@@ -129,17 +131,17 @@ describe('the plan of a repair', () => {
       approve: () => approvedRun(repairPlan),
     });
     await user.click(
-      within(dialog).getByRole('checkbox', { name: 'I accept this loss' }),
+      within(dialog).getByRole('checkbox', { name: 'I accept this data loss' }),
     );
     await type(/^Name of the/, 'consul');
     await type(/^Reason/, 'Two nodes were lost');
     expect(approveButton(dialog)).toBeDisabled();
     expect(dialog).toHaveTextContent(
-      'Still missing: that you accept old data.',
+      'Still required: your acceptance of stale data.',
     );
     await user.click(
       within(dialog).getByRole('checkbox', {
-        name: 'I accept old data: a later leader wrote what consul-0 does not have',
+        name: 'I accept stale data: consul-0 lacks writes of a later leader',
       }),
     );
     await user.click(approveButton(dialog));
@@ -163,13 +165,17 @@ describe('the plan of a repair', () => {
     await type(/^Reason/, 'x');
     await user.click(approveButton(dialog));
     expect(
-      await within(dialog).findByText(`It was not started: ${message}`),
+      await within(dialog).findByText(
+        `The operation did not start: ${message}`,
+      ),
     ).toBeInTheDocument();
     expect(approveButton(dialog)).toBeEnabled();
     backend.repairs = { repairs: [running] };
-    await user.click(within(dialog).getByRole('link', { name: 'Watch it' }));
+    await user.click(
+      within(dialog).getByRole('link', { name: 'View progress' }),
+    );
     const panel = await screen.findByRole('region', { name: 'Repair' });
-    await within(panel).findByText(/^Repair the lost quorum:/);
+    await within(panel).findByText(/^Recover from quorum loss:/);
   });
 
   it('approves the same repair again where no answer came', async () => {
@@ -180,7 +186,7 @@ describe('the plan of a repair', () => {
     await type(/^Name of the/, 'consul');
     await type(/^Reason/, 'x');
     await user.click(approveButton(dialog));
-    await within(dialog).findByText(/It was not started/);
+    await within(dialog).findByText(/The operation did not start/);
     await user.click(approveButton(dialog));
     await waitFor(() => expect(backend.approvals).toHaveLength(2));
     const [first, second] = backend.approvals;
@@ -201,7 +207,7 @@ describe('the plan of a repair', () => {
       }),
     );
     expect(
-      await within(dialog).findByText(/has become another one/),
+      await within(dialog).findByText(/The plan has changed/),
     ).toBeInTheDocument();
     expect(dialog).toHaveTextContent('The data lie on volumes that outlive');
     expect(within(dialog).getByRole('checkbox')).not.toBeChecked();
@@ -230,18 +236,18 @@ describe('the plan of a repair', () => {
     );
     expect(dialog).toHaveTextContent('The plan has expired');
     await user.click(
-      within(dialog).getByRole('button', { name: 'Make it anew' }),
+      within(dialog).getByRole('button', { name: 'Refresh the plan' }),
     );
-    expect(await within(dialog).findByText(/Still missing/)).toBeVisible();
+    expect(await within(dialog).findByText(/Still required/)).toBeVisible();
   });
 
   it('names the guard that refuses, and asks for nothing then', async () => {
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { dialog } = await open({ repairPlan: planOf(inputs) });
     expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
-      /^Not yet\. The quorum is lost: .*The quorum is seen lost for 0 s/,
+      /^Blocked by a precheck\. Quorum is lost: .*The quorum is seen lost for 0 s/,
     );
-    expect(dialog).not.toHaveTextContent('What will be done');
+    expect(dialog).not.toHaveTextContent('Steps');
     expect(within(dialog).queryByRole('textbox')).toBeNull();
     await expectNoViolations(dialog);
   });

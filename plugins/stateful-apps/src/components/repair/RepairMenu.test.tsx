@@ -55,23 +55,25 @@ describe('what can be done to an app and to its identities', () => {
     }
     await user.keyboard('{Enter}');
     const dialog = await screen.findByRole('dialog', { name: item });
-    await within(dialog).findByText('What is checked first');
+    await within(dialog).findByText('Prechecks');
     return { backend, dialog, names };
   }
 
   it('restarts one pod, by keyboard alone; where nothing can be lost no loss is accepted', async () => {
     const { backend, dialog, names } = await choose(
-      'Change consul-1',
-      'Restart consul-1',
+      'Actions for consul-1',
+      'Delete pod consul-1 to restart it',
     );
-    expect(names).toEqual(['Restart consul-1…']);
+    expect(names).toEqual(['Delete pod consul-1 to restart it…']);
     expect([...backend.plansAsked]).toEqual(['?repair=restart-pod&ordinal=1']);
-    expect(dialog).toHaveTextContent('Nothing: no step can lose any data.');
+    expect(dialog).toHaveTextContent('None: no step can lose data.');
     expect(within(dialog).queryByRole('checkbox')).toBeNull();
     await user.type(within(dialog).getByLabelText(/^Name of the/), 'consul');
     await user.type(within(dialog).getByLabelText(/^Reason/), 'It hangs');
     await user.click(
-      within(dialog).getByRole('button', { name: 'Restart consul-1' }),
+      within(dialog).getByRole('button', {
+        name: 'Delete pod consul-1 to restart it',
+      }),
     );
     await waitFor(() =>
       expect(backend.approvals).toEqual([
@@ -89,22 +91,25 @@ describe('what can be done to an app and to its identities', () => {
   });
 
   it('has the command by which a person can see what was checked', async () => {
-    const { dialog } = await choose('Change consul-1', 'Restart consul-1');
+    const { dialog } = await choose(
+      'Actions for consul-1',
+      'Delete pod consul-1 to restart it',
+    );
     await user.click(
-      within(dialog).getByRole('button', { name: 'See it yourself' }),
+      within(dialog).getByRole('button', { name: 'Check it yourself' }),
     );
     expect(dialog).toHaveTextContent('consul operator raft list-peers');
   });
 
   it('asks how many replicas are wanted, and shows the plan for each number', async () => {
     const { backend, dialog, names } = await choose(
-      'Change consul',
-      'Change the size',
+      'Actions for consul',
+      'Scale the StatefulSet',
     );
     expect(names).toEqual([
-      'Restart all pods, one after another…',
-      'Go back to the revision before…',
-      'Change the size…',
+      'Replace all pods in a rolling restart…',
+      'Roll back all pods to the previous revision…',
+      'Scale the StatefulSet…',
     ]);
     const size = within(dialog).getByRole('spinbutton', { name: 'Replicas' });
     expect(size).toHaveValue(3);
@@ -117,10 +122,10 @@ describe('what can be done to an app and to its identities', () => {
         '?repair=scale&replicas=5',
       ]),
     );
-    await within(dialog).findByText('What is checked first');
-    expect(dialog).not.toHaveTextContent('has become another one');
+    await within(dialog).findByText('Prechecks');
+    expect(dialog).not.toHaveTextContent('The plan has changed');
     await expectNoViolations(dialog);
-    const begin = { name: 'Change the size' };
+    const begin = { name: 'Scale the StatefulSet' };
     expect(within(dialog).getByRole('button', begin)).toBeVisible();
     // What stands in the field is not what the plan below is for.
     await user.type(size, '000');

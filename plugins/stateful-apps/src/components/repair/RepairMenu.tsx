@@ -2,6 +2,7 @@ import Button from '@material-ui/core/Button';
 import Menu from '@material-ui/core/Menu';
 import MenuItem from '@material-ui/core/MenuItem';
 import { makeStyles } from '@material-ui/core/styles';
+import ArrowDropDownIcon from '@material-ui/icons/ArrowDropDown';
 import MoreVertIcon from '@material-ui/icons/MoreVert';
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
@@ -19,7 +20,7 @@ const useStyles = makeStyles(
       textTransform: 'none',
       fontWeight: 400,
     },
-    ofApp: { marginLeft: -5, marginRight: theme.spacing(1.5) },
+    ofApp: { padding: theme.spacing(0.25, 1, 0.25, 1.5), fontWeight: 500 },
   }),
   { name: 'StatefulAppsRepairMenu' },
 );
@@ -54,6 +55,8 @@ function OfferedMenu(props: {
       <Button
         size="small"
         color="primary"
+        variant={ordinal === undefined ? 'outlined' : 'text'}
+        endIcon={ordinal === undefined && <ArrowDropDownIcon />}
         className={classNames(classes.button, {
           [classes.ofApp]: ordinal === undefined,
         })}
@@ -63,10 +66,22 @@ function OfferedMenu(props: {
         aria-controls={anchor && id}
         onClick={event => setAnchor(event.currentTarget)}
       >
-        {ordinal === undefined ? label : <MoreVertIcon fontSize="small" />}
+        {ordinal === undefined ? (
+          t('app.actions')
+        ) : (
+          <MoreVertIcon fontSize="small" />
+        )}
       </Button>
       {anchor && (
-        <Menu id={id} open anchorEl={anchor} onClose={close}>
+        <Menu
+          id={id}
+          open
+          getContentAnchorEl={null}
+          anchorOrigin={{ vertical: 'bottom', horizontal: 'right' }}
+          transformOrigin={{ vertical: 'top', horizontal: 'right' }}
+          anchorEl={anchor}
+          onClose={close}
+        >
           {requests.map(request => (
             <MenuItem
               key={JSON.stringify(request)}

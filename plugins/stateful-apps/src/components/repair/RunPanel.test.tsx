@@ -51,14 +51,14 @@ describe('a repair that was approved', () => {
 
   it('is told to those who did not start it, with the way to its steps', async () => {
     show(running());
-    const link = await screen.findByRole('link', { name: 'Watch it' });
+    const link = await screen.findByRole('link', { name: 'View progress' });
     expect(link.parentElement).toHaveTextContent(
-      /^Repair the lost quorum: it runs since .*, approved by user:default\/ada\./,
+      /^Recover from quorum loss: running since .*, approved by user:default\/ada\./,
     );
     await user.click(link);
     const panel = await findPanel();
-    const status = await within(panel).findByText(/^Repair the lost quorum:/);
-    expect(status).toHaveTextContent(/It runs\. Step 2 of \d+: /);
+    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    expect(status).toHaveTextContent(/Running\. Step 2 of \d+: /);
     expect(within(panel).getByText('Repair')).toHaveFocus();
     expect(panel).toHaveTextContent('done, took 3 s');
     expect(panel).toHaveTextContent('a copy starts');
@@ -66,8 +66,30 @@ describe('a repair that was approved', () => {
     await expectNoViolations(panel);
     await user.click(within(panel).getByRole('button', { name: /^Close/ }));
     expect(
-      await screen.findByRole('link', { name: 'Watch it' }),
+      await screen.findByRole('link', { name: 'View progress' }),
     ).toBeInTheDocument();
+  });
+
+  it('shows its progress, its current step and the point of no return', async () => {
+    show(running(), '/?repair=run-1');
+    const panel = await findPanel();
+    const bar = await within(panel).findByRole('progressbar', {
+      name: 'Recover from quorum loss',
+    });
+    expect(bar).toHaveAttribute(
+      'aria-valuetext',
+      `1 of ${plan.steps.length} steps done`,
+    );
+    const steps = [...panel.querySelectorAll('ol > li')];
+    expect(steps.findIndex(step => step.matches('[aria-current=step]'))).toBe(
+      1,
+    );
+    expect(
+      steps.map(step => /Point of no return/.test(step.textContent ?? '')),
+    ).toEqual(plan.steps.map(step => step.isPointOfNoReturn ?? false));
+    expect(
+      within(panel).getAllByRole('img', { name: 'not started' }),
+    ).toHaveLength(steps.length - 2);
   });
 
   it('takes the place of what would be asked of a person', async () => {
@@ -75,7 +97,7 @@ describe('a repair that was approved', () => {
     view.verdict.next = { sentence: 'Save the data of consul-0.' };
     show(running(), undefined, view);
     expect(
-      await screen.findByRole('link', { name: 'A repair is doing this.' }),
+      await screen.findByRole('link', { name: 'A repair is in progress.' }),
     ).toHaveAttribute('href', expect.stringContaining('repair=run-1'));
     expect(screen.queryByText(/Save the data of consul-0/)).toBeNull();
   });
@@ -85,9 +107,9 @@ describe('a repair that was approved', () => {
     view.verdict.next = { sentence: 'Correct the image of consul-1.' };
     const request = { repair: 'restart-pod' as const, ordinal: 1 };
     show({ ...running(), request }, undefined, view);
-    await screen.findByRole('link', { name: 'Watch it' });
+    await screen.findByRole('link', { name: 'View progress' });
     expect(screen.getByText(/Correct the image of consul-1/)).toBeVisible();
-    expect(screen.queryByText('A repair is doing this.')).toBeNull();
+    expect(screen.queryByText('A repair is in progress.')).toBeNull();
   });
 
   it('is ended before its next step, and then has a report', async () => {
@@ -96,10 +118,10 @@ describe('a repair that was approved', () => {
     const panel = await findPanel();
     await user.click(
       await within(panel).findByRole('button', {
-        name: 'End it before its next step',
+        name: 'Cancel before the next step',
       }),
     );
-    await within(panel).findByText('It ends before its next step.');
+    await within(panel).findByText('The repair stops before its next step.');
     expect(run.isCancelled).toBe(true);
     const ended: RepairRun = {
       ...run,
@@ -108,8 +130,8 @@ describe('a repair that was approved', () => {
       endedAt: '2026-11-22T10:02:41Z',
     };
     backend.repairs = { repairs: [ended] };
-    const status = await within(panel).findByText(/^Repair the lost quorum:/);
-    await within(status).findByText('Ended early.');
+    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    await within(status).findByText('Stopped.');
     expect(status).toHaveTextContent('It was cancelled by a person.');
     await user.click(
       within(panel).getByRole('button', { name: 'Read the report' }),
@@ -127,35 +149,38 @@ describe('a repair that was approved', () => {
     show(run, '/?repair=run-1');
     const panel = await findPanel();
     await within(panel).findByText(
-      'From here on there is only the way forward.',
+      'Past the point of no return: you can no longer cancel.',
     );
-    expect(within(panel).queryByRole('button', { name: /^End it/ })).toBeNull();
+    expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
   });
 
   it('keeps what is known while the backend does not answer', async () => {
     const backend = show(running(), '/?repair=run-1');
     const panel = await findPanel();
-    await within(panel).findByText(/^Repair the lost quorum:/);
+    await within(panel).findByText(/^Recover from quorum loss:/);
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     expect(await within(panel).findByRole('alert')).toHaveTextContent(
-      'It goes on by itself, but cannot be asked how it goes: restarting',
+      'The progress could not be refreshed. This does not stop the repair: restarting',
     );
     expect(panel).toHaveTextContent('done, took 3 s');
   });
 
   it('stands in a list once it is over', async () => {
-    show({ ...running(), state: 'done', why: 'All 3 servers vote.' });
+    show(
+      { ...running(), state: 'done', why: 'All 3 servers vote.' },
+      '/?tab=history',
+    );
     const table = await screen.findByRole('table', { name: 'Repairs' });
     const [, row] = within(table).getAllByRole('row');
     expect(row).toHaveTextContent(
-      /Repair the lost quorumDone\. All 3 servers vote\.user:default\/ada$/,
+      /Recover from quorum lossDone\. All 3 servers vote\.user:default\/ada$/,
     );
     await user.click(within(row).getByRole('link'));
     const panel = await findPanel();
     expect(
       await within(panel).findByRole('button', { name: 'Read the report' }),
     ).toBeInTheDocument();
-    expect(within(panel).queryByRole('button', { name: /^End it/ })).toBeNull();
+    expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
   });
 
   it('does not say that it was verified where that is left to a person', async () => {
@@ -171,7 +196,10 @@ describe('a repair that was approved', () => {
 
   it('says of a step that was cut short for how long it was tried', async () => {
     const endedAt = '2026-11-22T10:02:54Z';
-    show({ ...running(), state: 'stopped', why: 'It was cancelled.', endedAt });
+    show(
+      { ...running(), state: 'stopped', why: 'It was cancelled.', endedAt },
+      '/?tab=history',
+    );
     const table = await screen.findByRole('table', { name: 'Repairs' });
     await user.click(within(table).getByRole('link'));
     const panel = await findPanel();
@@ -218,14 +246,14 @@ describe('a repair that was approved', () => {
     server.use(...backend.handlers);
     renderWithBackend(<EntityStateful />, { entity: consulEntity });
     const section = await screen.findByRole('region', { name: 'Repairs' });
-    expect(section).toHaveTextContent(`is not known: ${message}`);
+    expect(section).toHaveTextContent(`whether one is running: ${message}`);
     backend.repairsFailure = undefined;
     backend.repairs = { repairs: [running()] };
     await user.click(
       within(section).getByRole('button', { name: 'Try again' }),
     );
     expect(
-      await screen.findByRole('link', { name: 'Watch it' }),
+      await screen.findByRole('link', { name: 'View progress' }),
     ).toBeInTheDocument();
   });
 });

@@ -1,3 +1,4 @@
+import LinearProgress from '@material-ui/core/LinearProgress';
 import { makeStyles } from '@material-ui/core/styles';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { RestoreFollowUp } from '../../features/backups/RestoreOffers';
@@ -9,6 +10,7 @@ import { Elapsed } from './Elapsed';
 import { RunReport } from './RunReport';
 import { SavedFiles } from './SavedFiles';
 import { StepProgress } from './StepProgress';
+import { GuideLinks } from '../../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
   theme => ({
@@ -22,18 +24,21 @@ const useStyles = makeStyles(
     icon: { fontSize: '1.25rem', flex: 'none', marginTop: 2 },
     word: { fontWeight: 700 },
     quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
-    steps: {
-      listStyle: 'none',
+    progress: {
+      display: 'flex',
+      alignItems: 'center',
+      gap: theme.spacing(1.5),
       margin: theme.spacing(1, 0),
-      padding: 0,
-      // Two columns leave the board in sight, which changes meanwhile.
-      [theme.breakpoints.up('lg')]: {
-        display: 'grid',
-        gridAutoFlow: 'column',
-        gridTemplateColumns: 'repeat(2, minmax(0, 1fr))',
-        gap: theme.spacing(0, 3),
-      },
+      whiteSpace: 'nowrap',
     },
+    bar: {
+      flex: 1,
+      height: 6,
+      borderRadius: 3,
+      backgroundColor: theme.palette.divider,
+      '& > *': { backgroundColor: 'currentColor' },
+    },
+    steps: { listStyle: 'none', margin: theme.spacing(1.5, 0, 0), padding: 0 },
   }),
   { name: 'StatefulAppsRunProgress' },
 );
@@ -45,6 +50,11 @@ export function RunProgress({ run }: { run: RepairRun }) {
   const t = useText();
   const { name, word, tone, why, approved, current, steps } = runModel(run, t);
   const isRunning = run.state === 'running';
+  const done = run.steps.filter(({ outcome }) => outcome === 'done').length;
+  const progress = t('repair.run.progress', {
+    done: String(done),
+    steps: String(steps.length),
+  });
   return (
     <>
       <div className={classes.state}>
@@ -54,7 +64,7 @@ export function RunProgress({ run }: { run: RepairRun }) {
           <span role="status">
             {name}:{' '}
             <span className={`${classes.word} ${tones[tone]}`}>{word}.</span>{' '}
-            {isRunning ? current : why}
+            {isRunning ? current : <GuideLinks text={why ?? ''} />}
           </span>{' '}
           <span className={classes.quiet}>
             <Elapsed
@@ -65,15 +75,22 @@ export function RunProgress({ run }: { run: RepairRun }) {
           <div className={classes.quiet}>{approved}</div>
         </div>
       </div>
+      <div className={classes.progress}>
+        <LinearProgress
+          variant="determinate"
+          value={(100 * done) / Math.max(1, steps.length)}
+          aria-label={name}
+          aria-valuetext={progress}
+          className={`${classes.bar} ${tones[tone]}`}
+        />
+        <span className={classes.quiet} aria-hidden>
+          {progress}
+        </span>
+      </div>
       {!isRunning && run.request.repair === 'restore' && (
         <RestoreFollowUp run={run} request={run.request} />
       )}
-      <ol
-        className={classes.steps}
-        style={{
-          gridTemplateRows: `repeat(${Math.ceil(steps.length / 2)}, auto)`,
-        }}
-      >
+      <ol className={classes.steps}>
         {steps.map(step => (
           <StepProgress key={step.number} step={step} waits={why} />
         ))}

@@ -18,6 +18,7 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
 
 /** What the backend says about a recorded cluster. */
 function recorded(
@@ -45,11 +46,10 @@ describe('Views side by side', () => {
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
     });
-    const section = await screen.findByRole('region', {
-      name: 'Views side by side',
-    });
+    await screen.findByRole('tablist');
     expect(backend.serverViewsAsked).toBe(0);
-    await user.click(screen.getByRole('button', { name: 'Show the views' }));
+    await openTab('Raft');
+    const section = screen.getByRole('region', { name: 'Server views' });
     return { backend, container, section, view };
   }
 
@@ -68,21 +68,21 @@ describe('Views side by side', () => {
 
   it('shows who sees whom, and raft as each server has it', async () => {
     const { container, section } = await open(recorded('consul-healthy'));
-    expect(await rowsOf('Who sees whom')).toEqual(
+    expect(await rowsOf('Gossip by server')).toEqual(
       [0, 1, 2].map(ordinal => [
         `consul-headless-${ordinal} sees`,
         ...Array(3).fill('alive'),
       ]),
     );
     const names = 'consul-headless-0, consul-headless-1, consul-headless-2';
-    const raft = await rowsOf('Raft as each server has it');
+    const raft = await rowsOf('Raft by server');
     expect(raft.map(cells => cells.slice(0, 6))).toEqual([
       [
         'consul-headless-0',
         'leader',
         'consul-headless-0',
         '2',
-        '28, of term 2',
+        '28 (term 2)',
         names,
       ],
       [
@@ -90,7 +90,7 @@ describe('Views side by side', () => {
         'follower',
         'consul-headless-0',
         '2',
-        '28, of term 2',
+        '28 (term 2)',
         names,
       ],
       [
@@ -98,14 +98,14 @@ describe('Views side by side', () => {
         'follower',
         'consul-headless-0',
         '2',
-        '28, of term 2',
+        '28 (term 2)',
         names,
       ],
     ]);
     expect(section).toHaveTextContent(
-      'All that answered say the same. The others are compared with consul-headless-0, which leads.',
+      'All responding servers agree. Servers are compared with the leader, consul-headless-0.',
     );
-    expect(section).toHaveTextContent('1 client agent is seen alike by all.');
+    expect(section).toHaveTextContent('All servers agree on 1 client agent.');
     expect(section).not.toHaveTextContent('differs');
     await expectNoViolations(container);
   });
@@ -114,11 +114,11 @@ describe('Views side by side', () => {
     const { container, section } = await open(
       recorded('consul-quorum-lost-survivor-has-data'),
     );
-    const raft = await rowsOf('Raft as each server has it');
+    const raft = await rowsOf('Raft by server');
     expect(raft[1].slice(0, 6)).toEqual([
       'consul-1',
       'follower',
-      'nobody',
+      'none',
       '0differs',
       'emptydiffers',
       'nonediffers',
@@ -130,14 +130,14 @@ describe('Views side by side', () => {
         .closest('li'),
     ).toHaveTextContent(/waits until a leader takes it in/);
     expect(section).toHaveTextContent(
-      /What was not toldconsul-1, consul-2: GET .*gave no answer/,
+      /Missing responsesconsul-1, consul-2: GET .*gave no answer/,
     );
     await expectNoViolations(container);
   });
 
   it('marks a server that is known at the address of its earlier pod', async () => {
     await open(recorded('consul-persistent-one-lost'));
-    expect((await rowsOf('Who sees whom'))[0]).toEqual([
+    expect((await rowsOf('Gossip by server'))[0]).toEqual([
       'consul-persistent-0 sees',
       'alive',
       'aliveat 10.244.2.14differs',
@@ -151,7 +151,7 @@ describe('Views side by side', () => {
     });
     const { backend, section, view } = await open(only);
     expect(
-      await within(section).findByText(/^Only consul-headless-\d has answered/),
+      await within(section).findByText(/^Only consul-headless-\d responded/),
     ).toBeInTheDocument();
     backend.serverViews = recorded('probing-off');
     await backend.streamOpened();
@@ -163,7 +163,7 @@ describe('Views side by side', () => {
       }),
     );
     expect(
-      await within(section).findByText('No server has answered.'),
+      await within(section).findByText('No server responded.'),
     ).toBeInTheDocument();
     expect(section).toHaveTextContent(/Members are not asked: the cluster has/);
     expect(within(section).queryByRole('table')).not.toBeInTheDocument();
@@ -179,7 +179,7 @@ describe('Views side by side', () => {
     backend.serverViewsFailure = undefined;
     await user.click(screen.getByRole('button', { name: 'Try again' }));
     expect(
-      await within(section).findByText(/^All that answered say the same/),
+      await within(section).findByText(/^All responding servers agree/),
     ).toBeInTheDocument();
   });
 
@@ -187,8 +187,9 @@ describe('Views side by side', () => {
     const view = appView(2, { ref: consulView(3).ref, kind: 'web' });
     server.use(...new FakeBackend([view]).handlers);
     renderWithBackend(<EntityStateful />, { entity: consulEntity });
-    await screen.findByRole('region', { name: 'StatefulSet' });
-    expect(screen.queryByText('Views side by side')).not.toBeInTheDocument();
+    await screen.findByRole('tablist');
+    expect(screen.queryByRole('tab', { name: 'Raft' })).toBeNull();
+    expect(screen.queryByText('Server views')).not.toBeInTheDocument();
   });
 
   it('shows hostile names as text', async () => {

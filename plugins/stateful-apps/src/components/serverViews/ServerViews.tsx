@@ -3,10 +3,9 @@ import { useServerViews } from '../../hooks/useServerViews';
 import { useText } from '../../hooks/useText';
 import { Answered } from '../Answered';
 import { Section } from '../Section';
-import { Unfold } from '../Unfold';
 import { SideBySide } from './SideBySide';
 
-/** What each Consul server says for itself; loaded when it is unfolded. */
+/** What each Consul server says for itself. */
 export function ServerViews({ view }: { view: AppView }) {
   const t = useText();
   if (view.kind !== 'consul') return null;
@@ -15,9 +14,7 @@ export function ServerViews({ view }: { view: AppView }) {
       title={t('serverViews.title')}
       description={t('serverViews.description')}
     >
-      <Unfold show={t('serverViews.show')} hide={t('serverViews.hide')}>
-        <LoadedViews view={view} />
-      </Unfold>
+      <LoadedViews view={view} />
     </Section>
   );
 }

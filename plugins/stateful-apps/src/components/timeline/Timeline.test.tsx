@@ -11,6 +11,7 @@ import { NOW } from '../../__testUtils__/now';
 import { recordedTimeline } from '../../__testUtils__/recordedTimeline';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
 
 /** A Consul of which two servers were lost, as the backend tells it. */
 const story = recordedTimeline(
@@ -45,8 +46,8 @@ describe('Timeline', () => {
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
     });
+    await openTab('History');
     const section = await screen.findByRole('region', { name: 'Timeline' });
-    await user.click(screen.getByRole('button', { name: 'Show the timeline' }));
     return { backend, container, section, view };
   }
 
@@ -66,16 +67,16 @@ describe('Timeline', () => {
   it('tells what happened on one axis, with the verdict in words at each entry', async () => {
     const { container } = await open({ timeline: story });
     const [newest, ...older] = await rows();
-    expect(newest[0]).toBe('Needs a person');
-    expect(newest[1]).toBe('The app');
+    expect(newest[0]).toBe('Action required');
+    expect(newest[1]).toBe('App');
     // What was seen at the same instant as the verdict was under it.
     expect(older).toContainEqual([
-      'Needs a person',
+      'Action required',
       'consul-2',
       'consul-2 has a new pod.',
     ]);
     expect(older).toContainEqual([
-      'Needs a person',
+      'Action required',
       'Members',
       expect.stringMatching(/^No server leads any more/),
     ]);
@@ -169,10 +170,10 @@ describe('Timeline', () => {
     expect(lines[0]).toBe('# Timeline of course/consul on practice');
     expect(lines.filter(line => line.startsWith('| 20'))).toHaveLength(253);
     expect(lines.at(-2)).toContain(
-      '| The app | **Needs a person.** All servers are lost. |',
+      '| App | **Action required.** All servers are lost. |',
     );
     expect(lines.at(-3)).toMatch(
-      /^\| 2026-11-22 14:36:39 \| The app \| \*\*Healthy → Needs a person\.\*\* /,
+      /^\| 2026-11-22 14:36:39 \| App \| \*\*Healthy → Action required\.\*\* /,
     );
     expect(lines.at(-1)).toBe(
       '| 2026-11-22 10:02:31 | Actions | Made \\| &lt;b>so&lt;/b>. By user:default/ada. | Pod/consul-1 metadata.uid: b |',
@@ -182,9 +183,9 @@ describe('Timeline', () => {
   it('says that it loads', async () => {
     const { backend, container } = await open({ timeline: story });
     await rows();
-    await user.click(screen.getByRole('button', { name: 'Hide the timeline' }));
+    await openTab('Config');
     backend.isSilent = true;
-    await user.click(screen.getByRole('button', { name: 'Show the timeline' }));
+    await openTab('History');
     expect(
       await screen.findByRole('status', { name: 'Loading the timeline' }),
     ).toBeInTheDocument();
@@ -197,9 +198,9 @@ describe('Timeline', () => {
       { notLive: [{ resource: 'nodes', state: 'forbidden', since: NOW }] },
     );
     expect(
-      await within(section).findByText(/^Nothing has happened since/),
+      await within(section).findByText(/^No events have been recorded/),
     ).toBeInTheDocument();
-    expect(section).toHaveTextContent('changes may be missing: nodes.');
+    expect(section).toHaveTextContent('these resources cannot be read: nodes.');
     await expectNoViolations(container);
   });
 
@@ -228,7 +229,7 @@ describe('Timeline', () => {
       }),
     );
     expect(await within(section).findByRole('alert')).toHaveTextContent(
-      /could not be loaded again: no database/,
+      /could not be refreshed: no database/,
     );
     expect(await rows()).toHaveLength(1);
   });

@@ -1,10 +1,9 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
 import { Section } from '../Section';
-import { Unfold } from '../Unfold';
 import { TimelineList } from './TimelineList';
 
-/** What happened to the app; loaded when it is unfolded. */
+/** What happened to the app. */
 export function Timeline({ view }: { view: AppView }) {
   const t = useText();
   return (
@@ -12,9 +11,7 @@ export function Timeline({ view }: { view: AppView }) {
       title={t('timeline.title')}
       description={t('timeline.description')}
     >
-      <Unfold show={t('timeline.show')} hide={t('timeline.hide')}>
-        <TimelineList view={view} />
-      </Unfold>
+      <TimelineList view={view} />
     </Section>
   );
 }

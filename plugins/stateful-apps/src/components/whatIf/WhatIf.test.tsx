@@ -41,21 +41,14 @@ describe('WhatIf', () => {
     server.use(...backend.handlers);
     const { container } = renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
+      path: '/?tab=what-if',
     });
     const section = await screen.findByRole('region', { name: 'What if' });
     return { asked, backend, container, section, view };
   }
 
-  async function open(options?: Partial<FakeBackend>) {
-    const shown = await show(options);
-    await user.click(
-      screen.getByRole('button', { name: 'Ask what would happen' }),
-    );
-    return shown;
-  }
-
   const ask = () =>
-    user.click(screen.getByRole('button', { name: 'Show what would happen' }));
+    user.click(screen.getByRole('button', { name: 'Run the forecast' }));
 
   async function choose(type: string) {
     await user.click(screen.getByRole('button', { name: /^What if/ }));
@@ -63,12 +56,12 @@ describe('WhatIf', () => {
   }
 
   it('asks nothing before the reader does', async () => {
-    const { asked } = await open();
+    const { asked } = await show();
     expect(asked).toEqual([]);
   });
 
   it('tells what the loss of two pods would do, step by step', async () => {
-    const { asked, container, section } = await open();
+    const { asked, container, section } = await show();
     await user.click(screen.getByRole('checkbox', { name: 'consul-1' }));
     await ask();
     expect(
@@ -77,17 +70,18 @@ describe('WhatIf', () => {
     expect(asked).toEqual([{ type: 'lose-pods', ordinals: [1, 2] }]);
     expect(section).toHaveTextContent(/Do not delete or restart consul-0/);
     const table = within(section).getByRole('table', {
-      name: 'What would happen, in order',
+      name: 'Forecast steps',
     });
     const [, first] = within(table).getAllByRole('row');
-    expect(first).toHaveTextContent(/1 of 3 there, 2 needed.*refused/);
+    expect(first).toHaveTextContent(/1 of 3 alive, 2 needed.*fail or wait/);
     await expectNoViolations(container);
     await choose('a node is drained');
     expect(section).not.toHaveTextContent('Quorum lost.');
   });
 
   it('is asked by keyboard alone', async () => {
-    const { asked } = await open();
+    const { asked } = await show();
+    screen.getByRole('tab', { selected: true }).focus();
     await user.tab();
     expect(document.activeElement).toHaveAccessibleName(/^What if/);
     await user.keyboard(
@@ -95,58 +89,60 @@ describe('WhatIf', () => {
     );
     await user.tab();
     await user.keyboard('{Control>}a{/Control}{Backspace}1{Enter}');
-    expect(await screen.findByText('Not known.')).toBeVisible();
+    expect(await screen.findByText('Unknown.')).toBeVisible();
     expect(asked).toEqual([{ type: 'scale', replicas: 1 }]);
   });
 
   it('takes no size that the backend would refuse', async () => {
-    await open();
-    await choose('it gets another size');
+    await show();
+    await choose('the app is scaled');
     const size = screen.getByRole('spinbutton', { name: 'Replicas' });
     await user.clear(size);
     await user.type(size, '101');
     expect(size).toBeInvalid();
     expect(
-      screen.getByRole('button', { name: 'Show what would happen' }),
+      screen.getByRole('button', { name: 'Run the forecast' }),
     ).toBeDisabled();
   });
 
   it('names what is not known', async () => {
-    const { section } = await open();
+    const { section } = await show();
     await choose('pods are deleted');
     await user.click(screen.getByRole('checkbox', { name: 'consul-1' }));
     await ask();
-    expect(await within(section).findByText('Not known.')).toBeInTheDocument();
+    expect(await within(section).findByText('Unknown.')).toBeInTheDocument();
     expect(section).toHaveTextContent(
-      /taken at its worst.*whether servers leave Consul/,
+      /assumes the worst case.*whether servers leave Consul/,
     );
   });
 
   it('says that it loads, what failed, and tries again when asked', async () => {
-    const { backend, container, section } = await open({
+    const { backend, container, section } = await show({
       forecastFailure: { status: 500, name: 'Error', message: 'out of memory' },
     });
     await ask();
     expect(await within(section).findByRole('alert')).toHaveTextContent(
-      'What would happen could not be told: out of memory',
+      'The forecast failed: out of memory',
     );
     backend.forecastFailure = undefined;
     await user.click(screen.getByRole('button', { name: 'Try again' }));
-    expect(await within(section).findByText('It goes on.')).toBeInTheDocument();
+    expect(
+      await within(section).findByText('Stays available.'),
+    ).toBeInTheDocument();
     backend.isSilent = true;
     await choose('all pods are replaced');
     await ask();
     expect(
-      await screen.findByRole('status', { name: 'Looking ahead' }),
+      await screen.findByRole('status', { name: 'Running the forecast' }),
     ).toBeInTheDocument();
-    expect(section).not.toHaveTextContent('It goes on.');
+    expect(section).not.toHaveTextContent('Stays available.');
     await expectNoViolations(container);
   });
 
   it('asks again when the app stands differently, and keeps the last answer where that fails', async () => {
-    const { asked, backend, section, view } = await open();
+    const { asked, backend, section, view } = await show();
     await ask();
-    await within(section).findByText('It goes on.');
+    await within(section).findByText('Stays available.');
     backend.forecastFailure = { status: 503, name: 'Error', message: 'down' };
     const changed = structuredClone(view);
     changed.revision = 2;
@@ -156,9 +152,9 @@ describe('WhatIf', () => {
       backend.send({ type: 'view', revision: 2, view: changed }),
     );
     expect(await within(section).findByRole('alert')).toHaveTextContent(
-      /could not be asked again: down\. What follows is of/,
+      /could not be refreshed: down\. Showing the forecast from/,
     );
-    expect(section).toHaveTextContent('It goes on.');
+    expect(section).toHaveTextContent('Stays available.');
     expect(asked).toHaveLength(2);
   });
 
@@ -167,23 +163,21 @@ describe('WhatIf', () => {
     const { container, section } = await show({
       drainOrder: { ...drainOrder(inputs), otherNodes: 2, asOf: NOW },
     });
-    await user.click(
-      screen.getByRole('button', { name: /order in which to drain/ }),
-    );
+    await user.click(screen.getByRole('button', { name: /node drain order/ }));
     const table = await within(section).findByRole('table', {
-      name: 'In which order to drain the nodes',
+      name: 'Node drain order',
     });
     const rows = within(table).getAllByRole('row').slice(1);
     expect(rows).toHaveLength(3);
     expect(rows[2]).toHaveTextContent(
-      /^3node-3, zone zone-3consul-0 \(the leader/,
+      /^3node-3, zone zone-3consul-0 \(runs the leader/,
     );
-    expect(section).toHaveTextContent('2 other nodes have no pod of it');
+    expect(section).toHaveTextContent('2 other nodes run no pod of this app');
     await expectNoViolations(container);
   });
 
   it('shows hostile text as text', async () => {
-    await open({
+    await show({
       forecast: question => ({
         ...recorded(question),
         sentence: '<img src=x onerror=alert(1)> \u202Egnp.exe',

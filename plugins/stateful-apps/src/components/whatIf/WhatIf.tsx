@@ -18,11 +18,7 @@ export function WhatIf({ view }: { view: AppView }) {
   if (view.identities.length === 0) return null;
   return (
     <Section title={t('whatIf.title')} description={t('whatIf.description')}>
-      <div>
-        <Unfold show={t('whatIf.show')} hide={t('whatIf.hide')}>
-          <Questions view={view} />
-        </Unfold>
-      </div>
+      <Questions view={view} />
       <div className={classes.order}>
         <Unfold show={t('whatIf.drain.show')} hide={t('whatIf.drain.hide')}>
           <DrainOrder view={view} />

@@ -13,7 +13,7 @@ const useStyles = makeStyles(
   {
     root: {
       display: 'flex',
-      alignItems: 'center',
+
       gap: 4,
       fontSize: '0.8125rem',
       textAlign: 'left',

@@ -14,6 +14,7 @@ import { Fleet } from '../../components/fleet/Fleet';
 import { saveFile } from '../../components/saveFile';
 import { StatefulCard } from '../../components/StatefulCard';
 import { BackupsPanel } from './BackupsPanel';
+import { openTab } from '../../__testUtils__/subTabs';
 
 jest.mock('../../components/saveFile');
 
@@ -36,22 +37,29 @@ describe('the backup status', () => {
     renderWithBackend(element, { entity: consulEntity });
   }
 
-  it('opens the section from beside the status', async () => {
+  it('opens the sub-tab from beside the status', async () => {
     show(<EntityStateful />, { state: 'ok', lastAt });
-    const status = await button('Last backup 4 min ago');
+    const status = await screen.findByRole('link', {
+      name: 'Last backup 4 min ago',
+    });
     expect(backups.requests).toEqual([]);
     await user.click(status);
     await screen.findByRole('table', { name: 'Stored backups' });
-    expect(await button('Hide backups')).toHaveFocus();
+    expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(
+      'Backups',
+    );
+    expect(status).toHaveFocus();
   });
 
   it('says why backups are disabled', async () => {
     backups.view.disabled = 'Set statefulApps.backups.enabled.';
     show(<EntityStateful />, undefined);
-    await user.click(await button('Show backups'));
+    await openTab('Backups');
     await screen.findByText('Set statefulApps.backups.enabled.');
     expect(screen.queryByText('Back up now')).toBeNull();
-    expect(screen.queryByText(/Last backup/)).toBeNull();
+    expect(screen.getByText(/Last backup/).closest('a')).toHaveTextContent(
+      'backups not enabled',
+    );
   });
 
   it('is on the card', async () => {

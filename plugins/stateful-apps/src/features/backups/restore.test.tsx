@@ -14,6 +14,7 @@ import { FakeBackups } from '../../__testUtils__/FakeBackups';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../../components/EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
 
 describe('a restore', () => {
   const server = setupServer();
@@ -47,7 +48,7 @@ describe('a restore', () => {
   }
 
   async function consent() {
-    await click('I accept this loss');
+    await click('I accept this data loss');
     await user.type(screen.getByLabelText(/^Name of the/), 'consul');
     await user.type(screen.getByLabelText(/^Reason/), 'Lost');
   }
@@ -70,7 +71,7 @@ describe('a restore', () => {
       await user.click(offer);
       await expectPlan('?repair=restore&backup=old');
       await screen.findByText(/1 added, 1 changed, 1 removed/);
-      await screen.findByText('I accept this loss');
+      await screen.findByText('I accept this data loss');
       await expectNoViolations(screen.getByRole('dialog'));
     },
   );
@@ -83,7 +84,7 @@ describe('a restore', () => {
 
   it('of selected keys shows and approves only those keys', async () => {
     show();
-    await click('Show backups');
+    await openTab('Backups');
     await user.click((await screen.findAllByText('Compare'))[0]);
     await user.click(await screen.findByLabelText('Select app/a,b'));
     await user.click(screen.getByLabelText('Select other'));
@@ -108,7 +109,7 @@ describe('a restore', () => {
     show('/?repair=restore&backup=old');
     await screen.findByText(/with the live keys: There is no leader/);
     await consent();
-    expect(screen.getByText(/^Still missing/)).toHaveTextContent('origin');
+    expect(screen.getByText(/^Still required/)).toHaveTextContent('origin');
     const begin = screen.getByRole('button', { name: 'Restore the backup' });
     expect(begin).toBeDisabled();
     await click(/^I confirm that this backup/);
@@ -123,7 +124,7 @@ describe('a restore', () => {
     show('/?repair=restore&backup=old');
     const dialog = await screen.findByRole('dialog');
     await within(dialog).findByText(/You lack the restore permission/);
-    expect(screen.queryByText('I accept this loss')).toBeNull();
+    expect(screen.queryByText('I accept this data loss')).toBeNull();
   });
 
   it.each([

@@ -1,0 +1,141 @@
+import { Progress } from '@backstage/core-components';
+import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import { lazy, Suspense, useMemo } from 'react';
+import { useNavigate } from 'react-router-dom';
+import { Advice } from '../../components/advice/Advice';
+import { Board } from '../../components/Board';
+import { Logs } from '../../components/logs/Logs';
+import { OtherMembers } from '../../components/OtherMembers';
+import { OwnersNotTold } from '../../components/OwnersNotTold';
+import { Places } from '../../components/places/Places';
+import { PastRepairs } from '../../components/repair/PastRepairs';
+import { ServerViews } from '../../components/serverViews/ServerViews';
+import { SetSection } from '../../components/SetSection';
+import { Settings } from '../../components/Settings';
+import { Timeline } from '../../components/timeline/Timeline';
+import { WhatIf } from '../../components/whatIf/WhatIf';
+import { Answer } from '../../hooks/useAnswer';
+import { useText } from '../../hooks/useText';
+import { boardModel } from '../../viewModel/boardModel';
+import { setFacts } from '../../viewModel/setFacts';
+import { BackupsSection } from '../backups/BackupsSection';
+import { Volumes } from '../volumes/Volumes';
+import { SubTabs } from './subTabs';
+
+const HistoryLanes = lazy(() =>
+  import('../history/HistoryLanes').then(it => ({ default: it.HistoryLanes })),
+);
+const RaftTrends = lazy(() =>
+  import('../trends/RaftTrends').then(it => ({ default: it.RaftTrends })),
+);
+const VolumeTrends = lazy(() =>
+  import('../trends/VolumeTrends').then(it => ({ default: it.VolumeTrends })),
+);
+const BackupTrends = lazy(() =>
+  import('../trends/BackupTrends').then(it => ({ default: it.BackupTrends })),
+);
+
+interface PanelProps {
+  view: AppView;
+  tabs: SubTabs;
+  repairs: Answer<RepairsView>;
+  /** The entity whose page shows the app. */
+  entityRef?: string;
+}
+
+/** The content of the selected sub-tab. The other sub-tabs load nothing. */
+export function SubTabPanel(props: PanelProps) {
+  const { view, tabs, repairs } = props;
+  const t = useText();
+  const navigate = useNavigate();
+  const loading = <Progress aria-label={t('board.inspect.loading')} />;
+  switch (tabs.current) {
+    case 'volumes':
+      return (
+        <>
+          <Volumes view={view} />
+          <Suspense fallback={loading}>
+            <VolumeTrends view={view} />
+          </Suspense>
+        </>
+      );
+    case 'raft':
+      return (
+        <>
+          <ServerViews view={view} />
+          <Suspense fallback={loading}>
+            <RaftTrends view={view} />
+          </Suspense>
+          <OtherMembers members={view.otherMembers} />
+        </>
+      );
+    case 'backups':
+      return (
+        <>
+          <BackupsSection view={view} />
+          <Suspense fallback={loading}>
+            <BackupTrends view={view} />
+          </Suspense>
+        </>
+      );
+    case 'logs':
+      return (
+        <Logs
+          view={view}
+          pods={tabs.pods}
+          onPods={pods =>
+            navigate(tabs.linkTo('logs', pods), { replace: true })
+          }
+        />
+      );
+    case 'history':
+      return (
+        <>
+          <Suspense fallback={loading}>
+            <HistoryLanes view={view} />
+          </Suspense>
+          <PastRepairs view={view} repairs={repairs} />
+          <Timeline view={view} />
+        </>
+      );
+    case 'what-if':
+      return <WhatIf view={view} />;
+    case 'recommendations':
+      return <Advice view={view} />;
+    case 'config':
+      return (
+        <>
+          <SetSection rows={setFacts(view, t)} asOf={view.asOf} />
+          <Places view={view} />
+          <Settings settings={view.settings} />
+        </>
+      );
+    default:
+      return <Overview {...props} />;
+  }
+}
+
+function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
+  const t = useText();
+  const navigate = useNavigate();
+  const board = useMemo(() => boardModel(view, t), [view, t]);
+  return (
+    <>
+      <Board
+        app={view.ref}
+        caption={t('board.caption', { app: view.ref.name })}
+        board={board}
+        asOf={view.asOf}
+        onLogs={pod => navigate(tabs.linkTo('logs', [pod]))}
+      />
+      {/* Shows the error: without the list, it is unknown whether a repair is running. */}
+      {repairs.error && !repairs.value && (
+        <PastRepairs view={view} repairs={repairs} />
+      )}
+      <Suspense fallback={null}>
+        <HistoryLanes view={view} compact />
+      </Suspense>
+      {entityRef && <OwnersNotTold view={view} entityRef={entityRef} />}
+    </>
+  );
+}

@@ -1,0 +1,105 @@
+import { appView, consulView } from '../../__testUtils__/appView';
+import { t } from '../../__testUtils__/englishText';
+import { NOW } from '../../__testUtils__/now';
+import { consulQuorumLost } from '../../__testUtils__/scenes';
+import { boardModel } from '../../viewModel/boardModel';
+import { overviewModel } from '../board/overviewModel';
+import { retentionFacts, volumeRows } from '../volumes/model';
+import { stripModel } from './stripModel';
+
+const texts = facts => facts.map(({ text }) => text);
+
+describe('overviewModel', () => {
+  const overview = view => overviewModel(boardModel(view, t), t);
+  const names = rows => rows.map(({ aspect }) => aspect);
+
+  it('omits identifiers, and states once what all replicas share', () => {
+    const { aspects, shared, identities } = overview(consulView(3));
+    expect(names(aspects)).toEqual(['member', 'pod', 'place']);
+    expect(texts(identities[1].cells.member)).toEqual(['follower, voter']);
+    expect(texts(identities[1].cells.place)).toEqual(['node-2', 'zone b']);
+    expect(names(shared)).toEqual(['volumes']);
+    expect(texts(shared[0].facts)).toEqual(['/data: survives pod deletion']);
+  });
+
+  it('never hides a problem or an unknown fact of one replica', () => {
+    const view = consulView(3);
+    view.identities[0].volumes[0].usedBytes = 1000 * 1024 ** 2;
+    view.identities[1].dns = { resolvable: 'unknown' };
+    view.identities[2].member.seenAliveBy = [2];
+    const { aspects, shared, identities } = overview(view);
+    expect(shared).toEqual([]);
+    expect(names(aspects).slice(3)).toEqual(['volumes', 'name', 'seenAlive']);
+    expect(texts(identities[0].cells.volumes)).toContain(
+      '1000 MiB of 1 GiB used',
+    );
+  });
+});
+
+describe('stripModel', () => {
+  const strip = view =>
+    stripModel(view, Date.parse(NOW) + 240_000, t).map(({ text, tone }) => [
+      tone,
+      text,
+    ]);
+
+  it('marks each risk', () => {
+    const view = consulQuorumLost();
+    view.backup = { state: 'failed', lastAt: NOW };
+    view.advice = { high: 1, medium: 0, low: 2 };
+    expect(strip(view)).toEqual([
+      ['bad', '1 of 3 voters, no leader'],
+      ['bad', '4 min ago; latest attempt failed'],
+      ['warn', 'lost if the container restarts'],
+      ['warn', '1 high, 2 low'],
+    ]);
+  });
+
+  it('shows unknown values as unknown', () => {
+    const view = consulView(3, { quorum: undefined });
+    view.identities[0].volumes[0].survival = 'unknown';
+    expect(strip(view).map(([tone]) => tone)).toEqual([
+      'unknown',
+      'warn',
+      'unknown',
+      'unknown',
+    ]);
+  });
+});
+
+describe('the Volumes model', () => {
+  it('has one row per PVC, also if two pods mount it', () => {
+    const view = appView(3);
+    view.identities[2].volumes = view.identities[1].volumes;
+    const [first, ...others] = volumeRows(view, t);
+    expect(first).toMatchObject({
+      size: '1 GiB',
+      storageClass: 'local-path',
+      reclaimPolicy: 'Delete',
+    });
+    expect(texts(first.usage)).toEqual(['310 MiB of 1 GiB used']);
+    expect(texts(first.durability)).toContain('pinned to node-1');
+    expect(others.map(({ replicas }) => replicas)).toEqual([
+      'store-1, store-2',
+    ]);
+  });
+
+  it('lists data paths without a PVC, which have no retention policy', () => {
+    const view = consulQuorumLost();
+    expect(volumeRows(view, t).map(row => row.volume[0].text)).toEqual(
+      Array(3).fill('No PVC (container filesystem)'),
+    );
+    expect(retentionFacts(view, t)).toEqual([]);
+  });
+
+  it('warns of a retention policy that deletes PVCs', () => {
+    const view = appView(1);
+    view.set.claimRetention = { whenScaled: 'Delete', whenDeleted: 'Retain' };
+    expect(retentionFacts(view, t).map(({ key, tone }) => [key, tone])).toEqual(
+      [
+        ['whenScaled', 'warn'],
+        ['whenDeleted', 'plain'],
+      ],
+    );
+  });
+});

@@ -1,0 +1,116 @@
+import {
+  AppView,
+  BackupStatus,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common';
+import { Translate } from '../../Translate';
+import { Tone } from '../../viewModel/Fact';
+import { formatAge } from '../../viewModel/formatAge';
+import { survivalText } from '../../viewModel/survivalText';
+import { SURVIVAL_TONES } from '../../viewModel/volumeFacts';
+import { SubTab } from './subTabs';
+
+/** One entry of the summary strip. */
+export interface StripEntry {
+  /** The sub-tab that has the details. */
+  tab: SubTab;
+  label: string;
+  text: string;
+  tone: Tone;
+}
+
+type Value = Pick<StripEntry, 'text' | 'tone'>;
+
+/**
+ * Quorum, last backup, storage and recommendations.
+ *
+ * @param now - The time on the backend's clock.
+ */
+export function stripModel(
+  view: AppView,
+  now: number,
+  t: Translate,
+): StripEntry[] {
+  const { storage } = summarizeApp(view);
+  const { readyReplicas, replicas } = view.set;
+  const first: StripEntry[] =
+    view.kind === 'consul'
+      ? [
+          { tab: 'raft', label: t('app.strip.quorum'), ...quorum(view, t) },
+          {
+            tab: 'backups',
+            label: t('app.strip.backup'),
+            ...backup(view.backup, now, t),
+          },
+        ]
+      : [
+          {
+            tab: 'overview',
+            label: t('app.strip.replicas'),
+            text: t('card.ready', {
+              ready: String(readyReplicas),
+              replicas: String(replicas),
+            }),
+            tone: readyReplicas < replicas ? 'warn' : 'plain',
+          },
+        ];
+  return [
+    ...first,
+    {
+      tab: 'volumes',
+      label: t('app.strip.storage'),
+      text: survivalText(storage, t),
+      tone: storage === 'survives-pod' ? 'plain' : SURVIVAL_TONES[storage],
+    },
+    {
+      tab: 'recommendations',
+      label: t('app.strip.recommendations'),
+      ...recommendations(view, t),
+    },
+  ];
+}
+
+function quorum(view: AppView, t: Translate): Value {
+  const { leader, voters, aliveVoters } = view.quorum ?? {};
+  if (voters === undefined || aliveVoters === undefined) {
+    return { text: t('app.strip.unknown'), tone: 'unknown' };
+  }
+  const counts = { alive: String(aliveVoters), voters: String(voters) };
+  if (!leader) return { text: t('app.strip.noLeader', counts), tone: 'bad' };
+  return {
+    text: t('app.strip.voters', counts),
+    tone: aliveVoters < voters ? 'warn' : 'plain',
+  };
+}
+
+function backup(
+  status: BackupStatus | undefined,
+  now: number,
+  t: Translate,
+): Value {
+  if (!status) return { text: t('app.strip.backupDisabled'), tone: 'warn' };
+  const last = status.lastAt
+    ? t('age.ago', { age: formatAge(now - Date.parse(status.lastAt), t) })
+    : t('app.strip.backupNone');
+  switch (status.state) {
+    case 'failed':
+      return { text: t('app.strip.backupFailed', { last }), tone: 'bad' };
+    case 'overdue':
+      return { text: t('app.strip.backupOverdue', { last }), tone: 'warn' };
+    default:
+      return { text: last, tone: status.lastAt ? 'plain' : 'warn' };
+  }
+}
+
+function recommendations({ advice }: AppView, t: Translate): Value {
+  if (!advice) return { text: t('app.strip.unknown'), tone: 'unknown' };
+  const counts = (['high', 'medium', 'low'] as const)
+    .filter(severity => advice[severity] > 0)
+    .map(severity =>
+      t(`app.strip.${severity}`, { total: String(advice[severity]) }),
+    );
+  return {
+    text: counts.join(', ') || t('app.strip.none'),
+    tone: advice.high > 0 ? 'warn' : 'plain',
+  };
+}

@@ -1,0 +1,108 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { screen, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { appView, consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { consulQuorumLost } from '../../__testUtils__/scenes';
+import { EntityStateful } from '../../components/EntityStateful';
+import { Fleet } from '../../components/fleet/Fleet';
+import { writeOpenRepair } from '../../hooks/openRepair';
+
+const server = setupServer();
+registerMswTestHooks(server);
+
+function show(views, path = '/', element = <EntityStateful />) {
+  const backend = new FakeBackend(views);
+  server.use(...backend.handlers);
+  const { container } = renderWithBackend(element, {
+    entity: consulEntity,
+    path,
+  });
+  return { backend, container };
+}
+
+const selected = async () =>
+  (await screen.findAllByRole('tab', { selected: true })).map(
+    ({ textContent }) => textContent,
+  );
+
+describe('sub-tabs', () => {
+  it.each([
+    ['/?tab=%20Volumes', 'Volumes'],
+    ['/?tab=nonsense', 'Overview'],
+    ['/?tab=raft', 'Overview'],
+  ])('of an app without Raft: %s selects %s', async (path, tab) => {
+    show([appView(2)], path);
+    expect(await selected()).toEqual([tab]);
+  });
+
+  it('keep the status, its reason code and the summary in view', async () => {
+    const { container } = show([consulQuorumLost()], '/?tab=volumes&range=7d');
+    expect(
+      await screen.findByRole('link', { name: /^QuorumLost/ }),
+    ).toHaveAttribute(
+      'href',
+      '/?tab=volumes&range=7d&manual=failure-modes#quorumlost',
+    );
+    expect(
+      screen.getByRole('link', { name: 'Quorum 1 of 3 voters, no leader' }),
+    ).toHaveAttribute('href', '/?tab=raft&range=7d');
+    await expectNoViolations(container);
+  });
+
+  it('of several apps are independent, and carry no repair to another app', async () => {
+    show(
+      [appView(2), consulQuorumLost()],
+      '/?app=practice%2Fcourse%2Fstore&tab=config&repair=run-1',
+    );
+    const lists = ['consul', 'store'].map(name => `Views of ${name}`);
+    const [consul] = await Promise.all(
+      lists.map(name => screen.findByRole('tablist', { name })),
+    );
+    expect(await selected()).toEqual(['Overview', 'Config']);
+    const volumes = within(consul).getByRole('tab', { name: 'Volumes' });
+    expect(volumes).toHaveAttribute(
+      'href',
+      '/?app=practice%2Fcourse%2Fconsul&tab=volumes',
+    );
+    await userEvent.click(volumes);
+    expect(await selected()).toEqual(['Volumes', 'Config']);
+  });
+
+  it('stay with their app when a repair is closed or opened elsewhere', () => {
+    const url = new URLSearchParams('app=c/n/a&tab=raft&repair=quorum');
+    const ref = name => ({ cluster: 'c', namespace: 'n', name });
+    const write = (name, open) =>
+      Object.fromEntries(writeOpenRepair(url, ref(name), open));
+    expect(write('a', undefined)).toEqual({ app: 'c/n/a', tab: 'raft' });
+    expect(write('b', { id: '1' })).toEqual({ app: 'c/n/b', repair: '1' });
+  });
+});
+
+describe('the fleet page', () => {
+  it('sorts by a column and keeps the focus there, and filters by risk', async () => {
+    const { backend } = show([consulView(3)], '/', <Fleet />);
+    const asked = () => Object.fromEntries(backend.listsAsked.at(-1));
+    const header = await screen.findByRole('button', { name: 'Backup' });
+    await userEvent.click(header);
+    await screen.findByRole('table', { busy: false });
+    expect(asked()).toEqual({ sort: 'backup', limit: '50' });
+    expect(header).toHaveFocus();
+    await userEvent.click(header);
+    expect(header.closest('th')).toHaveAttribute('aria-sort', 'descending');
+    await userEvent.click(screen.getByLabelText('Data at risk'));
+    await userEvent.click(screen.getByLabelText('No recent backup'));
+    await screen.findByRole('table', { busy: false });
+    expect(asked()).toEqual({
+      sort: 'backup',
+      order: 'desc',
+      dataAtRisk: 'true',
+      noRecentBackup: 'true',
+      limit: '50',
+    });
+  });
+});

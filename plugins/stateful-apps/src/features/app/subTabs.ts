@@ -1,0 +1,74 @@
+import {
+  AppView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
+import { writeOpenRepair } from '../../hooks/openRepair';
+import { useSupportsBackups } from '../backups/useBackups';
+
+const SUB_TABS = [
+  'overview',
+  'volumes',
+  'raft',
+  'backups',
+  'logs',
+  'history',
+  'what-if',
+  'recommendations',
+  'config',
+] as const;
+
+/** A value of the `tab` query parameter. */
+export type SubTab = (typeof SUB_TABS)[number];
+
+/** The sub-tabs of one app. */
+export interface SubTabs {
+  available: SubTab[];
+  current: SubTab;
+  /** The pods that the logs are filtered by. */
+  pods: string[];
+  linkTo(tab: SubTab, pods?: readonly string[]): string;
+}
+
+/**
+ * Reads the sub-tab from `?tab=`. A query parameter needs no route, so it works
+ * in both frontend systems and wherever an adopter mounts the page.
+ *
+ * @param isOneOfSeveral - Whether the page shows other apps too. Links then name the app in `?app=`.
+ */
+export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
+  const [parameters] = useSearchParams();
+  const applies: Partial<Record<SubTab, boolean>> = {
+    raft: view.kind === 'consul',
+    backups: useSupportsBackups(view),
+    'what-if': view.identities.length > 0,
+  };
+  const available = SUB_TABS.filter(tab => applies[tab] ?? true);
+  const id = stringifyAppRef(view.ref);
+  const isAddressed = (parameters.get('app') ?? id) === id;
+
+  // While the URL addresses another app, this app stays on its last sub-tab.
+  const [wanted, setWanted] = useState<string>();
+  const inUrl = parameters.get('tab')?.trim().toLowerCase();
+  if (isAddressed && inUrl !== wanted) setWanted(inUrl);
+
+  return {
+    available,
+    current: available.find(tab => tab === wanted) ?? 'overview',
+    pods: (isAddressed ? parameters.getAll('pod') : []).filter(pod =>
+      view.identities.some(({ name }) => name === pod),
+    ),
+    linkTo(tab, pods = []) {
+      // Another app's `repair` parameter must not open a plan for this app.
+      const next = isAddressed
+        ? new URLSearchParams(parameters)
+        : writeOpenRepair(parameters, view.ref, undefined);
+      if (isOneOfSeveral) next.set('app', id);
+      next.set('tab', tab);
+      next.delete('pod');
+      for (const pod of pods) next.append('pod', pod);
+      return `?${next}`;
+    },
+  };
+}

@@ -1,0 +1,116 @@
+import { Translate } from '../../Translate';
+import {
+  BoardAspect,
+  BoardModel,
+  IdentityModel,
+} from '../../viewModel/boardModel';
+import { Fact } from '../../viewModel/Fact';
+
+const ROW_ORDER: BoardAspect[] = [
+  'member',
+  'page',
+  'pod',
+  'place',
+  'volumes',
+  'name',
+  'seenAlive',
+];
+
+/** Rows that are usually the same for all replicas. */
+const SHAREABLE: BoardAspect[] = ['volumes', 'name', 'seenAlive'];
+
+/** Rows that only the drawer shows, unless a replica has a problem in them. */
+const ONLY_WITH_PROBLEMS: BoardAspect[] = ['name', 'seenAlive'];
+
+/** Keys of the facts that only the drawer shows. */
+const DRAWER_ONLY = [
+  'ip',
+  'index',
+  'contact',
+  'nodeId',
+  'build',
+  'hash',
+  'name',
+];
+
+/** A shared fact names the sources of this many replicas, to keep its tooltip short. */
+const MAX_SHARED_SOURCES = 3;
+
+/** The board with few facts per replica. */
+export interface OverviewModel extends BoardModel {
+  /** Rows that are the same for all replicas. They are not among `aspects`. */
+  shared: Array<{ aspect: BoardAspect; label: string; facts: Fact[] }>;
+}
+
+/** Condenses the board: identifiers are dropped, and what all replicas share is stated once. */
+export function overviewModel(board: BoardModel, t: Translate): OverviewModel {
+  const identities = board.identities.map(
+    (identity): IdentityModel => ({
+      ...identity,
+      cells: Object.fromEntries(
+        board.aspects.map(({ aspect }) => [
+          aspect,
+          keyFacts(aspect, identity.cells[aspect] ?? [], t),
+        ]),
+      ),
+    }),
+  );
+  const overview: OverviewModel = { identities, aspects: [], shared: [] };
+  const rows = ROW_ORDER.flatMap(name =>
+    board.aspects.filter(({ aspect }) => aspect === name),
+  );
+  for (const row of rows) {
+    const cells = identities.map(identity => identity.cells[row.aspect] ?? []);
+    const isGood = cells.flat().every(({ tone }) => tone === 'good');
+    if (isGood && ONLY_WITH_PROBLEMS.includes(row.aspect)) continue;
+    const facts = SHAREABLE.includes(row.aspect) && sharedFacts(cells);
+    if (facts) overview.shared.push({ ...row, facts });
+    else overview.aspects.push(row);
+  }
+  return overview;
+}
+
+function sharedFacts(cells: Fact[][]): Fact[] | undefined {
+  const texts = cells.map(facts =>
+    JSON.stringify(facts.map(({ text, tone }) => [text, tone])),
+  );
+  if (cells.length < 2 || new Set(texts).size > 1) return undefined;
+  return cells[0].map((fact, at) => {
+    const sources = cells.flatMap(facts => facts[at].sources);
+    const distinct = new Map(sources.map(it => [it.object + it.field, it]));
+    return {
+      ...fact,
+      sources: [...distinct.values()].slice(0, MAX_SHARED_SOURCES),
+    };
+  });
+}
+
+function keyFacts(aspect: BoardAspect, facts: Fact[], t: Translate): Fact[] {
+  if (aspect === 'volumes') return keyVolumeFacts(facts, t);
+  return facts
+    .filter(({ key }) => !DRAWER_ONLY.includes(key))
+    .filter(({ key, tone }) => key !== 'restarts' || tone !== 'quiet')
+    .map(fact => {
+      if (fact.key === 'replaced') {
+        return { ...fact, text: t('overview.replaced'), since: undefined };
+      }
+      return fact.key === 'error'
+        ? { ...fact, text: t('overview.queryFailed'), detail: fact.text }
+        : fact;
+    });
+}
+
+/** Each data volume's durability and its problems. Sizes and usage are on the Volumes sub-tab. */
+function keyVolumeFacts(facts: Fact[], t: Translate): Fact[] {
+  const result = facts.flatMap((fact, at): Fact[] => {
+    const { key, tone, text } = fact;
+    if (key.endsWith('/why')) return [fact];
+    if (tone === 'quiet' || key.endsWith('/path')) return [];
+    if (key.endsWith('/used') && tone === 'unknown') return [];
+    if (!key.endsWith('/survival')) return [fact];
+    const path = facts[at - 1].text;
+    return [{ ...fact, text: t('overview.volume', { path, survival: text }) }];
+  });
+  // Without a data volume, the remaining facts say so.
+  return result.length > 0 ? result : facts.slice(0, 2);
+}

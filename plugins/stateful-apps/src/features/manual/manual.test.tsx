@@ -1,0 +1,50 @@
+import { renderInTestApp } from '@backstage/test-utils';
+import { FAILURE_MODES } from '@stateful-apps/backstage-plugin-common';
+import { screen } from '@testing-library/react';
+// The test reads the page that ships with the plugin.
+// eslint-disable-next-line no-restricted-imports
+import { readFileSync } from 'node:fs';
+import { GuideLinks } from './GuideLinks';
+import { manualSection, resolveLinks } from './markdown';
+
+describe('the shipped manual', () => {
+  it('has a section for each reason code', () => {
+    const page = readFileSync(`${__dirname}/failure-modes.md`, 'utf8');
+    const reasons = Object.keys(FAILURE_MODES);
+    const headings = reasons.map(
+      reason => manualSection(page, reason.toLowerCase()).split('\n')[0],
+    );
+    expect(headings).toEqual(reasons.map(reason => `### ${reason}`));
+  });
+
+  it('ends a section at the next heading of its level, not at a shell comment', () => {
+    const page = '# Top\n## A, b\n```sh\n# comment\n```\n### C\n## D';
+    expect(manualSection(page, 'a-b')).toBe(
+      '### A, b\n```sh\n# comment\n```\n#### C',
+    );
+    expect(manualSection(page, 'missing')).toMatch(/^### Top\n[^]*#### D$/);
+  });
+
+  it('has no dead links', () => {
+    const text =
+      '[a](#x) [b](repair.md#y) [c](rbac.md) [d](rbac/read.yaml) [e](https://example.com/e.md)![f](images/f.png)';
+    const linkTo = page => (page === 'rbac' ? undefined : `?manual=${page}`);
+    expect(resolveLinks(text, 'self', linkTo)).toBe(
+      '[a](?manual=self#x) [b](?manual=repair#y) c (`docs/rbac.md`) d (`docs/rbac/read.yaml`) [e](https://example.com/e.md)',
+    );
+  });
+});
+
+describe('GuideLinks', () => {
+  it('links Consul’s guides and no other URL', async () => {
+    const url = 'https://developer.hashicorp.com/consul/commands/snapshot';
+    await renderInTestApp(
+      <GuideLinks
+        text={`Follow Consul’s guide for a lost quorum, see ${url}. Not https://example.com/consul/.`}
+      />,
+    );
+    expect(
+      screen.getAllByRole('link').map(link => link.getAttribute('href')),
+    ).toEqual([expect.stringMatching(/\/recovery-outage$/), url]);
+  });
+});

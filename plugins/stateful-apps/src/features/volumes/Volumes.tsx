@@ -1,0 +1,130 @@
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { FactList } from '../../components/FactList';
+import { LeftoverClaims } from '../../components/LeftoverClaims';
+import { Section } from '../../components/Section';
+import { useFactNavigation } from '../../components/useFactNavigation';
+import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { Fact } from '../../viewModel/Fact';
+import { retentionFacts, VolumeRow, volumeRows } from './model';
+
+const COLUMNS = [
+  'volume',
+  'usage',
+  'durability',
+  'replica',
+  'size',
+  'storageClass',
+  'reclaim',
+] as const;
+
+const useStyles = makeStyles(
+  theme => ({
+    scroll: { overflowX: 'auto', marginTop: theme.spacing(0.5) },
+    table: {
+      width: '100%',
+      borderCollapse: 'collapse',
+      fontSize: '0.875rem',
+      '& th, & td': {
+        padding: theme.spacing(0.75, 1.5, 0.75, 0),
+        textAlign: 'left',
+        verticalAlign: 'top',
+        borderBottom: `1px solid ${theme.palette.divider}`,
+      },
+      '& [data-fact]': { overflowWrap: 'normal' },
+    },
+    label: {
+      fontSize: '0.8125rem',
+      fontWeight: 600,
+      color: toneColor('quiet', theme),
+    },
+    retention: { margin: theme.spacing(1.5, 0, 0), '& dd': { margin: 0 } },
+  }),
+  { name: 'StatefulAppsVolumes' },
+);
+
+/** The app's PVCs with usage, policies and placement, followed by its leftover PVCs. */
+export function Volumes({ view }: { view: AppView }) {
+  const t = useText();
+  const rows = volumeRows(view, t);
+  const retention = retentionFacts(view, t);
+  return (
+    <>
+      <Section
+        title={t('volumes.title')}
+        description={t('volumes.description')}
+      >
+        {rows.length === 0 ? (
+          <Typography variant="body2">{t('volumes.none')}</Typography>
+        ) : (
+          <VolumeTable rows={rows} asOf={view.asOf} />
+        )}
+        {retention.length > 0 && (
+          <Retention facts={retention} asOf={view.asOf} />
+        )}
+      </Section>
+      <LeftoverClaims claims={view.leftoverClaims} />
+    </>
+  );
+}
+
+function VolumeTable({ rows, asOf }: { rows: VolumeRow[]; asOf: string }) {
+  const classes = useStyles();
+  const t = useText();
+  const navigation = useFactNavigation();
+  return (
+    <div className={classes.scroll}>
+      <table
+        {...navigation}
+        className={classes.table}
+        aria-label={t('volumes.title')}
+      >
+        <thead>
+          <tr>
+            {COLUMNS.map(column => (
+              <th key={column} scope="col" className={classes.label}>
+                {t(`volumes.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(row => (
+            <tr key={row.key}>
+              <td>
+                <FactList facts={row.volume} asOf={asOf} />
+              </td>
+              <td>
+                <FactList facts={row.usage} asOf={asOf} />
+                {row.usage.length === 0 && '–'}
+              </td>
+              <td>
+                <FactList facts={row.durability} asOf={asOf} />
+              </td>
+              <td>{row.replicas}</td>
+              <td>{row.size}</td>
+              <td>{row.storageClass}</td>
+              <td>{row.reclaimPolicy}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Retention({ facts, asOf }: { facts: Fact[]; asOf: string }) {
+  const classes = useStyles();
+  const t = useText();
+  const navigation = useFactNavigation<HTMLDListElement>();
+  return (
+    <dl {...navigation} className={classes.retention}>
+      <dt className={classes.label}>{t('volumes.retention')}</dt>
+      <dd>
+        <FactList facts={facts} asOf={asOf} />
+      </dd>
+    </dl>
+  );
+}
