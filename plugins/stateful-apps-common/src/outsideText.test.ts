@@ -182,9 +182,9 @@ describe('parsers of outside text', () => {
     ({ parse, shapes }) => {
       const starts = fc.constantFrom('', ...shapes.map(([start]) => start));
       fc.assert(
-        fc.property(fc.oneof(starts, tokens(0)), tokens(1), (...shape) =>
-          isLinear(parse, shape),
-        ),
+        fc.property(fc.oneof(starts, tokens(0)), tokens(1), (...shape) => {
+          expect(isLinear(parse, shape)).toBe(true);
+        }),
         { seed: 1, numRuns: 20, examples: shapes, endOnFailure: true },
       );
     },

@@ -158,7 +158,8 @@ describe('creating an app whose name is in use', () => {
     await start();
     const labels = { 'app.kubernetes.io/managed-by': 'Helm' };
     creator.cluster.put('statefulsets', rawStatefulSet('consul', { labels }));
-    await expectNameTaken(original);
+    const { body } = await creator.preflight(original);
+    expect(body.findings).toEqual(NAME_TAKEN);
   });
 });
 
