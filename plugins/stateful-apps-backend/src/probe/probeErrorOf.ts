@@ -6,6 +6,7 @@ import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
+import { namesSetting } from '../config';
 import { ProbeTarget } from './ProbeTarget';
 
 const KINDS: Partial<Record<GatewayErrorReason, ProbeErrorKind>> = {
@@ -34,6 +35,9 @@ export function probeErrorOf(
 ): ProbeError {
   const said = error instanceof Error ? error.message : String(error);
   const kind = kindOf(error, said);
+  if ((kind === 'forbidden' || kind === 'unauthorized') && namesSetting(said)) {
+    return { kind, endpoint, message: said };
+  }
   if (kind === 'forbidden') {
     const other = OTHER_RIGHT.exec(said);
     const [, verb, resource] = other ?? ['', 'get', 'pods/proxy'];
