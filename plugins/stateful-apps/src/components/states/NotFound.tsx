@@ -32,8 +32,11 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
     return <InvalidAnnotation entity={entity} errors={errors} />;
   }
   const problems = [
-    ...list.clusters.flatMap(cluster => cluster.configProblems ?? []),
     ...(list.problems ?? []),
+    // A config mistake hides no app of a cluster that is fully read.
+    ...list.clusters
+      .filter(({ state }) => state !== 'live')
+      .flatMap(cluster => cluster.configProblems ?? []),
   ];
   const clusters = list.clusters.map(
     ({ name, state, message }) =>

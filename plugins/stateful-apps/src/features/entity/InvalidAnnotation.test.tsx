@@ -12,7 +12,7 @@ function entity(key: string, value: string) {
 const KEY = 'stateful-apps.io/statefulset';
 const list = {
   clusters: [
-    { name: 'prod', state: 'live', notLive: [], configProblems: ['A typo.'] },
+    { name: 'prod', state: 'failed', notLive: [], configProblems: ['A typo.'] },
   ],
 } as unknown as AppListView;
 
