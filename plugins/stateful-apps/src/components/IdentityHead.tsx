@@ -21,7 +21,7 @@ const useStyles = makeStyles(
       gap: theme.spacing(0, 1.25),
     },
     name: {
-      fontSize: '0.9375rem',
+      fontSize: '0.875rem',
       fontWeight: 600,
       overflowWrap: 'anywhere',
       color: theme.palette.text.primary,

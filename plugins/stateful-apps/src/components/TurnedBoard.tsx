@@ -17,7 +17,7 @@ const ROW_HEIGHT = 40;
 
 /** Shares of the width; a kind of app has some of them. */
 const WIDTHS = {
-  identity: 24,
+  identity: 30,
   pod: 18,
   place: 14,
   name: 17,

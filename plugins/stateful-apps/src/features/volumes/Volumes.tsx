@@ -40,6 +40,8 @@ const useStyles = makeStyles(
       fontWeight: 600,
       color: toneColor('quiet', theme),
     },
+    size: { minWidth: 52 },
+    durability: { minWidth: 128 },
     retention: { margin: theme.spacing(1.5, 0, 0), '& dd': { margin: 0 } },
   }),
   { name: 'StatefulAppsVolumes' },
@@ -100,11 +102,12 @@ function VolumeTable({ rows, asOf }: { rows: VolumeRow[]; asOf: string }) {
                 <FactList facts={row.usage} asOf={asOf} />
                 {row.usage.length === 0 && '–'}
               </td>
-              <td>
+              <td className={classes.durability}>
+                {' '}
                 <FactList facts={row.durability} asOf={asOf} />
               </td>
               <td>{row.replicas}</td>
-              <td>{row.size}</td>
+              <td className={classes.size}>{row.size}</td>
               <td>{row.storageClass}</td>
               <td>{row.reclaimPolicy}</td>
             </tr>
