@@ -19,6 +19,11 @@ const useStyles = makeStyles(
     name: { fontWeight: 600 },
     state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
     icon: { fontSize: '1.125rem', flex: 'none' },
+    short: {
+      whiteSpace: 'nowrap',
+      overflow: 'hidden',
+      textOverflow: 'ellipsis',
+    },
     storage: { display: 'flex', gap: 4, fontSize: '0.8125rem' },
     small: { fontSize: '1rem', flex: 'none' },
     sentence: {
@@ -82,8 +87,12 @@ export function FleetTableRow(props: { row: FleetRow }) {
           <span className={classes.none}>{row.noBackup}</span>
         )}
       </td>
-      <td>{row.cluster}</td>
-      <td>{row.namespace}</td>
+      <td className={classes.short} title={row.cluster}>
+        {row.cluster}
+      </td>
+      <td className={classes.short} title={row.namespace}>
+        {row.namespace}
+      </td>
       <td>{row.kind}</td>
       <td>
         {row.entityRefs.map(ref => (

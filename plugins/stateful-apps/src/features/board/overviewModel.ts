@@ -87,8 +87,13 @@ function sharedFacts(cells: Fact[][]): Fact[] | undefined {
 
 function keyFacts(aspect: BoardAspect, facts: Fact[], t: Translate): Fact[] {
   if (aspect === 'volumes') return keyVolumeFacts(facts, t);
+  // A failed query is left to the drawer if the Raft state is known anyway.
+  const isKnown = facts.some(
+    ({ key, tone }) => key === 'raft' && tone !== 'unknown',
+  );
   return facts
     .filter(({ key }) => !DRAWER_ONLY.includes(key))
+    .filter(({ key }) => key !== 'error' || !isKnown)
     .filter(({ key, tone }) => key !== 'restarts' || tone !== 'quiet')
     .map(fact => {
       if (fact.key === 'replaced') {
