@@ -32,6 +32,11 @@ export interface BackendOptions {
   database?: string;
   /** Tells its log from those of others. */
   name?: string;
+  /** Replace the run's namespaces for creation, repairs and backups. */
+  namespaces?: string[];
+  repaired?: string[];
+  backedUp?: string[];
+  useAppSecrets?: boolean;
 }
 
 /** How each that was started is stopped. */

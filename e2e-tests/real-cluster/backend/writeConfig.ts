@@ -36,6 +36,7 @@ export async function writeConfig(
     /** Namespaces whose apps can be backed up. */
     backedUp: string[];
     backupStore: BackupStore;
+    useAppSecrets?: boolean;
     /** Connection string of a PostgreSQL; else it has a file. */
     database?: string;
   },
@@ -141,6 +142,7 @@ export async function writeConfig(
             name: CLUSTER,
             namespaces: settings.namespaces,
             serviceAccountToken: accounts.create,
+            useAppSecrets: settings.useAppSecrets,
           },
         ],
       },

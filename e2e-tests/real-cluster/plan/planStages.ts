@@ -1,6 +1,9 @@
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
+import { appSecrets } from '../create/appSecrets';
 import { createApps } from '../create/createApps';
+import { withOwnBackend } from '../create/directCreation';
+import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
 import { approvalsRefused } from '../repair/approvalsRefused';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
@@ -90,6 +93,21 @@ const SERVER_CAME_BACK: PlannedStage = {
 };
 
 /** Runs alone, because it measures how long a restore takes. */
+const RESTRICTED: PlannedStage = {
+  name: 'restricted',
+  when: 'alone',
+  apps: [],
+  steps: [
+    run => {
+      const namespace = `${run.prefix}-restricted`;
+      return withOwnBackend(run, namespace, async own => {
+        await podSecurity(own, namespace);
+        await appSecrets(own, namespace);
+      });
+    },
+  ],
+};
+
 const BACKUPS: PlannedStage = {
   name: 'backups',
   when: 'alone',
@@ -176,6 +194,7 @@ const FULL: readonly PlannedStage[] = [
     steps: [allAgainstExpert],
   },
   BACKUPS,
+  RESTRICTED,
   alone('storage', [storageOff]),
   alone('node-stopped', [
     run => probedAgain(run, CONSUL_BY_ROLES),
@@ -219,7 +238,7 @@ export function planStages(
   named: readonly string[] = [],
 ): PlannedStage[] {
   // Too long for every smoke run, but available without `--full`, which writes to the docs.
-  const onRequest = [BACKUPS, REBUILDS].filter(({ name }) =>
+  const onRequest = [BACKUPS, RESTRICTED, REBUILDS].filter(({ name }) =>
     named.includes(name),
   );
   return extent === 'full'

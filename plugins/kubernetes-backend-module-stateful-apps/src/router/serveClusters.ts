@@ -3,7 +3,7 @@ import { GatewayContext } from './GatewayContext';
 
 /** All clusters of plugin-kubernetes, readable or not. */
 export async function serveClusters(
-  { appSecrets, directory }: GatewayContext,
+  { directory }: GatewayContext,
   _request: Request,
   response: Response,
 ): Promise<void> {
@@ -11,8 +11,7 @@ export async function serveClusters(
     const apps = directory
       .settingsOf(cluster.name)
       .consul.filter(({ snapshotToken }) => snapshotToken)
-      .map(({ namespace, name }) => `${namespace}/${name}`)
-      .concat(appSecrets.appsWithToken(cluster.name));
+      .map(({ namespace, name }) => `${namespace}/${name}`);
     return apps.length > 0 ? { ...cluster, snapshotTokenApps: apps } : cluster;
   });
   response.json({ clusters });

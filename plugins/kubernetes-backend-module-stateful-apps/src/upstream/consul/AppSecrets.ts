@@ -61,7 +61,6 @@ interface Lookup {
 }
 
 interface Entry {
-  cluster: string;
   expiresAt: number;
   lookup: Promise<Lookup>;
   /** The last result. It stays in use while the API server fails. */
@@ -107,17 +106,6 @@ export class AppSecrets {
       : { settings, problem };
   }
 
-  /** The apps, as `namespace/name`, whose token was found recently. */
-  appsWithToken(cluster: string): string[] {
-    this.#prune();
-    const apps = [...this.#entries.values()].flatMap(({ access, ...entry }) =>
-      entry.cluster === cluster && access?.snapshotToken
-        ? [`${access.namespace}/${access.name}`]
-        : [],
-    );
-    return [...new Set(apps)];
-  }
-
   #cached(target: Target, server: Required<Server>): Promise<Lookup> {
     const cluster = target.cluster.name;
     const { namespace, app, pod, uid } = server;
@@ -126,7 +114,6 @@ export class AppSecrets {
     if (previous && previous.expiresAt > this.now()) return previous.lookup;
     if (!previous) this.#prune();
     const entry: Entry = {
-      cluster,
       expiresAt: this.now() + TTL_MS,
       access: previous?.access,
       lookup: this.#read(target, server).then(
