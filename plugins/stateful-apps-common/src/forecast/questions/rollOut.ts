@@ -37,7 +37,7 @@ function replaceServers(course: Course, ordinals: readonly number[]): void {
   const atOnce = updatesAtOnce(course.set);
   course.remedy = `With ${
     atOnce > 1 ? 'maxUnavailable: 1 and ' : ''
-  }minReadySeconds: 60 each server votes before the next one goes.`;
+  }minReadySeconds: 30 each server votes before the next one goes.`;
   for (let index = 0; index < ordinals.length; index += atOnce) {
     const batch = ordinals.slice(index, index + atOnce);
     endPods(course, batch, 'deleted');
