@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from 'fs';
+import { join } from 'path';
+import { parse } from 'yaml';
+import { findConfigProblems } from './configProblems';
+
+const DOCS = join(__dirname, '../../../../docs');
+
+/** Replaces placeholders as a reader would, and variables as Backstage would. */
+function fillIn(yaml: string): string {
+  return yaml.replace(/<\w+>|\$\{\w+\}/g, 'example');
+}
+
+/** Every YAML sample of the manual that configures the plugin. */
+const samples = readdirSync(DOCS)
+  .filter(page => page.endsWith('.md'))
+  .flatMap(page => {
+    const text = readFileSync(join(DOCS, page), 'utf8');
+    return [...text.matchAll(/^ *```yaml\n([^]*?)^ *```/gm)]
+      .map(([, yaml]) => parse(fillIn(yaml)))
+      .filter(config => config.statefulApps)
+      .map(config => ({ page, config }));
+  });
+
+describe('the config samples of the manual', () => {
+  it('include one with every feature', () => {
+    const { config } = samples.find(it => it.page === 'configuration.md')!;
+    expect(Object.keys(config.statefulApps)).toEqual(
+      expect.arrayContaining(['clusters', 'create', 'repair', 'backups']),
+    );
+  });
+
+  it.each(samples)('have no mistakes in $page', ({ config }) => {
+    expect(findConfigProblems(config)).toEqual([]);
+  });
+});
