@@ -180,6 +180,15 @@ export interface Config {
       delay?: HumanDuration | string;
     };
 
+    /** How linked entities give ownership of apps. */
+    ownership?: {
+      /**
+       * How long a newly linked entity may be missing from the catalog and still give
+       * ownership when it appears. `0s` disables the grace period. Default: `10m`.
+       */
+      gracePeriod?: HumanDuration | string;
+    };
+
     /** What is remembered of the apps: replacements of their pods, and their timelines. */
     history?: {
       /**

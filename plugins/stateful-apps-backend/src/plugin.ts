@@ -153,6 +153,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const access = createAppAccess({
           ...deps,
           store,
+          knex,
           settings: createSettings,
         });
         const backups = await createBackups({
@@ -193,7 +194,11 @@ export const statefulAppsPlugin = createBackendPlugin({
         await scheduleRetention({ ...deps, memories });
 
         const watching = { ...deps, apps: store, timeline, store: notices };
-        const endings = [publishVerdicts(watching), await tellOwners(watching)];
+        const endings = [
+          publishVerdicts(watching),
+          await tellOwners({ ...watching, owners: access.owners }),
+          access.owners.watch(clock),
+        ];
         const logs = new AppLogs({ fleet, gateway, clock });
         recorder.start(clusters);
         const ending = new AbortController();

@@ -36,6 +36,7 @@ describe('NoticeKeeper', () => {
           sent.push(notification);
         },
       },
+      owners: { recipientsOf: async ({ view }) => view.entityRefs },
       clock,
       logger,
       delayMs: MINUTE,

@@ -8,7 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../clock';
 import { AppRecord, AppStore } from '../state';
-import { toNotification } from './toNotification';
+import { notifyOwners, Recipients } from './toNotification';
 import { NoticeStore, OpenNotice, Told } from './NoticeStore';
 import { NotificationService } from './NotificationService';
 
@@ -33,6 +33,7 @@ export class NoticeKeeper {
   readonly #apps: AppStore;
   readonly #store: NoticeStore;
   readonly #notifications: NotificationService;
+  readonly #owners: Recipients;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #delayMs: number;
@@ -45,6 +46,7 @@ export class NoticeKeeper {
     apps: AppStore;
     store: NoticeStore;
     notifications: NotificationService;
+    owners: Recipients;
     clock: Clock;
     logger: LoggerService;
     /** How long a verdict has to stand. */
@@ -53,6 +55,7 @@ export class NoticeKeeper {
     this.#apps = options.apps;
     this.#store = options.store;
     this.#notifications = options.notifications;
+    this.#owners = options.owners;
     this.#clock = options.clock;
     this.#logger = options.logger;
     this.#delayMs = options.delayMs;
@@ -163,7 +166,10 @@ export class NoticeKeeper {
     at: string,
   ): Promise<void> {
     try {
-      await this.#notifications.send(toNotification(view, notice));
+      const statefulSet = this.#apps.get(view.ref)?.statefulSet;
+      if (statefulSet?.uid !== uid) return;
+      const to = { notifications: this.#notifications, owners: this.#owners };
+      await notifyOwners(to, { view, statefulSet }, notice);
     } catch (error) {
       const subject = { ref: view.ref, uid };
       await this.#store.change(subject, { from: notice.told, to: from, at });

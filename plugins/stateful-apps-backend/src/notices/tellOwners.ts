@@ -9,6 +9,7 @@ import { AppStore } from '../state';
 import { NoticeKeeper } from './NoticeKeeper';
 import { NoticeStore } from './NoticeStore';
 import { NotificationService } from './NotificationService';
+import { Recipients } from './toNotification';
 
 const ENABLED_KEY = 'statefulApps.notifications.enabled';
 const DELAY_KEY = 'statefulApps.notifications.delay';
@@ -31,6 +32,7 @@ export async function tellOwners(options: {
   apps: AppStore;
   store: NoticeStore;
   notifications: NotificationService;
+  owners: Recipients;
   clock: Clock;
   logger: LoggerService;
 }): Promise<() => void> {

@@ -6,10 +6,14 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import { Clock } from '../clock';
 import { CreateSettings } from '../create';
 import { AppStore } from '../state';
 import { describedComponent } from './describedComponent';
+import { EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
+
+const CHECK_MS = 60_000;
 
 /** The part of an app's record that determines its owners. */
 export interface OwnedApp {
@@ -24,6 +28,7 @@ export interface OwnedApp {
  */
 export class AppOwners {
   readonly #entities: EntityOwners;
+  readonly #links: EntityLinks;
   readonly #settings: CreateSettings;
   readonly #store: AppStore;
   readonly #described = new WeakMap<
@@ -33,31 +38,75 @@ export class AppOwners {
 
   constructor(options: {
     entities: EntityOwners;
+    links: EntityLinks;
     settings: CreateSettings;
     store: AppStore;
   }) {
     this.#entities = options.entities;
+    this.#links = options.links;
     this.#settings = options.settings;
     this.#store = options.store;
   }
 
   /** Sees to it that `of` knows the owners of these apps as of the last minute. */
   async load(records: Iterable<OwnedApp | undefined>): Promise<void> {
-    await this.#entities.load(
-      [...records].flatMap(it => (it ? this.#catalogRefs(it) : [])),
-    );
+    const links = [...records].flatMap(it => (it ? this.#linksOf(it) : []));
+    await this.#entities.load(links.map(link => link.entityRef));
+    await this.#links.sync(links);
+  }
+
+  /** Checks all apps regularly, so that a missing entity is recorded even if nobody opens its app. Returns a function that stops it. */
+  watch(clock: Clock): () => void {
+    let isStopped = false;
+    let cancel: () => void;
+    const schedule = () => {
+      cancel = clock.after(CHECK_MS, async () => {
+        await this.load(this.#store.records());
+        this.#links.evict();
+        if (!isStopped) schedule();
+      });
+    };
+    schedule();
+    return () => {
+      isStopped = true;
+      cancel();
+    };
+  }
+
+  /** The owners as notification recipients. An entity stands for its owners unless one of them is refused. */
+  async recipientsOf(record: OwnedApp): Promise<string[]> {
+    await this.load([record]);
+    if (expectedOwners(record)) return this.of(record);
+    const owners = this.of(record);
+    const recipients = record.view.entityRefs.flatMap(entityRef => {
+      if (entityRef === this.#describedBy(record)?.entityRef) return owners;
+      const entity = this.#entities.get(entityRef);
+      if (!entity) {
+        throw new Error(
+          `Cannot read the owners of ${entityRef} from the catalog.`,
+        );
+      }
+      if (entity === 'missing') return entityRef;
+      const accepted = entity.owners.filter(owner => owners.includes(owner));
+      return accepted.length === entity.owners.length ? entityRef : accepted;
+    });
+    return [...new Set(recipients)];
   }
 
   /** Entity references of those who own the app; none of one that does not exist. */
   of(record: OwnedApp | undefined): string[] {
     if (!record) return [];
-    const { annotations, creationTimestamp } = record.statefulSet;
-    const expected = annotations[ANNOTATION_EXPECTED_OWNER];
-    if (expected !== undefined) return parseOwner(expected);
+    const { creationTimestamp } = record.statefulSet;
+    const expected = expectedOwners(record);
+    if (expected) return expected;
     const described = this.#describedBy(record);
     return [
       ...(described ? [described.description.owner.toLowerCase()] : []),
-      ...this.#ownersOf(this.#catalogRefs(record), creationTimestamp),
+      ...this.#linksOf(record).flatMap(link =>
+        this.#ownersOf([link.entityRef], creationTimestamp).filter(owner =>
+          this.#links.allowed(link).includes(owner),
+        ),
+      ),
     ];
   }
 
@@ -67,6 +116,7 @@ export class AppOwners {
    * @param createdAt - when the remaining object was created, if known.
    */
   async ofLeft(
+    ref: AppRef,
     ownership: Ownership | undefined,
     createdAt?: string,
   ): Promise<string[]> {
@@ -74,7 +124,11 @@ export class AppOwners {
     const { entityRef, owner } = ownership;
     if (owner !== undefined) return [owner];
     await this.#entities.load([entityRef]);
-    return this.#ownersOf([entityRef], createdAt);
+    const allowed = await this.#links.allowedForLeft({ ref, entityRef });
+    if (allowed?.isExpected) return allowed.owners;
+    return this.#ownersOf([entityRef], createdAt).filter(
+      it => allowed?.owners.includes(it) ?? true,
+    );
   }
 
   /** Whether another app names this entity without having this owner. */
@@ -106,10 +160,15 @@ export class AppOwners {
     );
   }
 
-  /** Entities whose owners the catalog has to be asked for. */
-  #catalogRefs(record: OwnedApp): string[] {
+  /** Links to the entities whose owners come from the catalog. */
+  #linksOf(record: OwnedApp): Link[] {
     const described = this.#describedBy(record)?.entityRef;
-    return record.view.entityRefs.filter(ref => ref !== described);
+    const { ref, entityRefs } = record.view;
+    const setUid = record.statefulSet.uid;
+    const expected = expectedOwners(record);
+    return entityRefs
+      .filter(entityRef => entityRef !== described)
+      .map(entityRef => ({ ref, setUid, entityRef, expected }));
   }
 
   #describedBy(record: OwnedApp): ReturnType<typeof describedComponent> {
@@ -122,7 +181,9 @@ export class AppOwners {
   }
 }
 
-function parseOwner(text: string): string[] {
+function expectedOwners({ statefulSet }: OwnedApp): string[] | undefined {
+  const text = statefulSet.annotations[ANNOTATION_EXPECTED_OWNER];
+  if (text === undefined) return undefined;
   try {
     const ref = parseEntityRef(text.trim(), { defaultKind: 'group' });
     return [stringifyEntityRef(ref)];

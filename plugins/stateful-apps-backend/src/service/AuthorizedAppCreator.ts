@@ -218,6 +218,6 @@ export class AuthorizedAppCreator implements AppCreator {
     const { namespaces = [] } = this.#settings.clusters.get(ref.cluster) ?? {};
     // Elsewhere nothing was created, and nothing is asked.
     if (!matchesNamespace(namespaces, ref.namespace)) return [];
-    return this.#owners.ofLeft(await this.#ownershipOfLeft(ref));
+    return this.#owners.ofLeft(ref, await this.#ownershipOfLeft(ref));
   }
 }

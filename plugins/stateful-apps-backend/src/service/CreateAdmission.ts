@@ -169,7 +169,7 @@ export class CreateAdmission {
     if (!statefulSet) {
       return Promise.all(
         existing.map(it =>
-          owners.ofLeft(readOwnership(it), it.metadata.creationTimestamp),
+          owners.ofLeft(ref, readOwnership(it), it.metadata.creationTimestamp),
         ),
       );
     }

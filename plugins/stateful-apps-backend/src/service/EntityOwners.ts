@@ -1,5 +1,6 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import {
+  ANNOTATION_LOCATION,
   ANNOTATION_ORIGIN_LOCATION,
   Entity,
   RELATION_OWNED_BY,
@@ -14,6 +15,16 @@ const MAX_AGE_MS = 60_000;
 const FORGET_MS = 5 * MAX_AGE_MS;
 const BATCH = 500;
 
+/** What the catalog has for an entity. */
+export interface CatalogEntry {
+  /** Sorted. */
+  owners: string[];
+  /** Changes when the entity is deleted and registered again. */
+  uid: string;
+  /** The file or provider that defines the entity. */
+  location: string;
+}
+
 /** Who owns the entities that StatefulSets point back at, as the catalog says it. */
 export class EntityOwners {
   readonly #catalog: CatalogService;
@@ -22,7 +33,7 @@ export class EntityOwners {
   readonly #logger: LoggerService;
   readonly #owners = new Map<
     string,
-    { owners: string[]; app?: AppRef; at: number }
+    { entry?: CatalogEntry; app?: AppRef; at: number }
   >();
   #loading: Promise<void> = Promise.resolve();
 
@@ -40,7 +51,15 @@ export class EntityOwners {
 
   /** Owners of the entities; of those that were not loaded, none. */
   of(entityRefs: readonly string[]): string[] {
-    return entityRefs.flatMap(ref => this.#owners.get(ref)?.owners ?? []);
+    return entityRefs.flatMap(
+      ref => this.#owners.get(ref)?.entry?.owners ?? [],
+    );
+  }
+
+  /** `undefined` if the entity was not loaded or the catalog did not respond. */
+  get(entityRef: string): CatalogEntry | 'missing' | undefined {
+    const known = this.#owners.get(entityRef);
+    return known && (known.entry ?? 'missing');
   }
 
   /** The app whose StatefulSet describes the entity; `undefined` if the entity has another source. */
@@ -65,7 +84,7 @@ export class EntityOwners {
     }
     const old = wanted.filter(ref => {
       const known = this.#owners.get(ref);
-      return !known || known.at + MAX_AGE_MS <= now;
+      return !known?.entry || known.at + MAX_AGE_MS <= now;
     });
     for (let start = 0; start < old.length; start += BATCH) {
       const batch = old.slice(start, start + BATCH);
@@ -80,11 +99,11 @@ export class EntityOwners {
           // One that is not in the catalog yet may be there a moment later.
           if (entity)
             this.#owners.set(ref, {
-              owners: ownersOf(entity),
+              entry: entryOf(entity),
               app: appOf(entity),
               at: now,
             });
-          else this.#owners.delete(ref);
+          else this.#owners.set(ref, { at: now });
         }
       } catch (error) {
         this.#logger.warn(
@@ -106,6 +125,12 @@ function appOf({ metadata }: Entity): AppRef | undefined {
     .split('/')
     .reverse();
   return { cluster: cluster.reverse().join('/'), namespace, name };
+}
+
+function entryOf(entity: Entity): CatalogEntry {
+  const { uid = '', annotations } = entity.metadata;
+  const location = annotations?.[ANNOTATION_LOCATION] ?? '';
+  return { owners: ownersOf(entity).sort(), uid, location };
 }
 
 function ownersOf(entity: Entity): string[] {

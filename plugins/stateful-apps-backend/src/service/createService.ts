@@ -4,12 +4,16 @@ import {
   LoggerService,
   PermissionsRegistryService,
   PermissionsService,
+  RootConfigService,
 } from '@backstage/backend-plugin-api';
+import { readDurationFromConfig } from '@backstage/config';
 import { CatalogService } from '@backstage/plugin-catalog-node';
+import { durationToMilliseconds } from '@backstage/types';
 import {
   CreateGateway,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
 import { Clock } from '../clock';
 import {
   AppCreator,
@@ -40,10 +44,13 @@ import { AppEntities } from './AppEntities';
 import { AppOwners } from './AppOwners';
 import { AppRights } from './AppRights';
 import { CreateAdmission } from './CreateAdmission';
+import { EntityLinks } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
 import { RecordedAppCreator } from './RecordedAppCreator';
 import { AppMatcher, registerApps } from './registerApps';
 import { StatefulAppsService } from './StatefulAppsService';
+
+const GRACE_KEY = 'statefulApps.ownership.gracePeriod';
 
 /** Who owns each app, and what callers may do with it. */
 export interface AppAccess {
@@ -56,6 +63,8 @@ export interface AppAccess {
 export function createAppAccess(options: {
   store: AppStore;
   settings: CreateSettings;
+  knex: Knex;
+  config: RootConfigService;
   auth: AuthService;
   catalog: CatalogService;
   clock: Clock;
@@ -63,10 +72,14 @@ export function createAppAccess(options: {
   permissions: PermissionsService;
   permissionsRegistry: PermissionsRegistryService;
 }): AppAccess {
-  const owners = new AppOwners({
-    ...options,
-    entities: new EntityOwners(options),
-  });
+  const graceMs = durationToMilliseconds(
+    options.config.has(GRACE_KEY)
+      ? readDurationFromConfig(options.config, { key: GRACE_KEY })
+      : { minutes: 10 },
+  );
+  const entities = new EntityOwners(options);
+  const links = new EntityLinks({ ...options, entities, graceMs });
+  const owners = new AppOwners({ ...options, entities, links });
   const matches = registerApps({ ...options, owners });
   const rights = new AppRights({ ...options, owners, matches });
   return { owners, matches, rights };

@@ -57,5 +57,6 @@ export const CONFIG_KEYS: ConfigKeys = {
     },
   },
   notifications: keys('enabled', 'delay'),
+  ownership: keys('gracePeriod'),
   history: keys('retention'),
 };

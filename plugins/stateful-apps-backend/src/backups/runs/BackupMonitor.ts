@@ -9,7 +9,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../../clock';
-import { NotificationService, toNotification } from '../../notices';
+import { NotificationService, notifyOwners, Recipients } from '../../notices';
 import { AppRecord } from '../../state';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';
@@ -46,6 +46,7 @@ export class BackupMonitor {
       states: BackupStates;
       repository: BackupRepository;
       notifications: NotificationService;
+      owners: Recipients;
       /** How long a problem must last. Absent if notifications are disabled. */
       delayMs?: number;
       clock: Clock;
@@ -116,7 +117,7 @@ export class BackupMonitor {
     status: BackupStatus,
     watched: Watched,
   ): Promise<void> {
-    const { states, notifications, delayMs, clock, logger } = this.options;
+    const { states, delayMs, clock, logger } = this.options;
     const now = clock.elapsed();
     const isProblem = status.state === 'failed' || status.state === 'overdue';
     watched.problemSince = isProblem ? watched.problemSince ?? now : undefined;
@@ -132,7 +133,7 @@ export class BackupMonitor {
     if (!(await states.update(set, to, from))) return;
     try {
       const notice = this.#noticeOf(record, state, status);
-      await notifications.send(toNotification(view, notice, 'backup'));
+      await notifyOwners(this.options, record, notice, 'backup');
     } catch (error) {
       watched.quietUntil = now + RESEND_MS;
       await states.update(set, from, to);
