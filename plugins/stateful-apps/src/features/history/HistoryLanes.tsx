@@ -64,6 +64,36 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsHistoryLanes' },
 );
 
+/** Memoized, because every pointer move renders the lanes. */
+const Items = memo(
+  (props: { lane: Lane; scale: TimeScale; textures: string }) => {
+    const { lane, scale, textures } = props;
+    // Later elements cover earlier ones, so problems and events are drawn last.
+    const layer = ({ event, state = 'healthy' }: Lane['items'][number]) =>
+      event ? 2 + Number(event !== 'backup') : Number(state !== 'healthy');
+    return (
+      <>
+        {[...lane.items]
+          .sort((a, b) => layer(a) - layer(b))
+          .map(({ from, to, state, isLeader, event }, index) =>
+            event ? (
+              <Mark key={index} type={event} at={scale.percent(from)} />
+            ) : (
+              <Band
+                key={index}
+                textures={textures}
+                left={scale.percent(from)}
+                right={scale.percent(to)}
+                state={state}
+                isLeader={isLeader}
+              />
+            ),
+          )}
+      </>
+    );
+  },
+);
+
 /** State and leadership over time, one lane per replica. `compact` shows only the most eventful replicas. */
 export function HistoryLanes(props: { view: AppView; compact?: boolean }) {
   const t = useText();
@@ -207,33 +237,3 @@ function Lanes(props: {
     </div>
   );
 }
-
-/** Memoized, because every pointer move renders the lanes. */
-const Items = memo(
-  (props: { lane: Lane; scale: TimeScale; textures: string }) => {
-    const { lane, scale, textures } = props;
-    // Later elements cover earlier ones, so problems and events are drawn last.
-    const layer = ({ event, state = 'healthy' }: Lane['items'][number]) =>
-      event ? 2 + Number(event !== 'backup') : Number(state !== 'healthy');
-    return (
-      <>
-        {[...lane.items]
-          .sort((a, b) => layer(a) - layer(b))
-          .map(({ from, to, state, isLeader, event }, index) =>
-            event ? (
-              <Mark key={index} type={event} at={scale.percent(from)} />
-            ) : (
-              <Band
-                key={index}
-                textures={textures}
-                left={scale.percent(from)}
-                right={scale.percent(to)}
-                state={state}
-                isLeader={isLeader}
-              />
-            ),
-          )}
-      </>
-    );
-  },
-);

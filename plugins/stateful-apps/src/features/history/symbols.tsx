@@ -34,7 +34,7 @@ const useStyles = makeStyles(
       display: 'flex',
       flexWrap: 'wrap',
       gap: theme.spacing(0.25, 2),
-      margin: 0,
+      margin: theme.spacing(1, 0, 0),
       padding: 0,
       listStyle: 'none',
       fontSize: '0.75rem',
