@@ -11,7 +11,7 @@ import { appPath } from '../backend/appPath';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { completed } from '../create/created';
 import { documentedCommands } from '../documented';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { Skip } from '../Report';
 import { refOf, Run } from '../Run';
 import { eventually } from '../settle';
@@ -184,7 +184,7 @@ export async function restoredAfterLoss(
   };
 
   const restore = async () => {
-    const desk = new RepairDesk(run, ref);
+    const desk = new RepairApiDriver(run, ref);
     const request = { repair: 'restore', backup: id } as const;
     await desk.planned(request);
     let steps = '';

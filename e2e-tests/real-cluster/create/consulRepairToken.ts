@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { documentedCommands } from '../documented';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import {
@@ -16,7 +16,7 @@ export async function consulRepairToken(
   { ref }: Creation,
 ): Promise<void> {
   const { repairTokenFile, tokenFile } = run.access(ref);
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   const check = (name: string, look: () => Promise<string>) =>
     run.report.check(`repair token: ${name}`, look);
   await run.allowRepairing(ref.namespace);

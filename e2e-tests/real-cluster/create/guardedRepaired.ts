@@ -1,4 +1,4 @@
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { inNamespace } from './created';
@@ -12,7 +12,7 @@ export async function guardedRepaired(
   creation: Creation,
 ): Promise<void> {
   const { ref } = creation;
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   const [survivor, ...lost] = [0, 1, 2].map(
     ordinal => `${ref.name}-${ordinal}`,
   );

@@ -1,12 +1,12 @@
 import { AppInputs } from '@stateful-apps/backstage-plugin-common';
 import { appendFileSync } from 'node:fs';
 import {
-  AppMemory,
-  HistoryKeeper,
+  PriorAppState,
+  HistoryRecorder,
 } from '../../../plugins/stateful-apps-backend/src/history';
 
 /** Sees whatever is assessed, and writes it down: a line of JSON for each assessment, in a file for each namespace. */
-export class RecordingHistory extends HistoryKeeper {
+export class RecordingHistory extends HistoryRecorder {
   #directory = '';
   #namespaces: readonly string[] = [];
 
@@ -16,7 +16,7 @@ export class RecordingHistory extends HistoryKeeper {
     return this;
   }
 
-  override observe(inputs: AppInputs): AppMemory {
+  override observe(inputs: AppInputs): PriorAppState {
     const memory = super.observe(inputs);
     const { namespace, name } = inputs.ref;
     if (!this.#namespaces.includes(namespace)) return memory;

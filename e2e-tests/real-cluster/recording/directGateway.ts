@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { CredentialSource } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/clusters/CredentialSource';
 import { toGatewayError } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/router/toGatewayError';
 import { ApiServerClient } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/ApiServerClient';
-import { askMember } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/askMember';
+import { requestMember } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/askMember';
 import { parseJson } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/parseJson';
 import { readBody } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/readBody';
 import { resourcePath } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/resourcePath';
@@ -99,9 +99,12 @@ export async function directGateway(kubectl: Kubectl): Promise<Gateway> {
     askMember: ({ operations, signal = never, ...question }) =>
       Promise.all(
         operations.map(operation =>
-          askMember(client, { ...question, ...about, operation, signal }).catch(
-            toGatewayError,
-          ),
+          requestMember(client, {
+            ...question,
+            ...about,
+            operation,
+            signal,
+          }).catch(toGatewayError),
         ),
       ),
     nodeStats: (_cluster, node, options = {}) =>

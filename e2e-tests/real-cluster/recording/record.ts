@@ -4,16 +4,16 @@ import { mkdirSync } from 'node:fs';
 import { systemClock } from '../../../plugins/stateful-apps-backend/src/clock';
 import { HistoryStore } from '../../../plugins/stateful-apps-backend/src/history';
 import {
-  askMember,
-  Interest,
+  probeMember,
+  ViewerTracker,
   MemberProber,
   UsageReader,
 } from '../../../plugins/stateful-apps-backend/src/probe';
 import { AppStore } from '../../../plugins/stateful-apps-backend/src/state';
-import { ClusterKeeper } from '../../../plugins/stateful-apps-backend/src/state/ClusterKeeper';
+import { ClusterController } from '../../../plugins/stateful-apps-backend/src/state/ClusterKeeper';
 import { SlicedQueue } from '../../../plugins/stateful-apps-backend/src/state/SlicedQueue';
 import {
-  TimelineKeeper,
+  TimelineRecorder,
   TimelineStore,
 } from '../../../plugins/stateful-apps-backend/src/timeline';
 import { DefaultClusterWatcher } from '../../../plugins/stateful-apps-backend/src/watch/DefaultClusterWatcher';
@@ -60,10 +60,10 @@ async function main([directory, ...namespaces]: string[]): Promise<void> {
   );
   const gateway = await directGateway(kubectl);
   const [cluster] = await gateway.listClusters();
-  const interest = new Interest(clock);
+  const interest = new ViewerTracker(clock);
   const apps = new AppStore(clock);
-  let keeper: ClusterKeeper | undefined = undefined as
-    | ClusterKeeper
+  let keeper: ClusterController | undefined = undefined as
+    | ClusterController
     | undefined;
   const watcher = DefaultClusterWatcher.create({
     gateway,
@@ -78,7 +78,7 @@ async function main([directory, ...namespaces]: string[]): Promise<void> {
       else keeper?.refresh();
     },
   });
-  keeper = new ClusterKeeper({
+  keeper = new ClusterController({
     cluster,
     watcher,
     apps,
@@ -86,19 +86,19 @@ async function main([directory, ...namespaces]: string[]): Promise<void> {
       directory,
       namespaces,
     ),
-    timeline: new TimelineKeeper({ store: NO_TIMELINE, logger }),
+    timeline: new TimelineRecorder({ store: NO_TIMELINE, logger }),
     // Nothing is repaired here, and nothing known of what a backend has repaired.
     repairs: () => ({}),
     prober: onProbe =>
       new MemberProber({
         clock,
-        interest,
-        ask: (target, signal) => askMember(gateway, clock, target, signal),
+        viewers: interest,
+        ask: (target, signal) => probeMember(gateway, clock, target, signal),
         onProbe,
         onError: error => console.error(error),
       }),
     usage: onUsage =>
-      new UsageReader({ gateway, cluster, clock, interest, onUsage }),
+      new UsageReader({ gateway, cluster, clock, viewers: interest, onUsage }),
     clock,
     queue: new SlicedQueue(clock),
     logger,

@@ -6,7 +6,7 @@ import {
   RepairTarget,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
-import { DefaultRepairGateway } from '../../../plugins/stateful-apps-backend/src/clusters/DefaultRepairGateway';
+import { RepairGatewayClient } from '../../../plugins/stateful-apps-backend/src/clusters/DefaultRepairGateway';
 import { AppUnderTest } from '../AppUnderTest';
 import { CLUSTER, namespaceOf, Run } from '../Run';
 import { eventually, Final } from '../settle';
@@ -22,7 +22,7 @@ export class RepairBench {
 
   private constructor(readonly run: Run, readonly app: AppUnderTest) {
     this.namespace = namespaceOf(run, app);
-    this.gateway = DefaultRepairGateway.create({
+    this.gateway = RepairGatewayClient.create({
       discovery: {
         getBaseUrl: async plugin => `${run.api.baseUrl}/api/${plugin}`,
         getExternalBaseUrl: async plugin => `${run.api.baseUrl}/api/${plugin}`,

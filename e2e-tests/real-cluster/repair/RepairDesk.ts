@@ -13,7 +13,7 @@ import { eventually, Final } from '../settle';
 const SECOND = 1000;
 
 /** The API of one app's repairs, as a person uses it. */
-export class RepairDesk {
+export class RepairApiDriver {
   readonly #run: Run;
   readonly #path: string;
   #approvedAt = 0;

@@ -1,7 +1,7 @@
 import { AppUnderTest } from '../AppUnderTest';
 import { namespaceOf, refOf, Run } from '../Run';
 import { consulWhole } from '../stages/consulWhole';
-import { RepairDesk } from './RepairDesk';
+import { RepairApiDriver } from './RepairDesk';
 
 const REQUEST = { repair: 'restart-pod', ordinal: 2 } as const;
 
@@ -10,7 +10,7 @@ export async function approvalsRefused(
   run: Run,
   app: AppUnderTest,
 ): Promise<void> {
-  const desk = new RepairDesk(run, refOf(run, app));
+  const desk = new RepairApiDriver(run, refOf(run, app));
   const kubectl = (...words: string[]) =>
     run.kubectl.run(['--namespace', namespaceOf(run, app), ...words]);
   const check = (name: string, look: () => Promise<string>) =>

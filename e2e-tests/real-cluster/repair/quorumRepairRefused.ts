@@ -5,7 +5,7 @@ import { consulWhole } from '../stages/consulWhole';
 import { repairByPlugin } from '../stages/repairByPlugin';
 import { writeKept } from '../stages/writeKept';
 import { RepairBench } from './RepairBench';
-import { RepairDesk } from './RepairDesk';
+import { RepairApiDriver } from './RepairDesk';
 
 export const REFUSED: AppUnderTest = {
   ...APPS.consulEmptyDir,
@@ -23,7 +23,7 @@ const TOO_MUCH_MIB = 40;
 export async function quorumRepairRefused(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, REFUSED);
   const ref = refOf(run, REFUSED);
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   try {
     const isKept = await writeKept(run, bench.namespace, ['consul-0']);
     await bench.loseTwo();

@@ -8,7 +8,7 @@ import {
   RebuildCase,
   rebuildManifest,
 } from './rebuildManifests';
-import { RepairDesk } from './RepairDesk';
+import { RepairApiDriver } from './RepairDesk';
 
 const SECOND = 1000;
 
@@ -90,7 +90,7 @@ async function rebuild(run: Run, which: RebuildCase): Promise<string> {
 
   const lost = ['consul-1', 'consul-2'];
   await kubectl.run(['-n', namespace, 'delete', 'pod', ...lost, '--now']);
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   const request = { repair: 'quorum' } as const;
   if (which.hasAcls) {
     // So far the snapshotToken is the read token.

@@ -3,7 +3,7 @@ import { disturb } from '../cluster/disturb';
 import { failuresOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { RepairBench } from './RepairBench';
-import { RepairDesk } from './RepairDesk';
+import { RepairApiDriver } from './RepairDesk';
 
 const REQUEST = { repair: 'quorum' } as const;
 const MACHINES_OFF = 'stateful-apps.io/machines-off';
@@ -33,7 +33,7 @@ async function outageOf(run: Run, node: string): Promise<string> {
 export async function serverCameBack(run: Run): Promise<void> {
   const tool = failuresOf(run);
   const bench = await RepairBench.open(run, RETURNING);
-  const desk = new RepairDesk(run, refOf(run, RETURNING));
+  const desk = new RepairApiDriver(run, refOf(run, RETURNING));
   const kubectl = (...words: string[]) =>
     run.kubectl.run(['--namespace', bench.namespace, ...words]);
   try {

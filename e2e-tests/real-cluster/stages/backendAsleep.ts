@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { Backend } from '../backend/startBackend';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { Skip } from '../Report';
 import { namespaceOf, refOf, Run } from '../Run';
 import { calledHealthy } from './calledHealthy';
@@ -62,7 +62,7 @@ async function takenOver(
   ]);
   const second = await start('second');
   const [desk, other] = [first, second].map(
-    ({ api }) => new RepairDesk({ ...run, api }, ref),
+    ({ api }) => new RepairApiDriver({ ...run, api }, ref),
   );
 
   await desk.planned(REQUEST);

@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { disturb } from '../cluster/disturb';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { failuresOf, namespaceOf, refOf, Run } from '../Run';
 import { placeLeader } from '../scenarios/placeLeader';
 import { eventually } from '../settle';
@@ -70,7 +70,7 @@ export async function powerCut(
             ...['delete', 'persistentvolumeclaim', '--wait=false'],
             ...lost.map(pod => `data-${pod}`),
           ]);
-          const desk = new RepairDesk(run, ref);
+          const desk = new RepairApiDriver(run, ref);
           // The StatefulSet makes them anew in this order.
           for (const pod of lost) {
             await release(run, desk, servers.indexOf(pod));
@@ -103,7 +103,7 @@ export async function powerCut(
 /** Says by the command of the plan that a pod's machine is off, and has the pod let go. */
 async function release(
   run: Run,
-  desk: RepairDesk,
+  desk: RepairApiDriver,
   ordinal: number,
 ): Promise<void> {
   const request = { repair: 'release-pod', ordinal } as const;

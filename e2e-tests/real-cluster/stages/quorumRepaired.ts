@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { namespaceOf, refOf, Run } from '../Run';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { placeLeader } from '../scenarios/placeLeader';
 import { eventually } from '../settle';
 import { consulWhole, makeWhole } from './consulWhole';
@@ -61,7 +61,7 @@ export async function quorumRepaired(
   await remove('pod', [...lost], '--force', '--grace-period=0');
 
   // A lost server that has yet to end would take a survivor back into its raft, whoever repairs it.
-  await new RepairDesk(run, ref).planned({ repair: 'quorum' });
+  await new RepairApiDriver(run, ref).planned({ repair: 'quorum' });
   const repaired =
     by === 'plugin'
       ? await repairByPlugin(run, ref)

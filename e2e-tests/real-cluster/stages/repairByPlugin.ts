@@ -1,12 +1,12 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { Run } from '../Run';
 import { Repaired } from './Repaired';
 import { writeDuring } from './writeDuring';
 
 /** Approves the plan for a lost quorum; no write that is accepted from then on may be lost. */
 export async function repairByPlugin(run: Run, ref: AppRef): Promise<Repaired> {
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   let said = '';
   const outcome = await writeDuring(run, ref.namespace, async () => {
     said = await desk.done(await desk.begin({ repair: 'quorum' }));

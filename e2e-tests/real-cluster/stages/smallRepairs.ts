@@ -1,6 +1,6 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { APPS, AppUnderTest } from '../AppUnderTest';
-import { RepairDesk } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairDesk';
 import { namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { calledHealthy } from './calledHealthy';
@@ -23,7 +23,7 @@ export async function smallRepairs(run: Run): Promise<void> {
   const ref = refOf(run, SMALL_REPAIRS);
   await consulWhole(run, SMALL_REPAIRS);
 
-  const desk = new RepairDesk(run, ref);
+  const desk = new RepairApiDriver(run, ref);
   const consul = (pod: string, ...words: string[]) =>
     run.kubectl.mustExec(namespace, pod, ['consul', ...words]);
   const leader = () =>

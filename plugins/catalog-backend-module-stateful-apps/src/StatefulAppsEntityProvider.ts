@@ -11,7 +11,7 @@ import {
 } from '@backstage/plugin-catalog-node';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { componentsOf } from './componentsOf';
-import { withoutTaken } from './withoutTaken';
+import { withoutForeignEntities } from './withoutTaken';
 
 const NAME = 'stateful-apps';
 
@@ -55,7 +55,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
           await this.#refresh(connection, signal);
           this.#told = undefined;
         } catch (error) {
-          this.#tell(error);
+          this.#logProblems(error);
         }
       },
     });
@@ -67,7 +67,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
   ): Promise<void> {
     const credentials = await this.#auth.getOwnServiceCredentials();
     const answer = await this.#apps.listEntities({ credentials, signal });
-    const components = await withoutTaken(
+    const components = await withoutForeignEntities(
       componentsOf(answer.items),
       answer.complete,
       this.#catalog,
@@ -82,7 +82,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     );
   }
 
-  #tell(error: unknown): void {
+  #logProblems(error: unknown): void {
     const message =
       error instanceof ResponseError
         ? error.cause.message

@@ -15,7 +15,7 @@ import { ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common';
  * missing, the one that a component is from may be among them: no other takes
  * its place until all are known.
  */
-export async function withoutTaken(
+export async function withoutForeignEntities(
   components: ComponentEntityV1alpha1[],
   isComplete: boolean,
   catalog: CatalogService,

@@ -1,14 +1,14 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 
 jest.setTimeout(60_000);
 
 describe('the way into the gateway', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
   });
   beforeEach(() => {
     rig.upstream.seen.length = 0;

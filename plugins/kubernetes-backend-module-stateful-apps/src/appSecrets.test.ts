@@ -1,5 +1,5 @@
 import { forwardPorts } from './__testUtils__/forwardPorts';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 import { makeCertificates } from './__testUtils__/makeCertificates';
 import { outcomesOf } from './__testUtils__/outcomesOf';
 import { startStack } from './__testUtils__/startStack';
@@ -34,7 +34,11 @@ describe('Consul clusters that were created here', () => {
         return send({ status: { allowed: !denied } });
       if (url.includes('/pods/')) return send(pod);
       return denied
-        ? GatewayRig.sendStatus(response, 403, 'cannot get resource "secrets"')
+        ? GatewayHarness.sendStatus(
+            response,
+            403,
+            'cannot get resource "secrets"',
+          )
         : send(secrets[url.split('/').pop()]);
     };
     const use = (serviceAccountToken, more = {}) => ({

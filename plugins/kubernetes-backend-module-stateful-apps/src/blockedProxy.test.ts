@@ -2,7 +2,7 @@ import http from 'node:http';
 import { AddressInfo } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { forwardPorts } from './__testUtils__/forwardPorts';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 import { outcomesOf } from './__testUtils__/outcomesOf';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
@@ -27,7 +27,7 @@ describe('a pod that pods/proxy cannot reach', () => {
     upstream.answer = ({ url = '' }, response) => {
       if (url.includes('/proxy/')) {
         const message = 'error trying to reach service: connection reset';
-        GatewayRig.sendStatus(response, 503, message);
+        GatewayHarness.sendStatus(response, 503, message);
         return;
       }
       const metadata = { uid: `uid-${url.slice(-1)}` };

@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
 import gatewayModule from '.';
@@ -88,7 +88,7 @@ describe('the gateway with a config as people write it', () => {
     'requests %s of a per-user cluster with the read token',
     async path => {
       upstream.answer = (_, response) =>
-        GatewayRig.sendStatus(response, 401, 'Unauthorized');
+        GatewayHarness.sendStatus(response, 401, 'Unauthorized');
       const { message } = await errorOf(ARN, path);
       expect(upstream.seen.at(-1)?.headers.authorization).toBe('Bearer own');
       expect(message).toContain('statefulApps.clusters');
@@ -97,7 +97,7 @@ describe('the gateway with a config as people write it', () => {
 
   it('blames the config, not RBAC, if a mistake kept the probe token unused', async () => {
     upstream.answer = (_, response) =>
-      GatewayRig.sendStatus(response, 403, 'forbidden');
+      GatewayHarness.sendStatus(response, 403, 'forbidden');
     await stack.get('/clusters');
     expect(await errorOf('lab', LOG)).toMatchObject({
       reason: 'forbidden',
@@ -114,7 +114,7 @@ describe('the gateway with a config as people write it', () => {
   ])('applies namespace patterns to %s', async (namespace, reason) => {
     // Only a request that reaches the API server gets this answer.
     upstream.answer = (_, response) =>
-      GatewayRig.sendStatus(response, 429, 'Slow down');
+      GatewayHarness.sendStatus(response, 429, 'Slow down');
     const path = `create/objects/services/web?namespace=${namespace}`;
     expect(await errorOf(ARN, path)).toMatchObject({ reason });
   });

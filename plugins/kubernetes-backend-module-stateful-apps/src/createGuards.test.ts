@@ -2,7 +2,7 @@ import { ConfigReader } from '@backstage/config';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 import { startStack } from './__testUtils__/startStack';
 import { readWriteSettings } from './clusters/readWriteSettings';
 
@@ -20,12 +20,12 @@ const namespaceOf = (name: string) => ({
 });
 
 describe('what keeps the gateway from creating', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
   let web: string;
   let container: string;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
     ({ web } = rig);
     container =
       '/clusters/one/create/namespaces/course/pods/consul-0/containers/consul/operations/consul-members?uid=1&timeoutMs=1000&maxBytes=1000';

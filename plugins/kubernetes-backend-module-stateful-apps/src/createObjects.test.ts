@@ -1,5 +1,5 @@
 import { eventually } from './__testUtils__/eventually';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 
 jest.setTimeout(60_000);
 
@@ -18,12 +18,12 @@ const secret = {
 };
 
 describe('the objects of apps', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
   let web: string;
   let webSecret: string;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
     ({ web } = rig);
     webSecret = web.replace('services', 'secrets');
   });

@@ -5,15 +5,15 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { gzipSync } from 'node:zlib';
 import { eventually } from './__testUtils__/eventually';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 
 jest.setTimeout(60_000);
 
 describe('the gateway inside plugin-kubernetes', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
   });
   beforeEach(() => {
     rig.upstream.seen.length = 0;
@@ -193,7 +193,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     rig.upstream.answer = ({ headers }, response) =>
       headers.authorization === 'Bearer second'
         ? response.writeHead(200).end('{}')
-        : GatewayRig.sendStatus(response, 401, 'Unauthorized');
+        : GatewayHarness.sendStatus(response, 401, 'Unauthorized');
     expect((await rig.stack.get(rig.pods)).status).toBe(200);
     expect(rig.upstream.seen).toHaveLength(2);
 

@@ -1,15 +1,15 @@
 import { eventually } from './__testUtils__/eventually';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 
 jest.setTimeout(60_000);
 
 const LINE = '2026-11-22T10:00:00.000000001Z agent: started\n';
 
 describe('logs', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
   });
   beforeEach(() => {
     rig.upstream.seen.length = 0;

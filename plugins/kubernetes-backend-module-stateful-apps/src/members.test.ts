@@ -1,14 +1,14 @@
 import { eventually } from './__testUtils__/eventually';
-import { GatewayRig } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayRig';
 import { outcomesOf } from './__testUtils__/outcomesOf';
 
 jest.setTimeout(60_000);
 
 describe('members', () => {
-  let rig: GatewayRig;
+  let rig: GatewayHarness;
 
   beforeAll(async () => {
-    rig = await GatewayRig.start();
+    rig = await GatewayHarness.start();
   });
   beforeEach(() => {
     rig.upstream.seen.length = 0;
@@ -51,7 +51,7 @@ describe('members', () => {
       if (url?.endsWith('/status/leader')) response.end('"10.0.0.1:8300"');
       if (url?.endsWith('/status/peers')) response.end('x'.repeat(101));
       if (url?.endsWith('/agent/self')) {
-        GatewayRig.sendStatus(response, 403, 'cannot get pods/proxy');
+        GatewayHarness.sendStatus(response, 403, 'cannot get pods/proxy');
       }
     };
     const { createEvent } = rig.stack.audit;
@@ -116,7 +116,7 @@ describe('members', () => {
     rig.upstream.answer = (request, response) =>
       request.url === '/prefix/version'
         ? response.end('{}')
-        : GatewayRig.sendStatus(response, 401, 'Unauthorized');
+        : GatewayHarness.sendStatus(response, 401, 'Unauthorized');
     expect(await ask()).toMatchObject({ status: 401 });
     expect(asked().filter(url => url === '/prefix/version')).toHaveLength(1);
     for (const { headers } of rig.upstream.seen) {

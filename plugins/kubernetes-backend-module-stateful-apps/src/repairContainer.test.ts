@@ -1,7 +1,7 @@
 import { sealed, unsealed } from '@stateful-apps/backstage-plugin-node';
 import { WebSocket } from 'ws';
 import { eventually } from './__testUtils__/eventually';
-import { RepairRig } from './__testUtils__/RepairRig';
+import { RepairHarness } from './__testUtils__/RepairRig';
 
 jest.setTimeout(60_000);
 
@@ -12,10 +12,10 @@ async function whole(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
 }
 
 describe('the part for repairs', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeAll(async () => {
-    rig = await RepairRig.start();
+    rig = await RepairHarness.start();
   });
   beforeEach(() => rig.reset());
   afterAll(() => rig.stop());

@@ -1,15 +1,15 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
-import { RepairRig } from './__testUtils__/RepairRig';
+import { RepairHarness } from './__testUtils__/RepairRig';
 import { startStack } from './__testUtils__/startStack';
 
 jest.setTimeout(60_000);
 
 describe('the part for repairs keeps out', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeAll(async () => {
-    rig = await RepairRig.start();
+    rig = await RepairHarness.start();
   });
   beforeEach(() => rig.reset());
   afterAll(() => rig.stop());

@@ -9,7 +9,7 @@ import { outcomesOf } from './__testUtils__/outcomesOf';
 import { REPAIRS_ON } from './__testUtils__/RepairRig';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
-import { requireSafe } from './upstream/tunnel/requireSafe';
+import { requireSecureTransport } from './upstream/tunnel/requireSafe';
 
 jest.setTimeout(60_000);
 
@@ -353,7 +353,10 @@ describe('members that want proof', () => {
 describe('a token without TLS to the server', () => {
   const ends = { pod: 'consul-0', port: 8500, serverName: '', at: 'here' };
   const to = (url: string, rejectUnauthorized: boolean) => () =>
-    requireSafe({ url, headers: {}, tls: { rejectUnauthorized } }, ends);
+    requireSecureTransport(
+      { url, headers: {}, tls: { rejectUnauthorized } },
+      ends,
+    );
 
   it.each([
     ['https://10.0.0.1:6443', true],

@@ -7,7 +7,7 @@ import {
   runScenario,
   Step,
 } from 'practice-cluster';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(300_000);
 
@@ -71,10 +71,10 @@ const HEARD_MS = 5_000;
 /** Notes what our API says though nothing has brought it about. */
 class Unfounded {
   readonly told = new Set<string>();
-  readonly #stage: PracticeStage;
+  readonly #stage: PracticeDriver;
   #nodeLostAt = -Infinity;
 
-  constructor(stage: PracticeStage) {
+  constructor(stage: PracticeDriver) {
     this.#stage = stage;
   }
 
@@ -113,7 +113,7 @@ describe.each<DataPlace>(['container', 'claim'])(
         fc.nat(1_000),
         async (plan, seed) => {
           // The others on these nodes would be asked as often, and nobody looks at them.
-          const stage = await PracticeStage.start(seed, data, {
+          const stage = await PracticeDriver.start(seed, data, {
             isAlone: true,
           });
           const health = new HealthWatch(LOOKS_MS);

@@ -1,5 +1,5 @@
 import { ANNOTATION_SNAPSHOTS } from '@stateful-apps/backstage-plugin-common';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(60_000);
 
@@ -9,7 +9,7 @@ const WITHIN_MS = 30_000;
 
 describe('data that are lost with all servers', () => {
   it('are to be restored from what the StatefulSet names', async () => {
-    const stage = await PracticeStage.start(1, 'container');
+    const stage = await PracticeDriver.start(1, 'container');
     try {
       stage.world.store.update(
         'statefulsets',

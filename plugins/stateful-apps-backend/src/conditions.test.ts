@@ -1,6 +1,6 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { CONDITIONS, judgeCondition, objectsOf } from 'practice-cluster';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(300_000);
 
@@ -15,7 +15,7 @@ const RESOURCES: Readonly<Record<string, string>> = {
 };
 
 describe('a new app', () => {
-  let stage: PracticeStage;
+  let stage: PracticeDriver;
   const found = new Map<
     string,
     { verdict: AppView['verdict']; seconds: number }
@@ -26,7 +26,7 @@ describe('a new app', () => {
   );
 
   beforeAll(async () => {
-    stage = await PracticeStage.start(1, 'container');
+    stage = await PracticeDriver.start(1, 'container');
     const { store } = stage.world;
     store.create('namespaces', { metadata: { name: NAMESPACE } } as any);
     for (const object of CONDITIONS.flatMap(objectsOf)) {

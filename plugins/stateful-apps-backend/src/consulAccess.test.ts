@@ -8,7 +8,7 @@ import request from 'supertest';
 import { consulRequest } from './__testUtils__/createRequests';
 import { openFileDatabase } from './__testUtils__/openFileDatabase';
 import { BACKUP_KEY, startChain } from './__testUtils__/startChain';
-import { Told } from './__testUtils__/Told';
+import { OutputRecorder } from './__testUtils__/Told';
 
 // Real HTTP and TLS all the way to the servers, which run in this process.
 jest.setTimeout(180_000);
@@ -18,7 +18,7 @@ const APP = '/apps/practice/course/safe';
 const COMES_UP_MS = 90_000;
 
 describe('a Consul cluster that was created here, with TLS and access control', () => {
-  const told = new Told();
+  const told = new OutputRecorder();
   let folder: string;
   let database: Awaited<ReturnType<typeof openFileDatabase>>;
   let cluster: PracticeCluster;

@@ -31,9 +31,9 @@ import {
   DatabaseNoticeStore,
   NoticeRetention,
   notificationServiceRef,
-  tellOwners,
+  startOwnerNotifications,
 } from './notices';
-import { Interest } from './probe';
+import { ViewerTracker } from './probe';
 import {
   createRepairs,
   NodeLeases,
@@ -48,8 +48,8 @@ import {
   createTrendsRouter,
 } from './router';
 import { createAppAccess, createService } from './service';
-import { AppLookup, AppStore, FleetKeeper } from './state';
-import { DatabaseTimelineStore, TimelineKeeper } from './timeline';
+import { AppLookup, AppStore, FleetController } from './state';
+import { DatabaseTimelineStore, TimelineRecorder } from './timeline';
 import { TrendRecorder, TrendsService, TrendTable } from './trends';
 import { DefaultFleetWatcher } from './watch';
 
@@ -118,13 +118,13 @@ export const statefulAppsPlugin = createBackendPlugin({
           clock,
           logger,
         });
-        const timeline = new TimelineKeeper({
+        const timeline = new TimelineRecorder({
           store: timelines,
           logger,
           onObserve: (inputs, view) => recorder.observe(inputs, view),
         });
 
-        const interest = new Interest(clock);
+        const viewers = new ViewerTracker(clock);
         const fleet = DefaultFleetWatcher.create({
           gateway,
           clock,
@@ -134,13 +134,13 @@ export const statefulAppsPlugin = createBackendPlugin({
         const traces = new RepairTraces({ knex, clock, logger });
         const backupSettings = readBackupSettings(deps.config);
         const backupStatuses = new BackupStatuses(backupSettings);
-        const clusters = new FleetKeeper({
+        const clusters = new FleetController({
           fleet,
           gateway,
           apps: store,
           history,
           timeline,
-          interest,
+          viewers,
           repairs: ref => traces.of(ref),
           backups: backupStatuses,
           clock,
@@ -179,7 +179,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           ),
           knex,
           settings,
-          interest,
+          viewers,
           timeline,
         });
         if (settings.off === undefined) repairs.executor.start();
@@ -196,7 +196,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const watching = { ...deps, apps: store, timeline, store: notices };
         const endings = [
           publishVerdicts(watching),
-          await tellOwners({ ...watching, owners: access.owners }),
+          await startOwnerNotifications({ ...watching, owners: access.owners }),
           access.owners.watch(clock),
         ];
         const logs = new AppLogs({ fleet, gateway, clock });
@@ -225,7 +225,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           history,
           timeline,
           timelines,
-          interest,
+          viewers,
           logs,
           isPolicyAsked:
             deps.config.getOptionalBoolean('permission.enabled') === true,

@@ -1,4 +1,4 @@
-import { RepairStage } from './__testUtils__/RepairStage';
+import { RepairDriver } from './__testUtils__/RepairStage';
 
 // Real HTTP all the way to the practice cluster, and minutes of its time.
 jest.setTimeout(600_000);
@@ -16,7 +16,7 @@ const ARGS = [
 ];
 
 describe('a rebuild after quorum loss', () => {
-  let stage: RepairStage;
+  let stage: RepairDriver;
 
   afterEach(() => stage.stop());
 
@@ -37,14 +37,14 @@ describe('a rebuild after quorum loss', () => {
 
   it('restores through another HTTP port', async () => {
     const container = { args: [...ARGS, '-http-port=8080'] };
-    stage = await RepairStage.start('container', undefined, { container });
+    stage = await RepairDriver.start('container', undefined, { container });
     const { run } = await rebuild('-http-addr=127.0.0.1:8080');
     expect(run.plan.strategy).toBe('save-and-rebuild');
   });
 
   it('restores with the snapshotToken if only the agents report ACLs', async () => {
     const value = JSON.stringify({ acl: ACL });
-    stage = await RepairStage.start('container', undefined, {
+    stage = await RepairDriver.start('container', undefined, {
       container: {
         args: ARGS,
         // Expanded by the kubelet, so that the manifest shows no setting.
@@ -68,7 +68,7 @@ describe('a rebuild after quorum loss', () => {
   });
 
   it('reconnects a client agent and counts it', async () => {
-    stage = await RepairStage.start('container');
+    stage = await RepairDriver.start('container');
     const [{ status }] = await stage.pods();
     await stage.during(
       stage.type(

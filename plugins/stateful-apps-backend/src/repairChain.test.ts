@@ -4,7 +4,7 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { DataPlace } from 'practice-cluster';
-import { RepairStage } from './__testUtils__/RepairStage';
+import { RepairDriver } from './__testUtils__/RepairStage';
 
 // Real HTTP all the way to the practice cluster, and minutes of its time.
 jest.setTimeout(600_000);
@@ -25,10 +25,10 @@ function told({ state, why, steps, plan }: RepairRun): string {
 describe.each<DataPlace>(['emptyDir', 'container'])(
   'a lost quorum with the data in %s',
   data => {
-    let stage: RepairStage;
+    let stage: RepairDriver;
 
     beforeEach(async () => {
-      stage = await RepairStage.start(data);
+      stage = await RepairDriver.start(data);
     });
 
     afterEach(() => stage.stop());
@@ -104,7 +104,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
 );
 
 it('is gone on with by the next backend after a restart, also wherever it waits', async () => {
-  const stage = await RepairStage.start('emptyDir');
+  const stage = await RepairDriver.start('emptyDir');
   try {
     const [first, ...lost] = await stage.names();
     await stage.ask(first, KEY, CANARY);
@@ -130,7 +130,7 @@ it('is gone on with by the next backend after a restart, also wherever it waits'
 });
 
 it('makes a claim anew whose volume is gone, and the others give it the data', async () => {
-  const stage = await RepairStage.start('claim');
+  const stage = await RepairDriver.start('claim');
   try {
     const { store } = stage.world;
     const [first, second] = await stage.names();
@@ -158,7 +158,7 @@ it('makes a claim anew whose volume is gone, and the others give it the data', a
 });
 
 it('restarts, scales and rolls back another app than Consul, and keeps its claims', async () => {
-  const stage = await RepairStage.start('claim', 'web');
+  const stage = await RepairDriver.start('claim', 'web');
   try {
     const { store } = stage.world;
     const templateNow = () =>
@@ -193,10 +193,10 @@ it('restarts, scales and rolls back another app than Consul, and keeps its claim
 });
 
 describe('an app that is well', () => {
-  let stage: RepairStage;
+  let stage: RepairDriver;
 
   beforeAll(async () => {
-    stage = await RepairStage.start('emptyDir');
+    stage = await RepairDriver.start('emptyDir');
   });
 
   afterAll(() => stage.stop());
@@ -297,7 +297,7 @@ describe('an app that is well', () => {
     await stage.act({ kind: 'node', node, verb: 'power-cut' });
     await stage.until(async () => (await find()).metadata.deletionTimestamp);
     const request = { repair: 'release-pod', ordinal: 2 } as const;
-    await stage.sayThatItIsOff(request);
+    await stage.confirmHostOff(request);
     const id = await stage.repair(request);
     const isAnother = async () =>
       (await find())?.metadata.uid !== held.metadata.uid || undefined;

@@ -4,7 +4,7 @@ import {
   RECORDED,
   SCENARIOS,
 } from 'practice-cluster';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(300_000);
 
@@ -14,10 +14,10 @@ const recorded = SCENARIOS.filter(
 
 describe.each(recorded)('$title', scenario => {
   it('goes by what our API says as it did on a real cluster', async () => {
-    let last: PracticeStage | undefined;
-    const prepare: typeof PracticeStage.start = async (seed, data) => {
+    let last: PracticeDriver | undefined;
+    const prepare: typeof PracticeDriver.start = async (seed, data) => {
       await last?.stop();
-      last = await PracticeStage.start(seed, data);
+      last = await PracticeDriver.start(seed, data);
       return last;
     };
     try {

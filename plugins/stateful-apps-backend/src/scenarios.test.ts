@@ -9,7 +9,7 @@ import {
 } from 'practice-cluster';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(120_000);
 
@@ -38,7 +38,7 @@ const played = SCENARIOS.filter(
 
 describe.each(played)('$title', scenario => {
   it('is told as it is, and is never called healthy while a server has no leader', async () => {
-    const stage = await PracticeStage.start(1, scenario.data, {
+    const stage = await PracticeDriver.start(1, scenario.data, {
       isAlone: true,
     });
     const health = new HealthWatch(LOOKS_MS);

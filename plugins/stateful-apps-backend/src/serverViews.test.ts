@@ -1,6 +1,6 @@
 import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
 import { expectDescribed } from './__testUtils__/openApi';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 const PATH = '/apps/{cluster}/{namespace}/{name}/server-views';
 
@@ -8,7 +8,7 @@ const PATH = '/apps/{cluster}/{namespace}/{name}/server-views';
 jest.setTimeout(60_000);
 
 describe('the views of the servers of a practice cluster', () => {
-  let stage: PracticeStage;
+  let stage: PracticeDriver;
 
   async function views(): Promise<ServerViewsView> {
     const { status, body } = await stage.get('/server-views');
@@ -25,7 +25,7 @@ describe('the views of the servers of a practice cluster', () => {
   afterEach(() => stage.stop());
 
   it('agree while all is well, and go on without a server that is cut off', async () => {
-    stage = await PracticeStage.start(1, 'claim');
+    stage = await PracticeDriver.start(1, 'claim');
     const before = await views();
     expect(before.members).toEqual(before.servers.map(({ name }) => name));
     expect(seen(before)).toEqual(Array(3).fill('alive alive alive'));
@@ -56,7 +56,7 @@ describe('the views of the servers of a practice cluster', () => {
   });
 
   it('tell the survivor from the empty ones when the quorum is lost', async () => {
-    stage = await PracticeStage.start(1, 'container');
+    stage = await PracticeDriver.start(1, 'container');
     const { name: survivor } = (await views()).comparedWith!;
     const lost = (await stage.pods())
       .map(({ metadata }) => metadata.name)

@@ -1,6 +1,6 @@
 import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { Deed } from 'practice-cluster';
-import { PracticeStage } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeStage';
 
 jest.setTimeout(60_000);
 
@@ -19,7 +19,7 @@ const LOSSES: Array<[string, Deed]> = [
 
 describe('a loss at which nobody looks', () => {
   it.each(LOSSES)('is noticed within a minute: %s', async (_, deed) => {
-    const stage = await PracticeStage.start(1, 'claim');
+    const stage = await PracticeDriver.start(1, 'claim');
     try {
       // What was looked at before is asked more often for a while.
       await stage.pass(PROBED_EVERY_MS);
@@ -39,7 +39,7 @@ describe('a loss at which nobody looks', () => {
 
 /** The first verdict that the timeline has since then; the database takes it in its own time. */
 async function firstTold(
-  stage: PracticeStage,
+  stage: PracticeDriver,
   since: number,
 ): Promise<TimelineEntry> {
   for (;;) {

@@ -5,7 +5,7 @@ import { AppInputs, ConsulProbe, EventFacts } from './model';
 import { planRepair } from './repair';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
-import { voters } from './repair/moves/conditions/voters';
+import { votersCondition } from './repair/moves/conditions/voters';
 import { assessApp } from './assess/assessApp';
 
 // Every input here is constructed: a recording, changed to show what was not recorded.
@@ -227,13 +227,13 @@ describe('a follower', () => {
     for (const entry of entries) entry.voter = entry.nodeId !== follower.nodeId;
     const run = runOf(quorumLostInputs());
     expect(verdictOf(inputs).state).toBe('healing');
-    expect(voters.check(inputs, run).isMet).toBe(false);
+    expect(votersCondition.check(inputs, run).isMet).toBe(false);
 
     for (const probe of inputs.probes.values()) {
       Object.assign(probe, { config: { isReadReplica: probe === follower } });
     }
     expect(verdictOf(inputs).state).toBe('healthy');
-    expect(voters.check(inputs, run).isMet).toBe(true);
+    expect(votersCondition.check(inputs, run).isMet).toBe(true);
   });
 
   it('may trail by as many entries as max_trailing_logs allows', () => {

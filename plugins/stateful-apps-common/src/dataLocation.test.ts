@@ -1,6 +1,6 @@
 import { loadFixture } from './__fixtures__';
 import { readRecording } from './__testUtils__/readRecording';
-import { keepsData } from './assess/consul/keepsData';
+import { keepsRaftData } from './assess/consul/keepsData';
 import { forecast } from './forecast';
 import { AppInputs, ConsulProbe } from './model';
 import { planRepair } from './repair';
@@ -11,7 +11,7 @@ import {
 } from './repair/__testUtils__/quorumLostInputs';
 import { gatherRepairFacts } from './repair/facts';
 import { recoverCommands } from './repair/steps/recoverCommands';
-import { saveData } from './repair/steps/saveData';
+import { saveDataStep } from './repair/steps/saveData';
 
 // Constructed cases: each is a recording with further volumes or other answers.
 
@@ -31,7 +31,7 @@ describe('a server with several PVCs', () => {
 
   function mayComeBack(inputs: AppInputs) {
     const { context } = gatherRepairFacts(inputs)!;
-    return keepsData(context, context.slots[0], undefined, 'pod');
+    return keepsRaftData(context, context.slots[0], undefined, 'pod');
   }
 
   it('may come back while any PVC could hold its unknown data directory', () => {
@@ -58,7 +58,7 @@ describe('printed repair commands', () => {
       ...probe,
       config: { dataDir: '/consul/data/first' },
     }));
-    const [save] = saveData(gatherRepairFacts(inputs)!).commands;
+    const [save] = saveDataStep(gatherRepairFacts(inputs)!).commands;
     expect(save).toContain('tar -C /consul/data/first ');
   });
 

@@ -5,8 +5,8 @@ import { projectMounts } from './kubernetes/projectors/projectMounts';
 import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
 import { planRepair } from './repair';
 import { gatherRepairFacts } from './repair/facts';
-import { canFormAgain } from './repair/guards/canFormAgain';
-import { giveUpCommand } from './repair/guards/giveUpCommand';
+import { canFormAgainGuard } from './repair/guards/canFormAgain';
+import { discardDataCommand } from './repair/guards/giveUpCommand';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
@@ -146,7 +146,7 @@ describe('the survival of data', () => {
     expect(summarizeApp(assessApp(inputs, 1)).storage).toBe('unknown');
     const facts = gatherRepairFacts(inputs)!;
     expect(facts.survivors[0].keepsData).toBe(false);
-    expect(canFormAgain.check(facts)).toMatchObject({
+    expect(canFormAgainGuard.check(facts)).toMatchObject({
       outcome: 'unknown',
       sentence: expect.stringContaining('neither a restart nor a rebuild'),
     });
@@ -154,7 +154,7 @@ describe('the survival of data', () => {
 
   it('prints no command to delete a PVC that is only a guess', () => {
     const { context } = gatherRepairFacts(mounted(SCRIPT, DATA))!;
-    expect(giveUpCommand(context, context.slots)).toBeUndefined();
+    expect(discardDataCommand(context, context.slots)).toBeUndefined();
   });
 
   it("follows the server's own directory, in repairs too", () => {

@@ -4,7 +4,7 @@ import { CONSUL_ENDPOINTS } from './consul/CONSUL_ENDPOINTS';
 import { ConsulOperation } from './consul/ConsulOperation';
 import { parseConsulAnswer } from './consul/parseConsulAnswer';
 import { parseGoDuration } from './consul/parseGoDuration';
-import { showJoin } from './consul/showJoin';
+import { redactJoinAddress } from './consul/showJoin';
 import * as checks from './create/checks';
 import { parseStatefulSetAnnotation, pointsBackAt } from './entities';
 import { parseQuantity, projectObject } from './kubernetes';
@@ -157,7 +157,7 @@ const PARSERS: Array<[string, (text: string) => unknown, ...Shape[]]> = [
       }),
   ],
   ['Consul answers', consulAnswers, ['[{Suffrage:Voter ID:', '} {']],
-  ['join addresses', text => showJoin([text]), ['', 'provider=']],
+  ['join addresses', text => redactJoinAddress([text]), ['', 'provider=']],
   ['durations', parseGoDuration, ['', '1']],
   ['page titles', readTitle, ['', '<title '], ['<title>', '&#1']],
   ['HTML', checks.checkHtml, ['<a href="', 'data:'], ['', '<b>']],

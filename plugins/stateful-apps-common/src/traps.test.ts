@@ -5,7 +5,7 @@ import { AdviceReason } from './model';
 import { planRepair } from './repair';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
-import { voters } from './repair/moves/conditions/voters';
+import { votersCondition } from './repair/moves/conditions/voters';
 import { advise } from './advise';
 
 function adviceOn(name: string, reason: AdviceReason) {
@@ -78,7 +78,7 @@ describe('advice and plans in recordings of Consul 1.14.11 and other apps', () =
       /^3 servers vote/,
     );
     const run = { ...runOf(quorumLostInputs()), request };
-    expect(voters.check(inputs, run).sentence).toMatch(
+    expect(votersCondition.check(inputs, run).sentence).toMatch(
       /^All (3 )?servers vote/,
     );
     expect(
@@ -90,11 +90,11 @@ describe('advice and plans in recordings of Consul 1.14.11 and other apps', () =
     const inputs = readRecording('leader-outside');
     const request = { repair: 'restart-pod', ordinal: 0 } as const;
     const run = { ...runOf(quorumLostInputs()), request };
-    expect(voters.check(inputs, run).isMet).toBe(true);
+    expect(votersCondition.check(inputs, run).isMet).toBe(true);
     for (const probe of inputs.probes.values()) {
       if (probe.kind === 'consul') probe.raft!.lastContactMs = 20_000;
     }
-    expect(voters.check(inputs, run).isMet).toBe(false);
+    expect(votersCondition.check(inputs, run).isMet).toBe(false);
   });
 
   it('name the PVC that scaling down deletes', () => {

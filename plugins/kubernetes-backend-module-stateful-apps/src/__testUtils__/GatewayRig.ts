@@ -4,7 +4,7 @@ import { startStack } from './startStack';
 import { startUpstream } from './startUpstream';
 
 /** The gateway before an API server that does what a test says; of its clusters, `one` is that server. */
-export class GatewayRig {
+export class GatewayHarness {
   readonly pods = '/clusters/one/resources/pods';
   readonly watch = `${this.pods}/watch?resourceVersion=1&timeoutSeconds=300`;
   readonly member =
@@ -21,7 +21,7 @@ export class GatewayRig {
     readonly tokens: string[],
   ) {}
 
-  static async start(): Promise<GatewayRig> {
+  static async start(): Promise<GatewayHarness> {
     const upstream = await startUpstream();
     const { url } = upstream;
     const tokens = ['reading'];
@@ -74,7 +74,7 @@ export class GatewayRig {
         token: tokens.length > 1 ? tokens.shift()! : tokens[0],
       }),
     });
-    return new GatewayRig(upstream, stack, tokens);
+    return new GatewayHarness(upstream, stack, tokens);
   }
 
   /** What a failed answer says. */
@@ -89,7 +89,7 @@ export class GatewayRig {
   /** Lets the API server fail in Kubernetes' own form. */
   fail(code: number, message: string): void {
     this.upstream.answer = (_request, response) =>
-      GatewayRig.sendStatus(response, code, message);
+      GatewayHarness.sendStatus(response, code, message);
   }
 
   static sendStatus(

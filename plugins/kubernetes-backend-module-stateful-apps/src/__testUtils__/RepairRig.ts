@@ -18,7 +18,7 @@ export const REPAIRS_ON = {
 };
 
 /** The gateway with repairs switched on, before an API server with one pod that does what a test says. */
-export class RepairRig {
+export class RepairHarness {
   readonly root = ROOT;
   readonly container = `${ROOT}/pods/consul-0/containers/consul`;
   readonly pins = `podUid=uid-1&containerId=${encodeURIComponent(
@@ -45,7 +45,7 @@ export class RepairRig {
     readonly stack: Awaited<ReturnType<typeof startStack>>,
   ) {}
 
-  static async start(): Promise<RepairRig> {
+  static async start(): Promise<RepairHarness> {
     const upstream = await startUpstream();
     const stack = await startStack({
       clusters: [
@@ -59,7 +59,7 @@ export class RepairRig {
         },
       },
     });
-    return new RepairRig(upstream, stack);
+    return new RepairHarness(upstream, stack);
   }
 
   /** Forgets what a test has seen and said. */

@@ -16,7 +16,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { isSameCluster } from './isSameCluster';
 import { ClusterSettings } from './readClusterSettings';
-import { whyNotReadable } from './whyNotReadable';
+import { unwatchableReason } from './whyNotReadable';
 
 /** How long a list of clusters is good for; catalog suppliers ask the catalog each time. */
 const TTL_MS = 30_000;
@@ -123,7 +123,7 @@ export class ClusterDirectory {
   #whyNotReadable(named: readonly ClusterDetails[]): string | undefined {
     const { read } = this.settingsOf(named[0].name);
     const { authStrategyMap } = this.options;
-    return whyNotReadable(named, authStrategyMap, read !== undefined);
+    return unwatchableReason(named, authStrategyMap, read !== undefined);
   }
 
   /** Runs again for each list of clusters, because the catalog can add clusters later. */

@@ -8,7 +8,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf } from './authProviderOf';
 import { ClusterSettings } from './readClusterSettings';
 import { WRITE_USES, WriteUse } from './readWriteSettings';
-import { textOf } from './textOf';
+import { resolveTextSetting } from './textOf';
 import { TextSetting } from './TextSetting';
 import { READ_TOKEN_ADVICE } from './whyNotReadable';
 
@@ -38,7 +38,7 @@ export class CredentialSource {
     const key = `${use} ${cluster.name}`;
     const cached = this.#cached.get(key);
     if (cached && cached.until > Date.now()) return cached.credential;
-    const credential = this.#ask(cluster, settings, use);
+    const credential = this.#fetchCredential(cluster, settings, use);
     this.#cached.set(key, { until: Date.now() + TTL_MS, credential });
     credential.catch(() => this.forget(cluster, use));
     return credential;
@@ -49,7 +49,7 @@ export class CredentialSource {
     this.#cached.delete(`${use} ${cluster.name}`);
   }
 
-  async #ask(
+  async #fetchCredential(
     cluster: ClusterDetails,
     settings: ClusterSettings,
     use: CredentialUse,
@@ -57,7 +57,7 @@ export class CredentialSource {
     const own = ownToken(settings, use);
     const isWrite = use !== 'read' && use !== 'probe';
     if (own) {
-      const token = await textOf(own);
+      const token = await resolveTextSetting(own);
       if (isWrite) await this.#requireUnshared(cluster, settings, use, token);
       return { type: 'bearer token', token };
     }

@@ -2,7 +2,7 @@ import { ConsulAccess } from './ConsulAccess';
 import { ClusterSettings } from './readClusterSettings';
 
 /** What the configuration has for the servers of one StatefulSet. */
-export function accessTo(
+export function consulAccessFor(
   { consul }: ClusterSettings,
   member: { namespace: string; app?: string },
 ): ConsulAccess | undefined {

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { TextSetting } from './TextSetting';
 
 /** The text itself; a file is read each time. Throws `unreadable`. */
-export async function textOf({
+export async function resolveTextSetting({
   at,
   text,
   file = '',

@@ -16,7 +16,7 @@ export const READ_TOKEN_ADVICE =
  * it needs a credential of the server's own. That is configured by name: where
  * several clusters have the same, it could go to the wrong one.
  */
-export function whyNotReadable(
+export function unwatchableReason(
   [cluster, ...others]: readonly ClusterDetails[],
   strategies: { [provider: string]: AuthenticationStrategy },
   hasReadToken: boolean,

@@ -4,7 +4,7 @@ import { Request } from 'express';
 import { GatewayContext } from './GatewayContext';
 
 /** What `action` gives; its event ends with the action's success or failure, which may also be one that the result tells. */
-export async function audited<T>(
+export async function withAudit<T>(
   { auditor }: GatewayContext,
   request: Request,
   options: Pick<

@@ -1,5 +1,5 @@
 import { Request, Response } from 'express';
-import { audited } from './audited';
+import { withAudit } from './audited';
 import { GatewayContext } from './GatewayContext';
 import { parseParameters } from './parseParameters';
 import { requestSignal } from './requestSignal';
@@ -28,7 +28,7 @@ export async function serveLog(
     meta: { cluster, namespace, pod, container, follow, previous },
   };
   // That it was opened is what counts: followed logs end when somebody leaves.
-  const upstream = await audited(context, request, event, async () =>
+  const upstream = await withAudit(context, request, event, async () =>
     client.request(
       {
         cluster: await directory.get(cluster),

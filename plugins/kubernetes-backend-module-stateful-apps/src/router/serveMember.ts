@@ -3,10 +3,10 @@ import {
   packOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
-import { accessTo } from '../clusters/accessTo';
-import { MemberQuestion } from '../upstream/askMember';
+import { consulAccessFor } from '../clusters/accessTo';
+import { MemberProxyRequest } from '../upstream/askMember';
 import { memberPaths } from '../upstream/memberPaths';
-import { audited } from './audited';
+import { withAudit } from './audited';
 import { GatewayContext } from './GatewayContext';
 import { parseParameters } from './parseParameters';
 import { requestSignal } from './requestSignal';
@@ -25,7 +25,7 @@ export async function serveMember(
     eventId: 'stateful-apps-member-request',
     meta: { cluster, namespace, pod, operations },
   };
-  const outcomes = await audited(
+  const outcomes = await withAudit(
     context,
     request,
     event,
@@ -57,14 +57,14 @@ export async function serveMember(
  */
 async function ask(
   { appSecrets, members, tunnels }: GatewayContext,
-  question: MemberQuestion,
+  question: MemberProxyRequest,
 ): Promise<MemberOutcome> {
   const { operation } = question;
   const { settings, problem } =
     operation === 'web-page'
       ? { settings: question.settings, problem: undefined }
       : await appSecrets.settingsFor(question, question);
-  const access = accessTo(settings, question);
+  const access = consulAccessFor(settings, question);
   const usesTunnel =
     operation !== 'web-page' &&
     (access?.clientCertificate || !memberPaths[operation].isPublic);

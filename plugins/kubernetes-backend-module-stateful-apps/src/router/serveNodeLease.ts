@@ -4,7 +4,7 @@ import { GatewayContext } from './GatewayContext';
 import { parseParameters } from './parseParameters';
 import { requestSignal } from './requestSignal';
 
-const TIMEOUT_MS = 5_000;
+const LEASE_TIMEOUT_MS = 5_000;
 
 /** Where the kubelets renew their Leases. */
 const LEASES = [
@@ -25,8 +25,8 @@ export async function serveNodeLease(
     use: 'read',
     segments: [...LEASES, node],
     headers: { accept: 'application/json', 'accept-encoding': 'identity' },
-    headTimeoutMs: TIMEOUT_MS,
-    signal: requestSignal(response, shutdown, TIMEOUT_MS),
+    headTimeoutMs: LEASE_TIMEOUT_MS,
+    signal: requestSignal(response, shutdown, LEASE_TIMEOUT_MS),
   });
   response.json({ object });
 }

@@ -5,7 +5,7 @@ import { GatewayContext } from './GatewayContext';
 import { parseParameters } from './parseParameters';
 import { requestSignal } from './requestSignal';
 
-const TIMEOUT_MS = 15_000;
+const STATS_TIMEOUT_MS = 15_000;
 const MAX_BYTES = 16 * 1024 * 1024;
 
 /** The kubelet's summary of one node, where that is switched on. */
@@ -29,8 +29,8 @@ export async function serveNodeStats(
     use: 'probe' as const,
     segments: ['api', 'v1', 'nodes', node, 'proxy', 'stats', 'summary'],
     headers: { accept: 'application/json', 'accept-encoding': 'identity' },
-    headTimeoutMs: TIMEOUT_MS,
-    signal: requestSignal(response, shutdown, TIMEOUT_MS),
+    headTimeoutMs: STATS_TIMEOUT_MS,
+    signal: requestSignal(response, shutdown, STATS_TIMEOUT_MS),
   };
   const body = await client.request(upstreamRequest, upstream =>
     readBody(upstream, MAX_BYTES),

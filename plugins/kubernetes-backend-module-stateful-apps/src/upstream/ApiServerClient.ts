@@ -8,8 +8,8 @@ import { AgentPool } from './AgentPool';
 import { buildUrl } from './buildUrl';
 import { Connection, connectionTo } from './connectionTo';
 import { exchange, RequestBody } from './exchange';
-import { failureOf } from './failureOf';
-import { unreachable } from './unreachable';
+import { errorFromResponse } from './failureOf';
+import { unreachableError } from './unreachable';
 
 /** One request to an API server. */
 export interface UpstreamRequest {
@@ -45,7 +45,7 @@ export class ApiServerClient {
   ): Promise<T> {
     return this.exchange(request, async response => {
       if (isSuccess(response)) return take(response);
-      throw await failureOf(response, request);
+      throw await errorFromResponse(response, request);
     });
   }
 
@@ -72,7 +72,7 @@ export class ApiServerClient {
       try {
         return await use(await this.connect(target));
       } catch (error) {
-        throw unreachable(error, target.cluster);
+        throw unreachableError(error, target.cluster);
       }
     };
     try {

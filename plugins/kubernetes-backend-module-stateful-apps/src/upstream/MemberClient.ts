@@ -1,22 +1,22 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
 import {
-  askMember,
-  MemberAnswer,
-  MemberQuestion,
+  requestMember,
+  MemberProxyResponse,
+  MemberProxyRequest,
   requestOf,
 } from './askMember';
 import { ConsulApi } from './consul/ConsulApi';
 import { proxiedConsul } from './consul/proxiedConsul';
 import { mayBeBlocked, Ping, PodRoute, Transport } from './PodRoute';
 import { readBody } from './readBody';
-import { MemberTunnels, TunnelEnd } from './tunnel/MemberTunnels';
+import { MemberTunnels, TunnelTarget } from './tunnel/MemberTunnels';
 
 /** The route to a pod is forgotten after this long without a request. */
 const UNUSED_MS = 30 * 60_000;
 
 type Member = Pick<
-  MemberQuestion,
+  MemberProxyRequest,
   'namespace' | 'pod' | 'uid' | 'scheme' | 'port'
 >;
 
@@ -36,7 +36,7 @@ export class MemberClient {
   ) {}
 
   /** Sends one probe request. Throws nothing but {@link GatewayError}. */
-  async ask(question: MemberQuestion): Promise<MemberAnswer> {
+  async ask(question: MemberProxyRequest): Promise<MemberProxyResponse> {
     const route = this.#routeTo(question);
     const operation =
       question.operation === 'web-page' ? 'web-page' : 'consul-status-leader';
@@ -67,7 +67,7 @@ export class MemberClient {
     // with a token, the probe ServiceAccount opens the connection.
     const use = upstream.use === 'backup' ? 'backup' : 'probe';
     const timeoutMs = upstream.headTimeoutMs;
-    const end: TunnelEnd = { ...member, ...upstream, use, timeoutMs };
+    const end: TunnelTarget = { ...member, ...upstream, use, timeoutMs };
     const apiOf = (transport: Transport, signal: AbortSignal): ConsulApi =>
       transport === 'proxy'
         ? proxiedConsul(this.client, { ...upstream, signal }, member)
@@ -108,8 +108,11 @@ export class MemberClient {
     };
   }
 
-  #ask(transport: Transport, question: MemberQuestion): Promise<MemberAnswer> {
-    if (transport === 'proxy') return askMember(this.client, question);
+  #ask(
+    transport: Transport,
+    question: MemberProxyRequest,
+  ): Promise<MemberProxyResponse> {
+    if (transport === 'proxy') return requestMember(this.client, question);
     return this.tunnels.forward(
       question,
       requestOf(question),
@@ -121,7 +124,7 @@ export class MemberClient {
     );
   }
 
-  #routeTo(end: TunnelEnd): PodRoute {
+  #routeTo(end: TunnelTarget): PodRoute {
     const { cluster, namespace, uid, scheme, port, use = 'probe' } = end;
     const group = JSON.stringify([cluster.name, use, namespace, scheme, port]);
     const key = `${group} ${uid}`;

@@ -5,15 +5,15 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ClusterSettings } from '../clusters/readClusterSettings';
 import { ApiServerClient } from './ApiServerClient';
-import { failureFrom } from './failureFrom';
+import { errorFromStatus } from './failureFrom';
 import { isKubernetesStatus } from './isKubernetesStatus';
 import { memberPaths } from './memberPaths';
 import { podProxyPath } from './podProxyPath';
 import { readBody } from './readBody';
-import { tooLarge } from './tooLarge';
+import { tooLargeError } from './tooLarge';
 
 /** One question to one member. */
-export interface MemberQuestion {
+export interface MemberProxyRequest {
   cluster: ClusterDetails;
   settings: ClusterSettings;
   namespace: string;
@@ -35,7 +35,7 @@ export interface MemberQuestion {
   signal: AbortSignal;
 }
 
-export interface MemberAnswer {
+export interface MemberProxyResponse {
   status: number;
   contentType?: string;
   body: Buffer;
@@ -55,19 +55,19 @@ const MAX_FAILURE = 16 * 1024;
  * every other Status, be it a member's or the API server's, says of this member
  * alone that it was not reached.
  */
-export async function askMember(
+export async function requestMember(
   client: ApiServerClient,
-  question: MemberQuestion,
-): Promise<MemberAnswer> {
-  const answer = await askOnce(client, question);
+  question: MemberProxyRequest,
+): Promise<MemberProxyResponse> {
+  const answer = await requestOnce(client, question);
   if (!answer.isUnauthorized) return answer;
   await requireCredential(client, question);
   // The credential is good by now: whoever still rejects it is the member.
-  return askOnce(client, question);
+  return requestOnce(client, question);
 }
 
 /** The path and query that an operation requests. */
-export function requestOf({ operation, path }: MemberQuestion): {
+export function requestOf({ operation, path }: MemberProxyRequest): {
   path: readonly string[];
   query?: Readonly<Record<string, string>>;
 } {
@@ -79,7 +79,7 @@ export function requestOf({ operation, path }: MemberQuestion): {
 /** Throws `unauthorized` where the API server itself rejects the credential, also a new one. */
 async function requireCredential(
   client: ApiServerClient,
-  { cluster, settings, timeoutMs, signal }: MemberQuestion,
+  { cluster, settings, timeoutMs, signal }: MemberProxyRequest,
 ): Promise<void> {
   try {
     await client.request(
@@ -101,10 +101,10 @@ async function requireCredential(
   }
 }
 
-async function askOnce(
+async function requestOnce(
   client: ApiServerClient,
-  question: MemberQuestion,
-): Promise<MemberAnswer & { isUnauthorized: boolean }> {
+  question: MemberProxyRequest,
+): Promise<MemberProxyResponse & { isUnauthorized: boolean }> {
   const { path: segments, query } = requestOf(question);
   const proxy = podProxyPath(question);
   return client.exchange(
@@ -126,7 +126,7 @@ async function askOnce(
       );
       const isStatus = status >= 400 && isKubernetesStatus(body);
       if (isStatus && status !== 401) {
-        const failure = failureFrom(response, body, {
+        const failure = errorFromStatus(response, body, {
           cluster: question.cluster,
           settings: question.settings,
           use: 'probe',
@@ -135,7 +135,7 @@ async function askOnce(
         throw new GatewayError('unreachable', failure.message, { status });
       }
       if (!isStatus && body.length > question.maxBytes)
-        throw tooLarge(question.maxBytes);
+        throw tooLargeError(question.maxBytes);
       const contentType = response.headers['content-type'];
       return {
         status,

@@ -4,10 +4,10 @@ import { WebSocket } from 'ws';
 import { UpstreamRequest } from './ApiServerClient';
 import { Connection } from './connectionTo';
 import { ExecOutput } from './ExecOutput';
-import { failureOf } from './failureOf';
-import { frameOf } from './frameOf';
+import { errorFromResponse } from './failureOf';
+import { frameToBuffer } from './frameOf';
 import { sendInput } from './sendInput';
-import { unreachable } from './unreachable';
+import { unreachableError } from './unreachable';
 import { webSocketUrl } from './webSocketUrl';
 
 /** Kubernetes' channels over one WebSocket; they differ only in that standard input has an end in the first. */
@@ -47,20 +47,20 @@ export function execCommand(
       perMessageDeflate: false,
     });
     const fail = (error: unknown) => {
-      reject(unreachable(error, cluster));
+      reject(unreachableError(error, cluster));
       socket.terminate();
     };
     const onAbort = () => fail(signal.reason);
     signal.addEventListener('abort', onAbort);
     socket.on('unexpected-response', (_request, response) => {
-      failureOf(response, exec).then(fail, fail);
+      errorFromResponse(response, exec).then(fail, fail);
     });
     socket.on('open', () => {
       if (stdin) sendInput(socket, stdin).catch(fail);
     });
     socket.on('message', data => {
       try {
-        if (output.add(frameOf(data))) return;
+        if (output.add(frameToBuffer(data))) return;
         socket.pause();
         stdout?.once('drain', () => socket.resume());
       } catch (error) {

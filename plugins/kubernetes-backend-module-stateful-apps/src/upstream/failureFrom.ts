@@ -11,8 +11,8 @@ import { WRITE_USES } from '../clusters/readWriteSettings';
 import { isAbsentObject } from './isAbsentObject';
 import { isOtherObject } from './isOtherObject';
 import { isUntypedObject } from './isUntypedObject';
-import { maskedWordsOf } from './maskedWordsOf';
-import { wordsOf } from './wordsOf';
+import { maskedStatusMessage } from './maskedWordsOf';
+import { statusMessage } from './wordsOf';
 
 /** What was asked, and with whose credential. */
 export interface FailureContext {
@@ -45,7 +45,7 @@ const REASONS_OF_OBJECTS: ReadonlyMap<number, GatewayErrorReason> = new Map([
 ]);
 
 /** Turns an answer that is not a success into an error, with the API server's own words. */
-export function failureFrom(
+export function errorFromStatus(
   response: IncomingMessage,
   body: Buffer,
   context: FailureContext,
@@ -53,7 +53,7 @@ export function failureFrom(
   const status = response.statusCode ?? 0;
   const retryAfterMs = retryAfterOf(response);
   const isPlain = !response.headers['content-encoding'];
-  const wordsIn = context.isSecret ? maskedWordsOf : wordsOf;
+  const wordsIn = context.isSecret ? maskedStatusMessage : statusMessage;
   const words = (isPlain && wordsIn(body)) || `status ${status}`;
   if (status === 401) {
     return new GatewayError(

@@ -1,11 +1,11 @@
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { failureFrom } from './failureFrom';
+import { errorFromStatus } from './failureFrom';
 import { isAbsentObject } from './isAbsentObject';
 import { parseJson } from './parseJson';
 import { readBody } from './readBody';
 
 /** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
-const MAX_BYTES = 4 * 1024 * 1024;
+const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 
 /** The object at the end of the path; undefined where the API server says that there is none of this name. */
 export async function getObject(
@@ -13,11 +13,11 @@ export async function getObject(
   request: UpstreamRequest,
 ): Promise<unknown | undefined> {
   return client.exchange(request, async response => {
-    const body = await readBody(response, MAX_BYTES);
+    const body = await readBody(response, MAX_OBJECT_BYTES);
     if (response.statusCode === 200) return parseJson(body);
     if (isAbsentObject(response.statusCode, body, request.segments)) {
       return undefined;
     }
-    throw failureFrom(response, body, request);
+    throw errorFromStatus(response, body, request);
   });
 }

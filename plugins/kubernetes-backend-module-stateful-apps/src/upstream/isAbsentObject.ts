@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { kubernetesStatus } from './kubernetesStatus';
 
-const schema = z.object({ name: z.string() });
+const notFoundSchema = z.object({ name: z.string() });
 
 /**
  * Whether a 404 says that there is no object of the name at the end of the path.
@@ -13,7 +13,7 @@ export function isAbsentObject(
   body: Buffer,
   segments: readonly string[],
 ): boolean {
-  const details = schema.safeParse(kubernetesStatus(body).details);
+  const details = notFoundSchema.safeParse(kubernetesStatus(body).details);
   return (
     status === 404 && details.success && details.data.name === segments.at(-1)
   );

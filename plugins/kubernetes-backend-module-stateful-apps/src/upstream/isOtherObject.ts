@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { kubernetesStatus } from './kubernetesStatus';
 
-const schema = z.object({
+const uidMismatchSchema = z.object({
   causes: z.array(z.looseObject({ field: z.string().optional() })),
 });
 
@@ -10,7 +10,7 @@ const schema = z.object({
  * API servers call the same a conflict.
  */
 export function isOtherObject(status: number, body: Buffer): boolean {
-  const details = schema.safeParse(kubernetesStatus(body).details);
+  const details = uidMismatchSchema.safeParse(kubernetesStatus(body).details);
   return (
     status === 422 &&
     details.success &&

@@ -3,7 +3,7 @@ import { Connection } from './connectionTo';
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 
 /** Whether what is sent there reaches the API server and nobody else: it has to prove who it is, unless it is on this machine. */
-export function isVerified({ url, tls }: Connection): boolean {
+export function isTlsVerified({ url, tls }: Connection): boolean {
   const { protocol, hostname } = new URL(url);
   return (
     LOOPBACK.test(hostname) || (protocol === 'https:' && tls.rejectUnauthorized)

@@ -4,7 +4,7 @@ import { parseJson } from './parseJson';
 import { readBody } from './readBody';
 
 /** The objects of one app are few; ten with the largest Secrets fit. */
-const MAX_BYTES = 16 * 1024 * 1024;
+const MAX_LIST_BYTES = 16 * 1024 * 1024;
 
 /** All objects of a collection with these labels. */
 export async function listObjects(
@@ -14,7 +14,7 @@ export async function listObjects(
 ): Promise<unknown[]> {
   const list = await client.request(
     { ...request, query: { labelSelector } },
-    async response => parseJson(await readBody(response, MAX_BYTES)),
+    async response => parseJson(await readBody(response, MAX_LIST_BYTES)),
   );
   const { items } = list as { items?: unknown };
   if (!Array.isArray(items)) {

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 
 /** Makes a change, once, and says where it is not known whether it was made. */
-export async function makeChange<T>(change: () => Promise<T>): Promise<T> {
+export async function changeOnce<T>(change: () => Promise<T>): Promise<T> {
   try {
     return await change();
   } catch (error) {

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { cutWords } from './cutWords';
+import { truncateMessage } from './cutWords';
 import { kubernetesStatus } from './kubernetesStatus';
 
-const schema = z.object({
+const causesSchema = z.object({
   reason: z.string().regex(/^[A-Za-z]{1,64}$/),
   details: z
     .object({
@@ -27,8 +27,8 @@ const HIDDEN =
  * repeated (`.data: expected map, got &{...}`): its reason, the fields that are
  * at fault, and who else manages them.
  */
-export function maskedWordsOf(body: Buffer): string {
-  const parsed = schema.safeParse(kubernetesStatus(body));
+export function maskedStatusMessage(body: Buffer): string {
+  const parsed = causesSchema.safeParse(kubernetesStatus(body));
   if (!parsed.success) return `no reason given; ${HIDDEN}`;
   const { reason, details } = parsed.data;
   const fields = details.causes.flatMap(cause => {
@@ -37,6 +37,6 @@ export function maskedWordsOf(body: Buffer): string {
       ? `${cause.field} (${cause.message})`
       : cause.field;
   });
-  const words = cutWords([reason, ...fields].join(' '));
+  const words = truncateMessage([reason, ...fields].join(' '));
   return `${words}; ${HIDDEN}`;
 }

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { tooLarge } from './tooLarge';
+import { tooLargeError } from './tooLarge';
 
 /** The whole body, if it has at most `maxBytes`; else throws `too-large` and closes the stream. */
 export async function readBody(
@@ -10,7 +10,7 @@ export async function readBody(
   let size = 0;
   for await (const chunk of stream) {
     size += chunk.length;
-    if (size > maxBytes) throw tooLarge(maxBytes);
+    if (size > maxBytes) throw tooLargeError(maxBytes);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks, size);

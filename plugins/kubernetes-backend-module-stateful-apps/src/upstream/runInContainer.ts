@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
 import { ExecCommand, execCommand } from './execCommand';
-import { makeChange } from './makeChange';
+import { changeOnce } from './makeChange';
 import { Pod, requirePod } from './requirePod';
 
 /** Which container of which pod, and what to run there. */
@@ -42,7 +42,7 @@ export async function runInContainer(
       ...request,
       segments: ['api', 'v1', 'namespaces', namespace, 'pods', pod, 'exec'],
     });
-  return command.isWrite ? makeChange(run) : run();
+  return command.isWrite ? changeOnce(run) : run();
 }
 
 function requireRunning(

@@ -1,5 +1,5 @@
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { makeChange } from './makeChange';
+import { changeOnce } from './makeChange';
 import { parseJson } from './parseJson';
 import { readBody } from './readBody';
 
@@ -10,7 +10,7 @@ export function sendWrite(
   client: ApiServerClient,
   request: UpstreamRequest & { method: 'PATCH' | 'DELETE' | 'POST' },
 ): Promise<unknown> {
-  return makeChange(() =>
+  return changeOnce(() =>
     client.request(request, async response =>
       parseJson(await readBody(response, MAX_BYTES)),
     ),

@@ -3,7 +3,7 @@ import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 
 /** What a request that got no complete answer failed of. */
-export function unreachable(
+export function unreachableError(
   error: unknown,
   cluster: ClusterDetails,
 ): GatewayError {

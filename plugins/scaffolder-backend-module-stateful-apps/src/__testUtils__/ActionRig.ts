@@ -10,7 +10,7 @@ import { Clock } from '../wait';
 import { FakeApps } from './FakeApps';
 
 /** Runs single steps as Anna, with a backend in memory and a clock that jumps. */
-export class ActionRig {
+export class ActionHarness {
   readonly apps = new FakeApps();
   readonly lines: string[] = [];
   readonly outputs: Record<string, unknown> = {};

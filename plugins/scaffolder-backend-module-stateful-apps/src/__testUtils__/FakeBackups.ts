@@ -1,5 +1,5 @@
 import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { refusal } from './refusal';
+import { backendError } from './refusal';
 
 /** Backups as the backend has them. A run or rehearsal ends when it is read for the second time. */
 export class FakeBackups {
@@ -35,7 +35,7 @@ export class FakeBackups {
   async getRun(_ref, id) {
     if (this.readErrors.length > 0) throw this.readErrors.shift();
     const run = this.view.runs.find(each => each.id === id);
-    if (!run) throw await refusal(404, `There is no run ${id}.`);
+    if (!run) throw await backendError(404, `There is no run ${id}.`);
     const seen = { ...run };
     this.#end(run);
     return seen;

@@ -1,11 +1,11 @@
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { ActionRig } from './ActionRig';
+import { ActionHarness } from './ActionRig';
 import { fixtureView } from './fixtureView';
 
 /** Actions that find every app well, and this component in the catalog. */
-export function createWellRig(component: string): ActionRig {
-  const rig = new ActionRig();
+export function createHealthyHarness(component: string): ActionHarness {
+  const rig = new ActionHarness();
   rig.apps.views = [fixtureView('consul-healthy')];
   rig.apps.repairs.inputs = [loadFixture('consul-healthy')];
   rig.apps.members = { pod: 'consul-0', text: 'Node  Address\n' };

@@ -6,7 +6,7 @@ import { JsonValue } from '@backstage/types';
  *
  * @param valueOf - told the path of each reference, such as `parameters.name`.
  */
-export function fillIn(
+export function renderTemplateValues(
   template: JsonValue,
   valueOf: (path: string) => JsonValue | undefined,
 ): JsonValue | undefined {
@@ -18,12 +18,13 @@ export function fillIn(
     );
   }
   if (Array.isArray(template)) {
-    return template.map(each => fillIn(each, valueOf) ?? null);
+    return template.map(each => renderTemplateValues(each, valueOf) ?? null);
   }
   if (template === null || typeof template !== 'object') return template;
   return Object.fromEntries(
     Object.entries(template).flatMap(([key, each]) => {
-      const value = each === undefined ? undefined : fillIn(each, valueOf);
+      const value =
+        each === undefined ? undefined : renderTemplateValues(each, valueOf);
       return value === undefined ? [] : [[key, value]];
     }),
   );

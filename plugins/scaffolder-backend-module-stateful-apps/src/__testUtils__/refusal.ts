@@ -1,7 +1,10 @@
 import { ResponseError } from '@backstage/errors';
 
 /** What the client of our backend throws where that answers with an error. */
-export async function refusal(status: number, message: string): Promise<Error> {
+export async function backendError(
+  status: number,
+  message: string,
+): Promise<Error> {
   const body = {
     error: { name: 'NotAllowedError', message },
     response: { statusCode: status },

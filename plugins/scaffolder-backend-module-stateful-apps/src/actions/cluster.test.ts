@@ -3,7 +3,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { parse } from 'yaml';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { startRealApps } from '../__testUtils__/startRealApps';
 import { systemClock } from '../wait';
 import { consulHealthExamples } from './consulHealth.examples';
@@ -19,7 +19,7 @@ describe('the actions on the practice cluster', () => {
   const workspace = createMockDirectory();
   let cluster: PracticeCluster;
   let backend: { apps: StatefulAppsService; stop: () => Promise<void> };
-  let rig: ActionRig;
+  let rig: ActionHarness;
 
   beforeAll(async () => {
     cluster = await startPracticeCluster({ speed: 20 });
@@ -32,7 +32,7 @@ describe('the actions on the practice cluster', () => {
   });
 
   beforeEach(() => {
-    rig = new ActionRig(backend.apps, systemClock);
+    rig = new ActionHarness(backend.apps, systemClock);
     rig.catalog = catalogServiceMock({
       entities: [
         {

@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 
 const CONSUL = 'stateful-apps:consul:create';
 const NGINX = 'stateful-apps:nginx:create';
@@ -7,11 +7,11 @@ const place = { cluster: 'one', namespace: 'course' };
 const consul = { ...place, name: 'registry', tls: true, acls: true };
 
 describe('the actions that create apps', () => {
-  let rig: ActionRig;
+  let rig: ActionHarness;
   const workspace = createMockDirectory();
 
   beforeEach(() => {
-    rig = new ActionRig();
+    rig = new ActionHarness();
     workspace.clear();
   });
 

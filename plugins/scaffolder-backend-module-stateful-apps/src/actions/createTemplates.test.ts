@@ -38,7 +38,7 @@ import {
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { parse } from 'yaml';
-import { createWellRig } from '../__testUtils__/createWellRig';
+import { createHealthyHarness } from '../__testUtils__/createWellRig';
 import { formOf } from '../__testUtils__/formOf';
 import { scaffolderModuleStatefulApps } from '../module';
 
@@ -77,7 +77,7 @@ describe('the templates that create apps', () => {
   const entities = new Map<string, Entity>();
   let scaffolder: ScaffolderService;
 
-  const { apps } = createWellRig('registry');
+  const { apps } = createHealthyHarness('registry');
   const createApp = apps.createApp.bind(apps);
   apps.createApp = async (request, options) => {
     requests.push(request);

@@ -6,8 +6,8 @@ import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
-import { createWellRig } from '../__testUtils__/createWellRig';
-import { fillIn } from '../__testUtils__/fillIn';
+import { createHealthyHarness } from '../__testUtils__/createWellRig';
+import { renderTemplateValues } from '../__testUtils__/fillIn';
 import { formOf } from '../__testUtils__/formOf';
 
 interface Step {
@@ -47,14 +47,16 @@ describe('steps of templates as they are written down', () => {
   async function run(steps: Step[], parameters: JsonObject) {
     const outputs: JsonObject = {};
     // Later steps use the backups that earlier steps took.
-    const { backups } = createWellRig('registry').apps;
+    const { backups } = createHealthyHarness('registry').apps;
     for (const { id, action, input } of steps) {
       // The others belong to Backstage, or look and are no actions of this module.
       if (!/^stateful-apps:(?!.*-stateful-app)/.test(action)) continue;
-      const rig = createWellRig('registry');
+      const rig = createHealthyHarness('registry');
       Object.assign(rig.apps, { backups });
       const values = { parameters, steps: outputs };
-      const filled = fillIn(input, path => at(values, path)) as JsonObject;
+      const filled = renderTemplateValues(input, path =>
+        at(values, path),
+      ) as JsonObject;
       await rig.run(action, filled, { workspacePath: workspace.path });
       outputs[id] = { output: rig.outputs as JsonObject };
     }
@@ -82,7 +84,9 @@ describe('steps of templates as they are written down', () => {
       'manifests/registry.yaml',
       'manifests/registry.md',
     ]);
-    const describing = fillIn(steps[0].input, path => at({ parameters }, path));
+    const describing = renderTemplateValues(steps[0].input, path =>
+      at({ parameters }, path),
+    );
     // Nothing is fetched from elsewhere.
     await createFetchTemplateAction({} as never).handler(
       createMockActionContext({

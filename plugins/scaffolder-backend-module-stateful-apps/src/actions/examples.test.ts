@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { parse } from 'yaml';
-import { createWellRig } from '../__testUtils__/createWellRig';
+import { createHealthyHarness } from '../__testUtils__/createWellRig';
 import {
   backupExamples,
   rehearseExamples,
@@ -35,7 +35,7 @@ describe('the examples of the actions', () => {
       ...rehearseExamples,
     ].map(({ description, example }) => [description, example]),
   )('%s', async (_, example) => {
-    const rig = createWellRig('web');
+    const rig = createHealthyHarness('web');
     const { steps } = parse(example);
     expect(steps).toHaveLength(1);
     for (const { action, input } of steps) {

@@ -1,4 +1,4 @@
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const HEALTH = 'stateful-apps:consul:health';
@@ -7,7 +7,7 @@ const input = { cluster: 'practice', namespace: 'course', name: 'consul' };
 
 describe('stateful-apps:consul:health', () => {
   it('gives the verdict to later steps', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-healthy')];
     await rig.run(HEALTH, { ...input, failWhenWorseThan: 'healthy' });
     expect(rig.outputs).toMatchObject({
@@ -19,7 +19,7 @@ describe('stateful-apps:consul:health', () => {
   });
 
   it('fails when the cluster is worse than is borne, with its outputs given', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-quorum-lost-survivor-has-data')];
     await rig.run(HEALTH, input);
     expect(rig.outputs.state).toBe('needs-person');
@@ -29,7 +29,7 @@ describe('stateful-apps:consul:health', () => {
   });
 
   it('refuses what is no Consul cluster', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     rig.apps.views = [fixtureView('web-two-identities')];
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
       'web is no Consul cluster',
@@ -37,7 +37,7 @@ describe('stateful-apps:consul:health', () => {
   });
 
   it('fails with a sentence and no stack', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     const error = await rig.run(HEALTH, input).catch(failure => failure);
     expect(error.stack).toBe(`Error: ${error.message}`);
     const refused = await rig
@@ -47,7 +47,7 @@ describe('stateful-apps:consul:health', () => {
   });
 
   it('says what the backend said', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
       /The health of practice\/course\/consul is not known: .*There is no/,
     );
@@ -56,7 +56,7 @@ describe('stateful-apps:consul:health', () => {
 
 describe('stateful-apps:delete', () => {
   it('keeps Secrets unless asked otherwise, and lists them', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     await rig.run(DELETE, input);
     expect(rig.outputs).toEqual({
       appId: 'practice/course/consul',
@@ -68,13 +68,13 @@ describe('stateful-apps:delete', () => {
   });
 
   it('deletes them when asked to', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     await rig.run(DELETE, { ...input, deleteSecrets: true });
     expect(rig.outputs).toMatchObject({ changes: 2, kept: [] });
   });
 
   it('deletes nothing in a dry run, and once in a recovered task', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     await rig.run(DELETE, input, { isDryRun: true });
     expect(rig.apps.calls).toMatchObject([{ dryRun: true }]);
     expect(rig.log).toContain('would be deleted');
@@ -84,7 +84,7 @@ describe('stateful-apps:delete', () => {
   });
 
   it('says where it ended and how to go on', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     rig.apps.deleteAnswer = {
       outcome: 'failed',
       failure: {

@@ -5,8 +5,8 @@ import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
-import { ActionRig } from '../__testUtils__/ActionRig';
-import { createWellRig } from '../__testUtils__/createWellRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
+import { createHealthyHarness } from '../__testUtils__/createWellRig';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };
@@ -23,7 +23,7 @@ describe('outside text in the output of templates', () => {
   it.each(['repair-consul-cluster', 'restore-consul-cluster'])(
     'is escaped in the status that %s shows',
     async name => {
-      const rig = new ActionRig();
+      const rig = new ActionHarness();
       const view = fixtureView('consul-healthy');
       const verdict = { ...view.verdict, sentence: 'Member [a](b) failed.' };
       rig.apps.views = [{ ...view, verdict }];
@@ -36,7 +36,7 @@ describe('outside text in the output of templates', () => {
   );
 
   it('cannot close the code block around the members', async () => {
-    const rig = createWellRig('consul');
+    const rig = createHealthyHarness('consul');
     rig.apps.members = { pod: 'consul-0', text: 'Node\n```\n[a](b)' };
     await rig.run('stateful-apps:wait-ready', input);
     expect(rig.outputs.members).toBe('Node\n` ` `\n[a](b)');

@@ -3,7 +3,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../input';
 import { awaitVoters } from '../repair';
-import { Clock, tellMembers } from '../wait';
+import { Clock, logMembers } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
 import { rejoinExamples } from './rejoin.examples';
 
@@ -65,7 +65,7 @@ export function createRejoinAction({
       ctx.output('removed', removed);
       ctx.output(
         'members',
-        await tellMembers(view, { ...context, deadline, intervalMs: 1_000 }),
+        await logMembers(view, { ...context, deadline, intervalMs: 1_000 }),
       );
     },
   });

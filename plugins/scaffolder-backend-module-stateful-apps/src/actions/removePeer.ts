@@ -3,7 +3,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../input';
 import { callApps } from '../log';
-import { carryOut, ghostsOf } from '../repair';
+import { runRepair, stalePeerIds } from '../repair';
 import { Clock } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
 import { removePeerExamples } from './removePeer.examples';
@@ -54,9 +54,10 @@ export function createRemovePeerAction({
       requireConsul(view);
       const context = { apps, clock, credentials, ctx, logger, signal };
       const removed: string[] = [];
-      for (const ghost of nodeId ? [nodeId] : ghostsOf(view)) {
+      for (const ghost of nodeId ? [nodeId] : stalePeerIds(view)) {
         const request = { repair: 'remove-peer', nodeId: ghost } as const;
-        if (await carryOut(view, request, reason, context)) removed.push(ghost);
+        if (await runRepair(view, request, reason, context))
+          removed.push(ghost);
       }
       if (removed.length > 0) {
         logger.info(`${appId}: ${removed.length} taken out of raft.`);

@@ -14,7 +14,7 @@ import {
   plannedRepair,
   repairPath,
   requireDone,
-  tellPlan,
+  logPlan,
 } from '../repair';
 import { Clock } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
@@ -102,7 +102,7 @@ export function createRepairConsulAction({
         ctx.output('report', escapeMarkdown(refusal.sentence));
         return;
       }
-      tellPlan(ref, QUORUM, plan, logger);
+      logPlan(ref, QUORUM, plan, logger);
       const page = `${appUrl}${repairPath(view, QUORUM)}`;
       if (isOffForAll) {
         throw new Error(

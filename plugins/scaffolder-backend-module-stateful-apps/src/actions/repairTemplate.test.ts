@@ -2,7 +2,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const { spec } = parse(
@@ -21,7 +21,7 @@ const FILLED_IN = new Map([
   ['parameters.app.name', 'consul'],
 ]);
 
-function fillIn(value: string): string {
+function renderTemplateValues(value: string): string {
   return value.replace(/\$\{\{ (\S+) \}\}/g, (_, path) => {
     const filled = FILLED_IN.get(path);
     if (!filled) throw new Error(`The form does not ask for ${path}.`);
@@ -31,7 +31,7 @@ function fillIn(value: string): string {
 
 describe('the template Repair a Consul cluster', () => {
   it('has steps that its actions take, and shows what they give', async () => {
-    const rig = new ActionRig();
+    const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-healthy')];
     rig.apps.repairs.inputs = [loadFixture('consul-healthy')];
     rig.apps.members = { pod: 'consul-0', text: 'Node  Address\n' };
@@ -39,7 +39,7 @@ describe('the template Repair a Consul cluster', () => {
     for (const { id, action, input } of spec.steps) {
       const values = Object.entries<string>(input).map(([name, value]) => [
         name,
-        fillIn(value),
+        renderTemplateValues(value),
       ]);
       await rig.run(action, Object.fromEntries(values));
       for (const name of Object.keys(rig.outputs)) {

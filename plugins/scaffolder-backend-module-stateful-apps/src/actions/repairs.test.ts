@@ -2,18 +2,18 @@ import {
   loadFixture,
   quorumLostInputs,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { fixtureView } from '../__testUtils__/fixtureView';
-import { refusal } from '../__testUtils__/refusal';
+import { backendError } from '../__testUtils__/refusal';
 
 const ref = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const reason = 'The course goes on at two.';
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
-let rig: ActionRig;
+let rig: ActionHarness;
 
 beforeEach(() => {
-  rig = new ActionRig();
+  rig = new ActionHarness();
   rig.apps.members = { pod: 'consul-0', text: 'Node  Address\n' };
 });
 
@@ -95,8 +95,8 @@ describe('stateful-apps:pod:restart', () => {
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     jest
       .spyOn(rig.apps, 'getRepair')
-      .mockRejectedValueOnce(await refusal(503, 'It is starting.'))
-      .mockRejectedValueOnce(await refusal(403, 'You may not read it.'));
+      .mockRejectedValueOnce(await backendError(503, 'It is starting.'))
+      .mockRejectedValueOnce(await backendError(403, 'You may not read it.'));
     await expect(
       rig.run(RESTART, { ...ref, ordinal: 1, reason }),
     ).rejects.toThrow('Repair run-1 cannot be followed: You may not read it.');

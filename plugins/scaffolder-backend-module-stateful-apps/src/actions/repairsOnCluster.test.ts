@@ -1,7 +1,7 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { startRealApps } from '../__testUtils__/startRealApps';
 import { systemClock } from '../wait';
 
@@ -14,13 +14,13 @@ const reason = 'Test';
 describe('actions on the practice cluster', () => {
   let cluster: PracticeCluster;
   let backend: { apps: StatefulAppsService; stop: () => Promise<void> };
-  let rig: ActionRig;
+  let rig: ActionHarness;
 
   beforeAll(async () => {
     // At its own speed: what has started in the future has not answered yet.
     cluster = await startPracticeCluster();
     backend = await startRealApps(cluster);
-    rig = new ActionRig(backend.apps, systemClock);
+    rig = new ActionHarness(backend.apps, systemClock);
     await rig.run('stateful-apps:wait-ready', ref);
   });
 
@@ -30,7 +30,7 @@ describe('actions on the practice cluster', () => {
   });
 
   beforeEach(() => {
-    rig = new ActionRig(backend.apps, systemClock);
+    rig = new ActionHarness(backend.apps, systemClock);
   });
 
   const uidOf = (ordinal: number) =>

@@ -3,7 +3,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../input';
 import { callApps } from '../log';
-import { carryOut } from '../repair';
+import { runRepair } from '../repair';
 import { Clock } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
 import { restartPodExamples } from './restartPod.examples';
@@ -50,7 +50,7 @@ export function createRestartPodAction({
       const view = await callApps(`${appId} stays as it is`, () =>
         apps.getApp(ref, { credentials, signal }),
       );
-      const run = await carryOut(
+      const run = await runRepair(
         view,
         { repair: 'restart-pod', ordinal },
         reason,

@@ -1,7 +1,7 @@
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { ActionRig } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionRig';
 import { fixtureView } from '../__testUtils__/fixtureView';
-import { refusal } from '../__testUtils__/refusal';
+import { backendError } from '../__testUtils__/refusal';
 
 const WAIT = 'stateful-apps:wait-ready';
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };
@@ -19,10 +19,10 @@ function without(ordinal: number) {
 }
 
 describe('stateful-apps:wait-ready', () => {
-  let rig: ActionRig;
+  let rig: ActionHarness;
 
   beforeEach(() => {
-    rig = new ActionRig();
+    rig = new ActionHarness();
     rig.apps.members = {
       pod: 'consul-0',
       text: 'Node      Address\nconsul-0  10.0.0.1:8301\n',
@@ -115,7 +115,11 @@ describe('stateful-apps:wait-ready', () => {
     });
 
     it.each([
-      ['may not be asked', () => refusal(403, 'You may not create it.'), 1_000],
+      [
+        'may not be asked',
+        () => backendError(403, 'You may not create it.'),
+        1_000,
+      ],
       ['is never told', async () => new Error('No cluster leader'), 31_000],
     ])('is not known where it %s', async (_, failure, givenUp) => {
       rig.apps.voters = [await failure()];
@@ -135,13 +139,13 @@ describe('stateful-apps:wait-ready', () => {
   });
 
   it('fails at once where the app may not be read', async () => {
-    rig.apps.views = [await refusal(403, 'You may not read it.')];
+    rig.apps.views = [await backendError(403, 'You may not read it.')];
     await expect(rig.run(WAIT, input)).rejects.toThrow('You may not read it.');
     expect(rig.apps.calls).toHaveLength(1);
   });
 
   it('bears with a refusal until the component that gives the right is in the catalog', async () => {
-    const refused = await refusal(403, 'You may not read it.');
+    const refused = await backendError(403, 'You may not read it.');
     const whole = { ...input, entityRef: 'component:default/consul' };
     rig.apps.views = [refused, refused, healthy];
     rig.catalog = catalogServiceMock({
@@ -155,7 +159,7 @@ describe('stateful-apps:wait-ready', () => {
     });
     await rig.run(WAIT, whole);
     expect(rig.outputs.state).toBe('healthy');
-    const never = new ActionRig();
+    const never = new ActionHarness();
     never.apps.views = [refused];
     await expect(never.run(WAIT, whole)).rejects.toThrow('You may not read it');
     expect(never.now).toBe(120_000);

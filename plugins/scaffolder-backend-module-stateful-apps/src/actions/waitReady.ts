@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../input';
-import { Clock, tellMembers, waitForApp, waitForEntity } from '../wait';
+import { Clock, logMembers, waitForApp, waitForEntity } from '../wait';
 import { ActionDependencies } from './ActionDependencies';
 import { waitReadyExamples } from './waitReady.examples';
 
@@ -91,7 +91,7 @@ export function createWaitReadyAction({
         logger.info(`The catalog has ${entityRef}.`);
       }
       if (view.kind === 'consul') {
-        ctx.output('members', await tellMembers(view, options));
+        ctx.output('members', await logMembers(view, options));
       }
     },
   });

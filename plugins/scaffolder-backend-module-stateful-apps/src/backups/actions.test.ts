@@ -5,9 +5,9 @@ import {
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
-import { createWellRig } from '../__testUtils__/createWellRig';
-import { fillIn } from '../__testUtils__/fillIn';
-import { refusal } from '../__testUtils__/refusal';
+import { createHealthyHarness } from '../__testUtils__/createWellRig';
+import { renderTemplateValues } from '../__testUtils__/fillIn';
+import { backendError } from '../__testUtils__/refusal';
 
 const BACKUP = 'stateful-apps:consul:backup';
 const RESTORE = 'stateful-apps:consul:restore';
@@ -20,7 +20,7 @@ let backups;
 let repairs;
 
 beforeEach(() => {
-  rig = createWellRig('consul');
+  rig = createHealthyHarness('consul');
   ({ backups, repairs } = rig.apps);
   backups.view.items = [
     backupView({ id: 'safety', trigger: 'safety' }),
@@ -97,7 +97,7 @@ describe.each([
 
 describe('a backup', () => {
   it('gives the ID and size, also if the backend was briefly away', async () => {
-    backups.readErrors = [await refusal(503, 'Restarting.')];
+    backups.readErrors = [await backendError(503, 'Restarting.')];
     await rig.run(BACKUP, ref);
     expect(rig.outputs).toEqual({ appId, backupId: 'backup-1', bytes: 2048 });
     expect(rig.log).toContain('Restarting. Retrying.');
@@ -222,13 +222,13 @@ describe('a restore', () => {
       const values = { parameters: { app: ref, ...form }, steps: {} };
       const at = name => name.split('.').reduce((it, key) => it[key], values);
       for (const { id, action, input } of spec.steps) {
-        await rig.run(action, fillIn(input, at));
+        await rig.run(action, renderTemplateValues(input, at));
         values.steps[id] = { output: { ...rig.outputs } };
       }
       expect(requested()).toEqual([
         { repair: 'restore', backup: 'newest', ...form },
       ]);
-      for (const { content } of fillIn(spec.output.text, at)) {
+      for (const { content } of renderTemplateValues(spec.output.text, at)) {
         expect(content).toEqual(expect.any(String));
       }
     },

@@ -21,7 +21,7 @@ import {
   RepairContext,
   repairPath,
   requireDone,
-  tellPlan,
+  logPlan,
 } from '../repair';
 import { Clock } from '../wait';
 import { restoreExamples } from './examples';
@@ -147,7 +147,7 @@ export function createRestoreAction({
           (state === 'running' || state === 'done'),
       );
       if (!approved || ctx.isDryRun) {
-        await logPlan(view, request, repairs, context);
+        await logRestorePlan(view, request, repairs, context);
         if (ctx.isDryRun) {
           logger.info('Dry run: nothing is restored.');
           ctx.output('report', 'Dry run: nothing was restored.');
@@ -176,7 +176,7 @@ export function createRestoreAction({
 }
 
 /** @throws Error if the plan is refused or no user can approve it. */
-async function logPlan(
+async function logRestorePlan(
   view: AppView,
   request: RestoreRequest,
   { off, isOffForAll }: RepairsView,
@@ -187,7 +187,7 @@ async function logPlan(
     throw new Error(`${unchanged}: a restore requires repairs. ${off}`);
   }
   const { plan, refusal } = await plannedRepair(view, request, context);
-  tellPlan(view.ref, request, plan, context.logger);
+  logPlan(view.ref, request, plan, context.logger);
   if (refusal) {
     throw new Error(`${unchanged}: a precheck failed. ${refusal.sentence}`);
   }

@@ -13,7 +13,7 @@ import { requireConsul } from '../actions/requireConsul';
 import { runOnce } from '../actions/runOnce';
 import { callApps, explainError } from '../log';
 import { RepairContext } from '../repair';
-import { mayPass, untilTrue } from '../wait';
+import { isTransient, pollUntil } from '../wait';
 
 const POLL_MS = 1_000;
 
@@ -141,7 +141,7 @@ export async function runJob<TJob extends Job>(
     } catch (error) {
       signal?.throwIfAborted();
       const message = explainError(error);
-      if (!mayPass(error)) {
+      if (!isTransient(error)) {
         throw new Error(`${job.name} could not be read: ${message}`, {
           cause: error,
         });
@@ -158,7 +158,7 @@ export async function runJob<TJob extends Job>(
     return current.state === 'running' ? undefined : current;
   };
   const deadline = clock.now() + job.timeoutSeconds * 1_000;
-  const ended = await untilTrue(poll, {
+  const ended = await pollUntil(poll, {
     clock,
     signal,
     deadline,

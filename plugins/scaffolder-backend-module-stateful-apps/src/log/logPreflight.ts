@@ -4,13 +4,15 @@ import {
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
 
-const WORDS: Record<PreflightFinding['level'], string> = {
+const SEVERITY_LABELS: Record<PreflightFinding['level'], string> = {
   pass: 'ok',
   warning: 'warning',
   unknown: 'unknown',
   refusal: 'refused',
 };
-const WIDTH = Math.max(...Object.values(WORDS).map(word => word.length));
+const SEVERITY_WIDTH = Math.max(
+  ...Object.values(SEVERITY_LABELS).map(word => word.length),
+);
 
 /** Tells every finding, a line each, so that all can be mended at once. */
 export function logPreflight(
@@ -19,7 +21,11 @@ export function logPreflight(
 ): void {
   logger.info('Preflight:');
   for (const { level, sentence, next } of report.findings) {
-    const line = [`  ${WORDS[level].padEnd(WIDTH)}`, sentence, next]
+    const line = [
+      `  ${SEVERITY_LABELS[level].padEnd(SEVERITY_WIDTH)}`,
+      sentence,
+      next,
+    ]
       .filter(Boolean)
       .join(' ');
     if (level === 'refusal') logger.error(line);

@@ -11,7 +11,7 @@ export class RunLog {
     this.#logger = logger;
   }
 
-  tell({ plan, steps }: RepairRun): void {
+  log({ plan, steps }: RepairRun): void {
     for (const [index, { startedAt, notes }] of steps.entries()) {
       if (!startedAt) continue;
       if (index >= this.#begun) {

@@ -4,10 +4,10 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { callApps } from '../log';
-import { untilTrue } from '../wait';
+import { pollUntil } from '../wait';
 import { RepairContext } from './RepairContext';
 
-const INTERVAL_MS = 3_000;
+const APPROVAL_POLL_MS = 3_000;
 
 /**
  * Waits until a user has approved a matching repair on the app's page.
@@ -30,7 +30,7 @@ export async function awaitApproval(
     (!before.includes(id) &&
       // In a task that is tried again, what failed the last time is over.
       (state === 'done' || Date.parse(endedAt ?? '') >= since));
-  const approved = await untilTrue(
+  const approved = await pollUntil(
     async () => {
       const { repairs } = await callApps(
         'Whether the repair was approved is not known',
@@ -38,7 +38,7 @@ export async function awaitApproval(
       );
       return repairs.find(run => matches(run.request) && counts(run));
     },
-    { clock, signal, deadline, intervalMs: INTERVAL_MS },
+    { clock, signal, deadline, intervalMs: APPROVAL_POLL_MS },
   );
   if (approved) return approved;
   throw new Error(

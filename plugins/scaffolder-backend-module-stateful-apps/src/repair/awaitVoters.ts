@@ -8,12 +8,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { requireConsul } from '../actions/requireConsul';
 import { callApps } from '../log';
-import { ProgressLog, untilTrue } from '../wait';
-import { carryOut } from './carryOut';
-import { ghostsOf } from './ghostsOf';
+import { ProgressLog, pollUntil } from '../wait';
+import { runRepair } from './carryOut';
+import { stalePeerIds } from './ghostsOf';
 import { RepairContext } from './RepairContext';
 
-const INTERVAL_MS = 1_000;
+const VOTERS_POLL_MS = 1_000;
 
 /** Whether each server that is wanted votes, and nobody else. */
 function allVote(view: AppView): boolean {
@@ -43,23 +43,24 @@ export async function awaitVoters(
   const log = new ProgressLog(logger);
   const removed: string[] = [];
   let last: AppView | undefined;
-  const view = await untilTrue(
+  const view = await pollUntil(
     async () => {
       last = await callApps('How the servers are is not known', () =>
         apps.getApp(ref, { credentials, signal }),
       );
       requireConsul(last);
-      log.tell(describeProgress(last));
+      log.log(describeProgress(last));
       if (allVote(last)) return last;
-      const ghosts = last.verdict.reason === 'GhostPeer' ? ghostsOf(last) : [];
+      const ghosts =
+        last.verdict.reason === 'GhostPeer' ? stalePeerIds(last) : [];
       for (const nodeId of ghosts.filter(it => !removed.includes(it))) {
         const request = { repair: 'remove-peer', nodeId } as const;
-        await carryOut(last, request, reason, context);
+        await runRepair(last, request, reason, context);
         removed.push(nodeId);
       }
       return undefined;
     },
-    { clock, deadline, signal, intervalMs: INTERVAL_MS },
+    { clock, deadline, signal, intervalMs: VOTERS_POLL_MS },
   );
   if (view) return { view, removed };
   throw new Error(

@@ -14,7 +14,7 @@ import { followRepair } from './followRepair';
 import { RepairContext } from './RepairContext';
 import { repairPath } from './repairPath';
 import { requireDone } from './requireDone';
-import { tellPlan } from './tellPlan';
+import { logPlan } from './tellPlan';
 
 interface TaskContext extends RepairContext {
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
@@ -28,7 +28,7 @@ interface TaskContext extends RepairContext {
  * @throws Error where it is refused, does not come to its end, or loses
  * something: that a person accepts on its page, and nobody else.
  */
-export async function carryOut(
+export async function runRepair(
   view: AppView,
   request: RepairRequest,
   reason: string,
@@ -44,7 +44,7 @@ export async function carryOut(
     const plan = await callApps(`There is no plan to ${what}`, () =>
       apps.getRepairPlan(ref, request, options),
     );
-    tellPlan(ref, request, plan, logger);
+    logPlan(ref, request, plan, logger);
     const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
     if (refusal) {
       throw new Error(

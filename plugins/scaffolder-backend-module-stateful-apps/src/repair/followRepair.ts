@@ -1,6 +1,6 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { explainError } from '../log';
-import { mayPass, untilTrue } from '../wait';
+import { isTransient, pollUntil } from '../wait';
 import { RepairContext } from './RepairContext';
 import { RunLog } from './RunLog';
 
@@ -23,7 +23,7 @@ export async function followRepair(
   const { apps, clock, credentials, logger, signal } = context;
   const log = new RunLog(logger);
   let failure: string | undefined;
-  const ended = await untilTrue(
+  const ended = await pollUntil(
     async () => {
       let run: RepairRun;
       try {
@@ -31,7 +31,7 @@ export async function followRepair(
       } catch (error) {
         signal?.throwIfAborted();
         const message = explainError(error);
-        if (!mayPass(error)) {
+        if (!isTransient(error)) {
           throw new Error(`Repair ${id} cannot be followed: ${message}`, {
             cause: error,
           });
@@ -41,7 +41,7 @@ export async function followRepair(
         return undefined;
       }
       failure = undefined;
-      log.tell(run);
+      log.log(run);
       return run.state === 'running' ? undefined : run;
     },
     {

@@ -5,12 +5,12 @@ import {
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { callApps } from '../log';
-import { untilTrue } from '../wait';
+import { pollUntil } from '../wait';
 import { RepairContext } from './RepairContext';
 
 const INTERVAL_MS = 5_000;
 /** Proofs take their time: that a lost pod has ended about a minute and a half. */
-const PATIENCE_MS = 5 * 60_000;
+const PLAN_TIMEOUT_MS = 5 * 60_000;
 
 /**
  * The plan of a repair, once all that time alone can prove is proven.
@@ -22,11 +22,11 @@ export async function plannedRepair(
   { ref }: AppView,
   request: RepairRequest,
   { apps, clock, credentials, logger, signal }: RepairContext,
-  patienceMs = PATIENCE_MS,
+  patienceMs = PLAN_TIMEOUT_MS,
 ): Promise<{ plan: RepairPlanView; refusal?: GuardResult }> {
   let told: string | undefined;
   let last: { plan: RepairPlanView; refusal?: GuardResult } | undefined;
-  const found = await untilTrue(
+  const found = await pollUntil(
     async () => {
       const plan = await callApps('There is no plan for a repair', () =>
         apps.getRepairPlan(ref, request, { credentials, signal }),

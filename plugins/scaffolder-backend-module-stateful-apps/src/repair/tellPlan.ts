@@ -7,15 +7,15 @@ import {
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 
-const WORDS: Record<GuardResult['outcome'], string> = {
+const GUARD_LABELS: Record<GuardResult['outcome'], string> = {
   pass: 'ok',
   unknown: 'unknown',
   fail: 'refused',
 };
-const WIDTH = Math.max(...Object.values(WORDS).map(word => word.length));
+const WIDTH = Math.max(...Object.values(GUARD_LABELS).map(word => word.length));
 
 /** Tells a plan: what has to hold, what is done in which order, and what is lost. */
-export function tellPlan(
+export function logPlan(
   ref: AppRef,
   request: RepairRequest,
   { guards, steps, loss }: RepairPlan,
@@ -23,7 +23,7 @@ export function tellPlan(
 ): void {
   logger.info(`Plan to ${nameRepair(request, ref)}:`);
   for (const { outcome, sentence, command } of guards) {
-    const line = `  ${WORDS[outcome].padEnd(WIDTH)} ${sentence}`;
+    const line = `  ${GUARD_LABELS[outcome].padEnd(WIDTH)} ${sentence}`;
     if (outcome === 'pass') {
       logger.info(line);
       continue;

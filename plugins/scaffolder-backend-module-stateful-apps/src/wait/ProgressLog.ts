@@ -3,12 +3,12 @@ import {
   AppProgress,
   IdentityProgress,
 } from '@stateful-apps/backstage-plugin-common';
-import { notYet } from './notYet';
+import { describePendingStep } from './notYet';
 
 /** Tells each step of each identity once, and why an identity waits whenever that changes. */
 export class ProgressLog {
   readonly #logger: LoggerService;
-  readonly #told = new Set<string>();
+  readonly #logged = new Set<string>();
   readonly #waits = new Map<string, string>();
 
   constructor(logger: LoggerService) {
@@ -16,31 +16,31 @@ export class ProgressLog {
   }
 
   /** @param progress - its identities in the order of their ordinals. */
-  tell({ identities }: AppProgress): void {
+  log({ identities }: AppProgress): void {
     for (const identity of identities) {
-      this.#tellReached(identity);
-      this.#tellWaiting(identity);
+      this.#logReached(identity);
+      this.#logWaiting(identity);
     }
   }
 
-  #tellReached({ name, steps }: IdentityProgress): void {
+  #logReached({ name, steps }: IdentityProgress): void {
     const open = steps.findIndex(({ state }) => state === 'waiting');
     steps.forEach(({ step, state, why }, index) => {
-      if (state === 'passed') this.#tellOnce(`  ${name}  ${step}`);
+      if (state === 'passed') this.#logOnce(`  ${name}  ${step}`);
       // What is not known of a later step may well be once that step is due.
       else if (state === 'unknown' && (open < 0 || index < open)) {
-        this.#tellOnce(`  ${name}  ${step}: not known. ${reason(why)}`);
+        this.#logOnce(`  ${name}  ${step}: not known. ${reason(why)}`);
       }
     });
   }
 
-  #tellOnce(line: string): void {
-    if (this.#told.has(line)) return;
-    this.#told.add(line);
+  #logOnce(line: string): void {
+    if (this.#logged.has(line)) return;
+    this.#logged.add(line);
     this.#logger.info(line);
   }
 
-  #tellWaiting({ name, steps }: IdentityProgress): void {
+  #logWaiting({ name, steps }: IdentityProgress): void {
     const open = steps.find(({ state }) => state === 'waiting');
     if (!open) return;
     const why = reason(open.why);
@@ -48,7 +48,7 @@ export class ProgressLog {
     const key = `${open.step} ${why.replace(/\d+/g, '#')}`;
     if (this.#waits.get(name) === key) return;
     this.#waits.set(name, key);
-    this.#logger.info(`  ${name}  ${notYet(open.step)}: ${why}`);
+    this.#logger.info(`  ${name}  ${describePendingStep(open.step)}: ${why}`);
   }
 }
 

@@ -5,12 +5,12 @@ import {
   describeProgress,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { mayPass } from './mayPass';
-import { SERVERS_PATIENCE_MS } from './SERVERS_PATIENCE_MS';
+import { isTransient } from './mayPass';
+import { SERVER_COMMAND_TIMEOUT_MS } from './SERVERS_PATIENCE_MS';
 import { WaitOptions } from './untilTrue';
 
 /** Each answer takes a command in a server, and a line in the audit log. */
-const ASK_INTERVAL_MS = 5_000;
+const POLL_INTERVAL_MS = 5_000;
 
 type ReaderOptions = WaitOptions & {
   apps: StatefulAppsService;
@@ -26,7 +26,7 @@ export class ProgressReader {
   readonly #options: ReaderOptions;
   /** `undefined` once it is given up. */
   #voters: readonly string[] | undefined = [];
-  #askAt = 0;
+  #nextPollAt = 0;
   /** Left out while the servers answer. */
   #giveUpAt?: number;
 
@@ -37,24 +37,25 @@ export class ProgressReader {
   async read(view: AppView): Promise<AppProgress> {
     const progress = describeProgress(view);
     if (view.probingOff || !hidesVoters(progress)) return progress;
-    await this.#askVoters(view);
+    await this.#fetchVoters(view);
     return describeProgress(view, this.#voters);
   }
 
-  async #askVoters({ ref }: AppView): Promise<void> {
+  async #fetchVoters({ ref }: AppView): Promise<void> {
     const { apps, clock, credentials, deadline, signal } = this.#options;
     const now = clock.now();
     // When time is up it has to be known whether it can be told.
-    if (!this.#voters || now < Math.min(this.#askAt, deadline)) return;
-    this.#askAt = now + ASK_INTERVAL_MS;
+    if (!this.#voters || now < Math.min(this.#nextPollAt, deadline)) return;
+    this.#nextPollAt = now + POLL_INTERVAL_MS;
     try {
       const answer = await apps.getConsulVoters(ref, { credentials, signal });
       this.#voters = answer.voters;
       this.#giveUpAt = undefined;
     } catch (error) {
       signal?.throwIfAborted();
-      this.#giveUpAt ??= Math.min(now + SERVERS_PATIENCE_MS, deadline);
-      if (!mayPass(error) || now >= this.#giveUpAt) this.#voters = undefined;
+      this.#giveUpAt ??= Math.min(now + SERVER_COMMAND_TIMEOUT_MS, deadline);
+      if (!isTransient(error) || now >= this.#giveUpAt)
+        this.#voters = undefined;
     }
   }
 }

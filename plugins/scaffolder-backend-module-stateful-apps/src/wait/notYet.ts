@@ -6,6 +6,6 @@ const AS: Partial<Record<ProgressStep, string>> = {
 };
 
 /** What an identity is while a step is still to come: `not yet ready`. */
-export function notYet(step: ProgressStep): string {
+export function describePendingStep(step: ProgressStep): string {
   return `not yet ${AS[step] ?? step}`;
 }

@@ -9,9 +9,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { explainError } from '../log';
-import { mayPass } from './mayPass';
-import { SERVERS_PATIENCE_MS } from './SERVERS_PATIENCE_MS';
-import { untilTrue, WaitOptions } from './untilTrue';
+import { isTransient } from './mayPass';
+import { SERVER_COMMAND_TIMEOUT_MS } from './SERVERS_PATIENCE_MS';
+import { pollUntil, WaitOptions } from './untilTrue';
 
 /**
  * Tells the members of a Consul cluster as `consul members` prints them in one
@@ -19,7 +19,7 @@ import { untilTrue, WaitOptions } from './untilTrue';
  *
  * @returns the table.
  */
-export async function tellMembers(
+export async function logMembers(
   view: AppView,
   options: WaitOptions & {
     apps: StatefulAppsService;
@@ -29,7 +29,7 @@ export async function tellMembers(
 ): Promise<string> {
   const { apps, clock, credentials, deadline, logger, signal } = options;
   let failure = '';
-  const answer = await untilTrue<{ members?: ConsulMembersView }>(
+  const answer = await pollUntil<{ members?: ConsulMembersView }>(
     async () => {
       try {
         const members = await apps.getConsulMembers(view.ref, {
@@ -40,12 +40,12 @@ export async function tellMembers(
       } catch (error) {
         signal?.throwIfAborted();
         failure = explainError(error);
-        return mayPass(error) ? undefined : {};
+        return isTransient(error) ? undefined : {};
       }
     },
     {
       ...options,
-      deadline: Math.min(deadline, clock.now() + SERVERS_PATIENCE_MS),
+      deadline: Math.min(deadline, clock.now() + SERVER_COMMAND_TIMEOUT_MS),
     },
   );
   const members = answer?.members;

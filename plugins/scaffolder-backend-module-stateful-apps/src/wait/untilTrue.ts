@@ -15,7 +15,7 @@ export interface WaitOptions {
  * @returns what `look` found; `undefined` if the deadline came first.
  * @throws what `look` throws, and the reason of the signal.
  */
-export async function untilTrue<T>(
+export async function pollUntil<T>(
   look: () => Promise<T | undefined>,
   { clock, intervalMs, deadline, signal }: WaitOptions,
 ): Promise<T | undefined> {

@@ -11,10 +11,10 @@ import {
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
 import { explainError } from '../log';
-import { notYet } from './notYet';
+import { describePendingStep } from './notYet';
 import { ProgressLog } from './ProgressLog';
 import { ProgressReader } from './ProgressReader';
-import { untilTrue, WaitOptions } from './untilTrue';
+import { pollUntil, WaitOptions } from './untilTrue';
 
 /** What the step before has just changed is in view by then. */
 const SEEN_MS = 1_000;
@@ -53,7 +53,7 @@ export async function waitForApp(
   let told: string | undefined;
 
   await clock.sleep(SEEN_MS, signal);
-  const view = await untilTrue(async () => {
+  const view = await pollUntil(async () => {
     let read: AppView;
     try {
       read = await apps.getApp(ref, { credentials, signal });
@@ -73,7 +73,7 @@ export async function waitForApp(
     }
     failure = undefined;
     progress = await reader.read(read);
-    log.tell(progress);
+    log.log(progress);
     // Pods of the revision before may all be ready while a new one rolls out.
     return progress.done && !read.set.rollout ? read : undefined;
   }, options);
@@ -103,7 +103,7 @@ async function settle(
   const { apps, credentials, clock, deadline, signal } = options;
   let last = view;
   const settled = clock.now() + SETTLE_MS;
-  await untilTrue(
+  await pollUntil(
     async () => {
       const { state } = last.verdict;
       if (state === 'healthy') return last;
@@ -141,7 +141,9 @@ function whatIsMissing(
   if (failure) return `At last it could not be read: ${failure}`;
   const waiting = (progress?.identities ?? []).flatMap(({ name, steps }) => {
     const open = steps.find(({ state }) => state === 'waiting');
-    return open ? [`${name} is ${notYet(open.step)}: ${open.why ?? ''}`] : [];
+    return open
+      ? [`${name} is ${describePendingStep(open.step)}: ${open.why ?? ''}`]
+      : [];
   });
   return waiting.join(' ') || 'Its roll-out has not come to its end.';
 }

@@ -1,6 +1,6 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { untilTrue, WaitOptions } from './untilTrue';
+import { pollUntil, WaitOptions } from './untilTrue';
 
 /**
  * Waits until the catalog has an entity.
@@ -15,7 +15,7 @@ export async function waitForEntity(
   },
 ): Promise<void> {
   const { catalog, credentials } = options;
-  const entity = await untilTrue(
+  const entity = await pollUntil(
     () => catalog.getEntityByRef(entityRef, { credentials }),
     options,
   );

@@ -45,11 +45,11 @@ interface Options {
   entities?: Entity[];
   features?: BackendFeature[];
   /** Runs before the first backend starts. */
-  prepare?: (stage: BackupStage) => Promise<void> | void;
+  prepare?: (stage: BackupDriver) => Promise<void> | void;
 }
 
 /** One backend replica. */
-export interface StageBackend {
+export interface BackendReplica {
   url: string;
   /** Cuts it off from the database and stops its timers, like a killed process. */
   kill(): void;
@@ -61,7 +61,7 @@ export interface StageBackend {
  * with backups and repairs enabled. All share one stepped clock, one database
  * and one local store.
  */
-export class BackupStage extends PracticeClusterStage {
+export class BackupDriver extends PracticeClusterStage {
   /** Decides each permission by name. */
   policy: (permission: string) => PolicyDecision = () => ({
     result: AuthorizeResult.ALLOW,
@@ -73,14 +73,14 @@ export class BackupStage extends PracticeClusterStage {
   readonly notifications: Notification[] = [];
   /** Ended audit events, with `error` if they failed. */
   readonly audited: any[] = [];
-  backends: StageBackend[] = [];
+  backends: BackendReplica[] = [];
   cluster!: PracticeCluster;
   directory!: string;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
   #options!: Options;
 
-  static async start(options: Options = {}): Promise<BackupStage> {
-    const stage = new BackupStage(1, options.data ?? 'container');
+  static async start(options: Options = {}): Promise<BackupDriver> {
+    const stage = new BackupDriver(1, options.data ?? 'container');
     stage.#options = options;
     await stage.prepare();
     await options.prepare?.(stage);
@@ -105,7 +105,7 @@ export class BackupStage extends PracticeClusterStage {
   }
 
   /** Starts another replica. `api` calls the first one in `backends`. */
-  async addBackend(): Promise<StageBackend> {
+  async addBackend(): Promise<BackendReplica> {
     const { clock } = this.world;
     const { backups, consul, entities = [], features = [] } = this.#options;
     let isKilled = false;
@@ -169,7 +169,7 @@ export class BackupStage extends PracticeClusterStage {
         }),
       ],
     });
-    const backend: StageBackend = {
+    const backend: BackendReplica = {
       url: chain.url,
       kill: () => {
         isKilled = true;
@@ -239,7 +239,7 @@ export class BackupStage extends PracticeClusterStage {
   async api(
     path: string,
     body?: object,
-    options: { app?: string; backend?: StageBackend; headers?: object } = {},
+    options: { app?: string; backend?: BackendReplica; headers?: object } = {},
   ): Promise<{ status: number; body: any }> {
     const isFile = body instanceof Uint8Array;
     const call = async () => {

@@ -1,7 +1,7 @@
 const NEVER = new Promise<never>(() => {});
 
 /** A process that dies at one of its calls to others. From then on nothing that it does has an effect. */
-export class Life {
+export class KillableProcess {
   /** Calls so far. */
   calls = 0;
   /** Calls without an answer yet. */

@@ -44,7 +44,7 @@ export class PracticeGateway implements Gateway {
     this.#world = world;
     this.#only = only;
     world.store.subscribe(({ type, object }, resource) => {
-      if (!this.#isTold(resource, object)) return;
+      if (!this.#isReported(resource, object)) return;
       const changes = this.#changes.get(resource) ?? [];
       this.#changes.set(resource, changes);
       const version = Number(object.metadata.resourceVersion);
@@ -68,7 +68,7 @@ export class PracticeGateway implements Gateway {
       metadata: { resourceVersion: store.resourceVersion },
       items: store
         .list(resource, namespace)
-        .filter(object => this.#isTold(resource, object)),
+        .filter(object => this.#isReported(resource, object)),
     };
   }
 
@@ -94,7 +94,7 @@ export class PracticeGateway implements Gateway {
     }
   }
 
-  #isTold(resource: string, { metadata }: KubeObject): boolean {
+  #isReported(resource: string, { metadata }: KubeObject): boolean {
     if (resource !== 'statefulsets' || !this.#only) return true;
     return metadata.name === this.#only;
   }

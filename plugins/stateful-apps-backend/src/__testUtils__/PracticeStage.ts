@@ -10,7 +10,7 @@ import { PracticeGateway } from './PracticeGateway';
 import { startPlugin } from './startPlugin';
 
 /** The practice cluster with our backend beside it, both on one clock. */
-export class PracticeStage extends PracticeClusterStage {
+export class PracticeDriver extends PracticeClusterStage {
   #plugin!: Awaited<ReturnType<typeof startPlugin>>;
 
   /** @param options.isAlone - whether our backend knows of no other app than the one that is looked at. */
@@ -18,8 +18,8 @@ export class PracticeStage extends PracticeClusterStage {
     seed: number,
     data: DataPlace,
     { isAlone = false } = {},
-  ): Promise<PracticeStage> {
-    const stage = new PracticeStage(seed, data);
+  ): Promise<PracticeDriver> {
+    const stage = new PracticeDriver(seed, data);
     const { clock } = stage.world;
     stage.#plugin = await startPlugin({
       gateway: new PracticeGateway(

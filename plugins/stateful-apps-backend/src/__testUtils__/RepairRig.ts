@@ -5,10 +5,10 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { openDatabase } from '../database';
-import { DatabaseRepairJournal, RepairTools } from '../repair';
+import { DatabaseRepairJournal, RepairDependencies } from '../repair';
 import { approvedRun } from './approvedRun';
 import { FakeRepairGateway } from './FakeRepairGateway';
-import { Life } from './Life';
+import { KillableProcess } from './Life';
 import { ManualClock } from './ManualClock';
 import { openFileDatabase } from './openFileDatabase';
 import { planOf } from './repairPlans';
@@ -20,7 +20,7 @@ type Backend = ReturnType<typeof startExecutor>;
 const TURN_MS = 500;
 
 /** A real database, a cluster in memory, and backends that repair an app in it, on one clock. */
-export class RepairRig {
+export class RepairHarness {
   readonly journal: DatabaseRepairJournal;
   readonly #inputs: AppInputs;
   readonly #database: Awaited<ReturnType<typeof openFileDatabase>>;
@@ -39,13 +39,17 @@ export class RepairRig {
     this.gateway = this.reset();
   }
 
-  static async open(inputs: AppInputs): Promise<RepairRig> {
+  static async open(inputs: AppInputs): Promise<RepairHarness> {
     const database = await openFileDatabase();
     const { knex } = database;
     const opened = await openDatabase(
       mockServices.database({ knex, migrations: {} }),
     );
-    return new RepairRig(inputs, database, new DatabaseRepairJournal(opened));
+    return new RepairHarness(
+      inputs,
+      database,
+      new DatabaseRepairJournal(opened),
+    );
   }
 
   /** Another cluster, in which nothing was done yet. */
@@ -63,8 +67,8 @@ export class RepairRig {
 
   start(
     options: {
-      life?: Life;
-      decide?: RepairTools['decide'];
+      life?: KillableProcess;
+      decide?: RepairDependencies['decide'];
       isSeen?: () => boolean;
     } = {},
   ): Backend {
@@ -101,7 +105,7 @@ export class RepairRig {
   async until(isMet: () => boolean | Promise<boolean>): Promise<void> {
     while (!(await isMet())) {
       await moment();
-      if (this.#isAnybodyBusy()) continue;
+      if (this.#isAnyBackendBusy()) continue;
       const { quietMs } = this.clock;
       await this.clock.advance(Math.max(TURN_MS, quietMs));
     }
@@ -109,7 +113,7 @@ export class RepairRig {
 
   /** Looks once nobody works: there is one connection to the database for all. */
   async hasEnded(id: string): Promise<boolean> {
-    while (this.#isAnybodyBusy()) await moment();
+    while (this.#isAnyBackendBusy()) await moment();
     return (await this.#find(id))?.state !== 'running';
   }
 
@@ -123,7 +127,7 @@ export class RepairRig {
     await this.#database.close();
   }
 
-  #isAnybodyBusy(): boolean {
+  #isAnyBackendBusy(): boolean {
     return this.#backends.some(({ life }) => life.pending > 0);
   }
 

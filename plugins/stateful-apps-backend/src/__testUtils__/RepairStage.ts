@@ -16,10 +16,10 @@ import {
   startPracticeCluster,
 } from 'practice-cluster';
 import { clockServiceRef } from '../clock';
-import { DefaultRepairGateway, repairGatewayServiceRef } from '../clusters';
+import { RepairGatewayClient, repairGatewayServiceRef } from '../clusters';
 import { openFileDatabase } from './openFileDatabase';
 import { BACKUP_KEY, startChain } from './startChain';
-import { Told } from './Told';
+import { OutputRecorder } from './Told';
 
 /** How much of the cluster's time passes while others have a moment to work. */
 const TURN_MS = 50;
@@ -28,10 +28,10 @@ const TURN_MS = 50;
 const ROUND_MS = 10_000;
 
 /** A practice cluster behind real HTTP, and our backend with the real gateway; both on one clock. */
-export class RepairStage extends PracticeClusterStage {
+export class RepairDriver extends PracticeClusterStage {
   #cluster!: PracticeCluster;
   #chain?: Awaited<ReturnType<typeof startChain>>;
-  readonly #told = new Told();
+  readonly #told = new OutputRecorder();
   /** Where backends have died; none dies while it is left out. */
   #deaths?: Set<string>;
   /** Nothing that a dead backend does has an effect any more. */
@@ -49,8 +49,8 @@ export class RepairStage extends PracticeClusterStage {
       /** The gateway's `consul` config. */
       consul?: JsonObject[];
     } = {},
-  ): Promise<RepairStage> {
-    const stage = new RepairStage(1, data, set);
+  ): Promise<RepairDriver> {
+    const stage = new RepairDriver(1, data, set);
     stage.#consul = options.consul;
     if (options.container) {
       const containers = [{ name: 'consul', ...options.container }];
@@ -89,7 +89,7 @@ export class RepairStage extends PracticeClusterStage {
             discovery: coreServices.discovery,
           },
           factory: deps => {
-            const gateway = DefaultRepairGateway.create(deps);
+            const gateway = RepairGatewayClient.create(deps);
             return new Proxy(gateway, {
               get: (_, name) => {
                 const member = Reflect.get(gateway, name, gateway);
@@ -224,7 +224,7 @@ export class RepairStage extends PracticeClusterStage {
   }
 
   /** Says that a machine is off for good, as the plan that waits for it asks for. */
-  async sayThatItIsOff(request: RepairRequest): Promise<void> {
+  async confirmHostOff(request: RepairRequest): Promise<void> {
     const [, name, words] = await this.until(async () => {
       const { guards = [] } = await this.#planOf(request);
       const commands = guards.map((it: GuardResult) => it.command);

@@ -9,7 +9,7 @@ import { Knex } from 'knex';
 import { eventsServiceRef } from '../events';
 
 /** All that backends tell: to the log, in events, and to those who ask their API. */
-export class Told {
+export class OutputRecorder {
   readonly #texts: string[] = [];
 
   tell(...what: unknown[]): void {

@@ -36,7 +36,7 @@ export interface Audited {
 }
 
 /** The real plugin, with apps to be created in a cluster in memory. */
-export async function startCreator(
+export async function startCreationService(
   options: {
     config?: JsonObject;
     entities?: Entity[];

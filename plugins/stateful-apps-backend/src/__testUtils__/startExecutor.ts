@@ -7,14 +7,14 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { Clock } from '../clock';
-import { Interest } from '../probe';
+import { ViewerTracker } from '../probe';
 import {
   DatabaseRepairBackups,
   DatabaseRepairJournal,
   RepairExecutor,
-  RepairTools,
+  RepairDependencies,
 } from '../repair';
-import { Life } from './Life';
+import { KillableProcess } from './Life';
 import { inOrder } from './repairPlans';
 
 /** One backend that carries out repairs, as long as it lives. */
@@ -25,13 +25,13 @@ export function startExecutor(options: {
   /** Whether the app is seen; left out, it always is. */
   isSeen?: () => boolean;
   clock: Clock;
-  life?: Life;
+  life?: KillableProcess;
   logger?: LoggerService;
   auditor?: AuditorService;
-  decide?: RepairTools['decide'];
+  decide?: RepairDependencies['decide'];
 }) {
   const { knex, clock, inputs, isSeen = () => true } = options;
-  const { life = new Life() } = options;
+  const { life = new KillableProcess() } = options;
   const told: TimelineEntry[] = [];
   const audited: object[] = [];
   const {
@@ -45,7 +45,7 @@ export function startExecutor(options: {
     backups: life.use(backups),
     inputs: { inputsOf: () => (isSeen() ? inputs : undefined) },
     leases: { addTo: async known => known },
-    interest: new Interest(clock),
+    viewers: new ViewerTracker(clock),
     timeline: { record: async (_, entry) => void told.push(entry) },
     auditor,
     clock,

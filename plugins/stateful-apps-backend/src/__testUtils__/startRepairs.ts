@@ -7,11 +7,11 @@ import express from 'express';
 import { Knex } from 'knex';
 import { Clock } from '../clock';
 import { openDatabase } from '../database';
-import { Interest } from '../probe';
+import { ViewerTracker } from '../probe';
 import {
   DatabaseRepairBackups,
   DatabaseRepairJournal,
-  DefaultRepairer,
+  DefaultRepairService,
   RepairExecutor,
 } from '../repair';
 import { createRepairRouter } from '../router';
@@ -52,11 +52,11 @@ export async function startRepairs(options: {
   const journal = new DatabaseRepairJournal(await openDatabase(database));
   const backups = new DatabaseRepairBackups({ knex, key: 'a key', clock });
   const repairGateway = new FakeRepairGateway(app.inputs);
-  const repairer = new DefaultRepairer({
+  const repairer = new DefaultRepairService({
     apps: new AppLookup({ store, clusters, inputs }),
     clusters,
     leases: { addTo: async known => known },
-    interest: new Interest(clock),
+    viewers: new ViewerTracker(clock),
     journal,
     backups,
     repairGateway,

@@ -1,5 +1,5 @@
 /** What all of these actions are: they look, and change nothing. */
-export const READS = {
+export const READ_ONLY_ATTRIBUTES = {
   readOnly: true,
   destructive: false,
   idempotent: true,

@@ -2,7 +2,7 @@ import { explainApp } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../service';
 import { ActionsRegistryService } from './actionsRegistry';
 import { appRefShape } from './appRefShape';
-import { READS } from './READS';
+import { READ_ONLY_ATTRIBUTES } from './READS';
 
 /** Entries of the timeline that an explanation tells. */
 const LATELY = 10;
@@ -20,7 +20,7 @@ export function registerExplainApp(
 ## When to use
 - When somebody asks what is wrong with an app, why, and what to do.
 - Before anything is restarted, deleted or scaled: it says what would be lost.`,
-    attributes: READS,
+    attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z => z.object(appRefShape(z)),
       output: z =>

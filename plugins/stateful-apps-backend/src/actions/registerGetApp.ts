@@ -1,7 +1,7 @@
 import { StatefulAppsService } from '../service';
 import { ActionsRegistryService } from './actionsRegistry';
 import { appRefShape } from './appRefShape';
-import { READS } from './READS';
+import { READ_ONLY_ATTRIBUTES } from './READS';
 
 /** The action `get-stateful-app`. */
 export function registerGetApp(
@@ -16,7 +16,7 @@ export function registerGetApp(
 ## When to use
 - To read single facts of one app, for example which server leads or on which node a pod is.
 - For a person, or to find out what to do, \`explain-stateful-app\` says the same in words, with advice.`,
-    attributes: READS,
+    attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z => z.object(appRefShape(z)),
       output: z =>

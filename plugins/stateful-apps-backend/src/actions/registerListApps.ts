@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../service';
 import { ActionsRegistryService } from './actionsRegistry';
-import { READS } from './READS';
+import { READ_ONLY_ATTRIBUTES } from './READS';
 
 /** The action `list-stateful-apps`. */
 export function registerListApps(
@@ -21,7 +21,7 @@ export function registerListApps(
 - To find the cluster, namespace and name that \`get-stateful-app\` and \`explain-stateful-app\` ask for.
 
 Fields narrow each other. Only apps that the caller may read are listed.`,
-    attributes: READS,
+    attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z =>
         z.object({

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BackupStage } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupStage';
 import { expectDescribed } from '../__testUtils__/openApi';
 
 jest.setTimeout(100_000);
@@ -9,10 +9,10 @@ jest.setTimeout(100_000);
 const BACKUPS = '/apps/{cluster}/{namespace}/{name}/backups';
 
 describe('the backups API', () => {
-  let stage: BackupStage;
+  let stage: BackupDriver;
 
   beforeAll(async () => {
-    stage = await BackupStage.start({ backups: { maxSnapshotMiB: 1 } });
+    stage = await BackupDriver.start({ backups: { maxSnapshotMiB: 1 } });
   });
   afterEach(() => {
     stage.onSnapshot = undefined;

@@ -12,11 +12,11 @@ import {
 import { Knex } from 'knex';
 import { Clock } from '../clock';
 import { BackupGateway } from '../clusters';
-import { Memory } from '../history';
+import { Prunable } from '../history';
 import { NotificationService, readNotificationDelay } from '../notices';
-import { RepairSettings, whyOff } from '../repair/settings';
+import { RepairSettings, repairDisabledReason } from '../repair/settings';
 import { AppOwners } from '../service/AppOwners';
-import { AppRights } from '../service/AppRights';
+import { AppAuthorizer } from '../service/AppRights';
 import { AppLookup, AppStore, ClusterDirectory, InputsSource } from '../state';
 import { Rehearsals } from './rehearsal';
 import { createBackupStorage } from './repository';
@@ -46,7 +46,7 @@ interface Options {
   clusters: ClusterDirectory;
   inputs: InputsSource;
   owners: AppOwners;
-  rights: AppRights;
+  authorizer: AppAuthorizer;
   backupGateway: BackupGateway;
   repairGateway: RepairGateway;
   notifications: NotificationService;
@@ -65,7 +65,7 @@ export interface Backups {
   disabled?: string;
   /** Absent if backups are disabled for every app. */
   forRestore?: RestoreSource;
-  memories: Memory[];
+  memories: Prunable[];
   stop(): Promise<void>;
 }
 
@@ -78,7 +78,7 @@ export async function createBackups(options: Options): Promise<Backups> {
   const authorized = new AuthorizedBackupService({
     ...options,
     inner,
-    whyNoRepairs: ref => whyOff(options.repairSettings, ref),
+    whyNoRepairs: ref => repairDisabledReason(options.repairSettings, ref),
   });
   const service = new AuditedBackupService({ ...options, inner: authorized });
   return { ...backups, service, disabled };

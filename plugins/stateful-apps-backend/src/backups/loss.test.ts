@@ -1,11 +1,11 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common';
-import { BackupStage } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupStage';
 import { expectDescribed } from '../__testUtils__/openApi';
 
 jest.setTimeout(300_000);
 
 describe('backups around a loss', () => {
-  let stage: BackupStage;
+  let stage: BackupDriver;
   afterEach(() => stage.stop());
 
   const find = async id => (await stage.list()).items.find(it => it.id === id);
@@ -13,7 +13,7 @@ describe('backups around a loss', () => {
     (await stage.list()).items.filter(it => it.trigger === trigger);
 
   it('saves the survivor once per outage, and the cluster after its repair', async () => {
-    stage = await BackupStage.start({ data: 'emptyDir' });
+    stage = await BackupDriver.start({ data: 'emptyDir' });
     await stage.addBackend();
     await stage.put('precious', 'data');
     await stage.pass(1000);
@@ -44,7 +44,7 @@ describe('backups around a loss', () => {
 
   it('offers and keeps the backup from before the loss', async () => {
     const retention = { last: 1, daily: 0, weekly: 0 };
-    stage = await BackupStage.start({ backups: { retention } });
+    stage = await BackupDriver.start({ backups: { retention } });
     for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');
     const good = await stage.backUp();
     await stage.killPods(0, 1, 2);
@@ -78,7 +78,7 @@ describe('backups around a loss', () => {
 
   it('keeps the backup that a restore uses, and takes no other meanwhile', async () => {
     const retention = { last: 1, daily: 0, weekly: 0 };
-    stage = await BackupStage.start({ backups: { retention } });
+    stage = await BackupDriver.start({ backups: { retention } });
     const { backupId } = await stage.backUp();
     const { body: file } = await stage.api(`/backups/${backupId}/download`);
     const upload = async () =>
@@ -103,7 +103,7 @@ describe('backups around a loss', () => {
   });
 
   it('stops marking backups once the loss is restored', async () => {
-    stage = await BackupStage.start();
+    stage = await BackupDriver.start();
     for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');
     const { backupId } = await stage.backUp();
     await stage.killPods(0, 1, 2);

@@ -5,7 +5,7 @@ import {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
-import { BackupStage } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupStage';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { startPlugin } from '../__testUtils__/startPlugin';
 
@@ -30,11 +30,11 @@ const memberOf = (...claims: string[]) =>
   );
 
 describe('backup permissions', () => {
-  let stage: BackupStage;
+  let stage: BackupDriver;
   let id: string;
 
   beforeAll(async () => {
-    stage = await BackupStage.start({
+    stage = await BackupDriver.start({
       entities: [
         component('consul', OURS),
         component('consul-persistent', THEIRS),

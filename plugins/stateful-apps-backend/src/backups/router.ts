@@ -6,8 +6,8 @@ import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { readQuery } from '../router/readQuery';
-import { refOf } from '../router/refOf';
-import { sendFresh } from '../router/sendFresh';
+import { appRefFromPath } from '../router/refOf';
+import { sendUncached } from '../router/sendFresh';
 import { BackupCall, BackupService } from './service/BackupService';
 
 const BACKUPS = '/apps/:cluster/:namespace/:name/backups';
@@ -54,20 +54,23 @@ export function createBackupRouter(options: {
 
   router.get(BACKUPS, async (request, response) => {
     const call = await callOf(request, response, ['user', 'service']);
-    sendFresh(response, await service.list(refOf(request), call));
+    sendUncached(response, await service.list(appRefFromPath(request), call));
   });
 
   router.post(BACKUPS, async (request, response) => {
     const call = await callOf(request, response);
     const query = readQuery(createQuery, request.query);
-    const run = await service.create(refOf(request), query, call);
-    sendFresh(response.status(202), run);
+    const run = await service.create(appRefFromPath(request), query, call);
+    sendUncached(response.status(202), run);
   });
 
   router.get(`${BACKUPS}/runs/:runId`, async (request, response) => {
     const call = await callOf(request, response, ['user', 'service']);
     const id = readQuery(runId, request.params).runId;
-    sendFresh(response, await service.getRun(refOf(request), id, call));
+    sendUncached(
+      response,
+      await service.getRun(appRefFromPath(request), id, call),
+    );
   });
 
   router.post(`${BACKUPS}/upload`, async (request, response) => {
@@ -83,8 +86,8 @@ export function createBackupRouter(options: {
         bytes: request.iterator({ destroyOnReturn: false }),
         length: Number(request.headers['content-length'] ?? 0),
       };
-      const backup = await service.upload(refOf(request), file, call);
-      sendFresh(response.status(201), backup);
+      const backup = await service.upload(appRefFromPath(request), file, call);
+      sendUncached(response.status(201), backup);
     } finally {
       // Browsers read a response only after they have sent the whole body.
       request.resume();
@@ -95,7 +98,7 @@ export function createBackupRouter(options: {
     const call = await callOf(request, response);
     const { id } = readQuery(backupId, request.params);
     await service.download(
-      refOf(request),
+      appRefFromPath(request),
       id,
       (backup, bytes) => sendSnapshot(response, backup, bytes),
       call,
@@ -106,14 +109,17 @@ export function createBackupRouter(options: {
     const call = await callOf(request, response);
     const { id } = readQuery(backupId, request.params);
     const query = readQuery(diffQuery, request.query);
-    sendFresh(response, await service.diff(refOf(request), id, query, call));
+    sendUncached(
+      response,
+      await service.diff(appRefFromPath(request), id, query, call),
+    );
   });
 
   router.post(`${BACKUPS}/:id/rehearsals`, async (request, response) => {
     const call = await callOf(request, response);
     const { id } = readQuery(backupId, request.params);
-    const rehearsal = await service.rehearse(refOf(request), id, call);
-    sendFresh(response.status(202), rehearsal);
+    const rehearsal = await service.rehearse(appRefFromPath(request), id, call);
+    sendUncached(response.status(202), rehearsal);
   });
 
   return router;

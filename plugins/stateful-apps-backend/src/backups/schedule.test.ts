@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
-import { BackupStage } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupStage';
 import { nextDueAt, readBackupSettings } from './settings';
 
 jest.setTimeout(300_000);
@@ -53,7 +53,7 @@ describe('backup settings', () => {
 });
 
 describe('scheduled backups', () => {
-  let stage: BackupStage;
+  let stage: BackupDriver;
   afterEach(() => stage.stop());
 
   const runs = async () => (await stage.list()).runs;
@@ -71,7 +71,7 @@ describe('scheduled backups', () => {
       .map(({ payload }) => payload.title);
 
   it('run once per due time on two backends, and apply retention', async () => {
-    stage = await BackupStage.start({
+    stage = await BackupDriver.start({
       backups: { retention: { last: 2, daily: 0, weekly: 0 } },
     });
     const second = await stage.addBackend();
@@ -109,7 +109,7 @@ describe('scheduled backups', () => {
   });
 
   it('retry with backoff, prune nothing, and notify the owner once', async () => {
-    stage = await BackupStage.start({
+    stage = await BackupDriver.start({
       prepare: ({ world }) => {
         world.store.delete('statefulsets', 'course', 'consul-persistent');
       },
@@ -147,7 +147,7 @@ describe('scheduled backups', () => {
   });
 
   it('show an invalid schedule as overdue, and notify the owner', async () => {
-    stage = await BackupStage.start();
+    stage = await BackupDriver.start();
     stage.annotate(ANNOTATION_BACKUP_SCHEDULE, 'sometimes');
     await stage.until(() => titles().length > 0);
     const { schedule, status } = await stage.list();
@@ -160,7 +160,7 @@ describe('scheduled backups', () => {
   it.each(['schedule', 'manual'])(
     'fail and retry a %s run whose backend was killed',
     async trigger => {
-      stage = await BackupStage.start();
+      stage = await BackupDriver.start();
       const [victim] = stage.backends;
       let isRequested = false;
       stage.onSnapshot = () => {
@@ -191,7 +191,7 @@ describe('scheduled backups', () => {
 
   it('rehearse the newest backup if that is allowed', async () => {
     const rehearsal = { schedule: '1m', unattended: true };
-    stage = await BackupStage.start({ backups: { rehearsal } });
+    stage = await BackupDriver.start({ backups: { rehearsal } });
     await stage.backUp();
     const result = await stage.until(async () => {
       const [{ rehearsal: latest }] = (await stage.list()).items;

@@ -9,9 +9,9 @@ import {
   SnapshotHead,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
-import { brokenOff } from './brokenOff';
+import { truncatedResponseError } from './brokenOff';
 import { GatewayConnection } from './GatewayConnection';
-import { malformedAnswer } from './malformedAnswer';
+import { malformedResponseError } from './malformedAnswer';
 
 const MAX_HEAD_BYTES = 64 * 1024;
 
@@ -64,7 +64,7 @@ async function* chunksOf(
   try {
     yield* body;
   } catch (error) {
-    throw brokenOff(error);
+    throw truncatedResponseError(error);
   }
 }
 
@@ -74,7 +74,8 @@ async function readLine(
   let read = Buffer.alloc(0);
   while (read.length <= MAX_HEAD_BYTES) {
     const next = await chunks.next();
-    if (next.done) throw brokenOff(new Error('The response ended early.'));
+    if (next.done)
+      throw truncatedResponseError(new Error('The response ended early.'));
     read = Buffer.concat([read, next.value]);
     const end = read.indexOf('\n');
     if (end >= 0) {
@@ -82,7 +83,7 @@ async function readLine(
       return { line, rest: read.subarray(end + 1) };
     }
   }
-  throw malformedAnswer('sends no snapshot header');
+  throw malformedResponseError('sends no snapshot header');
 }
 
 function parseHead(line: string): SnapshotHead {
@@ -90,10 +91,13 @@ function parseHead(line: string): SnapshotHead {
   try {
     head = { ...JSON.parse(line) };
   } catch {
-    throw malformedAnswer('sends no snapshot header');
+    throw malformedResponseError('sends no snapshot header');
   }
   if (head.error === undefined) return head;
-  throw gatewayErrorOf(head.error) ?? malformedAnswer('sends an unknown error');
+  throw (
+    gatewayErrorOf(head.error) ??
+    malformedResponseError('sends an unknown error')
+  );
 }
 
 export const backupGatewayServiceRef = createServiceRef<BackupGateway>({

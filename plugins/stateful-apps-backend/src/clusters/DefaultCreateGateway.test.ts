@@ -12,7 +12,7 @@ import {
 } from 'practice-cluster';
 import { rulesOf } from './__testUtils__/rulesOf';
 import { startGateway } from './__testUtils__/startGateway';
-import { DefaultCreateGateway } from './DefaultCreateGateway';
+import { CreateGatewayClient } from './DefaultCreateGateway';
 
 jest.setTimeout(60_000);
 
@@ -34,10 +34,10 @@ const ref = (
   namespace = 'course',
 ): GatewayObjectRef => ({ cluster: 'practice', resource, namespace, name });
 
-describe('DefaultCreateGateway', () => {
+describe('CreateGatewayClient', () => {
   let cluster: PracticeCluster;
   let stack: Awaited<ReturnType<typeof startGateway>>;
-  let gateway: DefaultCreateGateway;
+  let gateway: CreateGatewayClient;
 
   const apply = (object: object, dryRun = false) =>
     gateway.applyObject(ref('services', 'b'), object, {
@@ -249,7 +249,7 @@ describe('DefaultCreateGateway without an answer', () => {
     });
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
     const { port } = server.address() as AddressInfo;
-    const gateway = DefaultCreateGateway.create({
+    const gateway = CreateGatewayClient.create({
       auth: mockServices.auth(),
       discovery: {
         getBaseUrl: async () => `http://127.0.0.1:${port}`,

@@ -8,9 +8,9 @@ import {
   GatewayObjectRef,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { containerResultOf } from './containerResultOf';
+import { parseContainerResult } from './containerResultOf';
 import { GatewayConnection } from './GatewayConnection';
-import { malformedAnswer } from './malformedAnswer';
+import { malformedResponseError } from './malformedAnswer';
 import { reviewAccess } from './reviewAccess';
 import { withTimeout } from './withTimeout';
 
@@ -31,7 +31,7 @@ const MAX_RESULT_BYTES = 64 * 1024;
 const CONTAINER_FACTOR = 6;
 
 /** Speaks HTTP to the gateway module's part for creating. */
-export class DefaultCreateGateway implements CreateGateway {
+export class CreateGatewayClient implements CreateGateway {
   readonly #connection: GatewayConnection;
 
   private constructor(connection: GatewayConnection) {
@@ -41,8 +41,8 @@ export class DefaultCreateGateway implements CreateGateway {
   static create(options: {
     discovery: DiscoveryService;
     auth: AuthService;
-  }): DefaultCreateGateway {
-    return new DefaultCreateGateway(GatewayConnection.create(options));
+  }): CreateGatewayClient {
+    return new CreateGatewayClient(GatewayConnection.create(options));
   }
 
   async getObject(
@@ -81,7 +81,8 @@ export class DefaultCreateGateway implements CreateGateway {
       },
       MAX_OBJECTS_BYTES,
     );
-    if (!Array.isArray(objects)) throw malformedAnswer('lists no objects');
+    if (!Array.isArray(objects))
+      throw malformedResponseError('lists no objects');
     return objects;
   }
 
@@ -149,7 +150,8 @@ export class DefaultCreateGateway implements CreateGateway {
       },
       MAX_OBJECT_BYTES,
     );
-    if (!Array.isArray(warnings)) throw malformedAnswer('lists no warnings');
+    if (!Array.isArray(warnings))
+      throw malformedResponseError('lists no warnings');
     return { object, warnings: warnings.map(String) };
   }
 
@@ -187,7 +189,7 @@ export class DefaultCreateGateway implements CreateGateway {
       },
       maxBytes * CONTAINER_FACTOR + MAX_RESULT_BYTES,
     );
-    return containerResultOf(answer);
+    return parseContainerResult(answer);
   }
 }
 

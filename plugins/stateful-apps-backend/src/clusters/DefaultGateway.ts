@@ -11,7 +11,7 @@ import {
   PodLogRequest,
   unpackOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
-import { brokenOff } from './brokenOff';
+import { truncatedResponseError } from './brokenOff';
 import { GatewayConnection } from './GatewayConnection';
 import { readBytes } from './readBytes';
 import { readLines } from './readLines';
@@ -40,7 +40,7 @@ const MAX_LINE_BYTES = 12 * 1024 * 1024;
 const MAX_LOG_LINE_BYTES = 3 * 4096 + 64;
 
 /** Speaks HTTP to the gateway module, as the plugin itself and nobody else. */
-export class DefaultGateway implements Gateway {
+export class GatewayClient implements Gateway {
   readonly #connection: GatewayConnection;
 
   private constructor(connection: GatewayConnection) {
@@ -50,8 +50,8 @@ export class DefaultGateway implements Gateway {
   static create(options: {
     discovery: DiscoveryService;
     auth: AuthService;
-  }): DefaultGateway {
-    return new DefaultGateway(GatewayConnection.create(options));
+  }): GatewayClient {
+    return new GatewayClient(GatewayConnection.create(options));
   }
 
   async listClusters(options?: {
@@ -115,7 +115,7 @@ export class DefaultGateway implements Gateway {
       });
     } catch (error) {
       if (signal.aborted) return;
-      throw brokenOff(error);
+      throw truncatedResponseError(error);
     }
   }
 
@@ -139,7 +139,7 @@ export class DefaultGateway implements Gateway {
       response,
       MAX_HEAD_BYTES + operations.length * maxBytes,
     ).catch(error => {
-      throw brokenOff(error);
+      throw truncatedResponseError(error);
     });
     return unpackOutcomes(packed, operations.length);
   }
@@ -166,7 +166,7 @@ export class DefaultGateway implements Gateway {
       });
     } catch (error) {
       if (signal.aborted) return;
-      throw brokenOff(error);
+      throw truncatedResponseError(error);
     }
   }
 

@@ -12,7 +12,7 @@ import { gunzipSync } from 'node:zlib';
 import { freePort } from './__testUtils__/freePort';
 import { rulesOf } from './__testUtils__/rulesOf';
 import { startGateway } from './__testUtils__/startGateway';
-import { DefaultRepairGateway } from './DefaultRepairGateway';
+import { RepairGatewayClient } from './DefaultRepairGateway';
 
 jest.setTimeout(60_000);
 
@@ -27,10 +27,10 @@ async function whole(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(list);
 }
 
-describe('DefaultRepairGateway', () => {
+describe('RepairGatewayClient', () => {
   let cluster: PracticeCluster;
   let stack: Awaited<ReturnType<typeof startGateway>>;
-  let gateway: DefaultRepairGateway;
+  let gateway: RepairGatewayClient;
 
   beforeAll(async () => {
     cluster = await startPracticeCluster({

@@ -10,9 +10,9 @@ import {
   ServerContent,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
-import { brokenOff } from './brokenOff';
+import { truncatedResponseError } from './brokenOff';
 import { TracedBytes } from './TracedBytes';
-import { containerResultOf } from './containerResultOf';
+import { parseContainerResult } from './containerResultOf';
 import { GatewayCall, GatewayConnection } from './GatewayConnection';
 import { reviewAccess } from './reviewAccess';
 import { withTimeout } from './withTimeout';
@@ -31,7 +31,7 @@ interface Options {
 }
 
 /** Speaks HTTP to the gateway module's part for repairs. */
-export class DefaultRepairGateway implements RepairGateway {
+export class RepairGatewayClient implements RepairGateway {
   readonly #connection: GatewayConnection;
 
   private constructor(connection: GatewayConnection) {
@@ -41,8 +41,8 @@ export class DefaultRepairGateway implements RepairGateway {
   static create(options: {
     discovery: DiscoveryService;
     auth: AuthService;
-  }): DefaultRepairGateway {
-    return new DefaultRepairGateway(GatewayConnection.create(options));
+  }): RepairGatewayClient {
+    return new RepairGatewayClient(GatewayConnection.create(options));
   }
 
   reviewAccess(
@@ -68,7 +68,7 @@ export class DefaultRepairGateway implements RepairGateway {
       },
       MAX_RESULT_BYTES,
     );
-    return containerResultOf(answer);
+    return parseContainerResult(answer);
   }
 
   async *save(
@@ -83,7 +83,7 @@ export class DefaultRepairGateway implements RepairGateway {
     try {
       yield* unsealed(body ?? []);
     } catch (error) {
-      throw brokenOff(error);
+      throw truncatedResponseError(error);
     }
   }
 

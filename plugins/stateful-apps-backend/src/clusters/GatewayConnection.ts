@@ -7,9 +7,9 @@ import {
   outcomeUnknown,
 } from '@stateful-apps/backstage-plugin-node';
 import { ReadableStream } from 'node:stream/web';
-import { brokenOff } from './brokenOff';
-import { gatewayUnreachable } from './gatewayUnreachable';
-import { malformedAnswer } from './malformedAnswer';
+import { truncatedResponseError } from './brokenOff';
+import { gatewayUnreachableError } from './gatewayUnreachable';
+import { malformedResponseError } from './malformedAnswer';
 import { readBytes } from './readBytes';
 import { toGatewayError } from './toGatewayError';
 
@@ -57,7 +57,7 @@ export class GatewayConnection {
   ): Promise<Record<string, unknown>> {
     const { value } = await this.requestJson(call, maxBytes);
     if (typeof value !== 'object' || !value) {
-      throw malformedAnswer('answers with no object');
+      throw malformedResponseError('answers with no object');
     }
     return value as Record<string, unknown>;
   }
@@ -72,7 +72,7 @@ export class GatewayConnection {
       const body = await readBytes(response, maxBytes);
       return { value: parseJson(body), bytes: body.length };
     } catch (error) {
-      throw afterSending(call, brokenOff(error));
+      throw afterSending(call, truncatedResponseError(error));
     }
   }
 
@@ -103,7 +103,10 @@ export class GatewayConnection {
         method === 'GET' && isReset(error) ? send() : Promise.reject(error),
       )
       .catch(error => {
-        throw afterSending(call, gatewayUnreachable(error, Boolean(content)));
+        throw afterSending(
+          call,
+          gatewayUnreachableError(error, Boolean(content)),
+        );
       });
     const isOfGateway = response.headers.has(GATEWAY_HEADER);
     if (response.ok && isOfGateway) return response;

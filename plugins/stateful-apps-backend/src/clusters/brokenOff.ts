@@ -1,11 +1,11 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { timeoutOf } from './timeoutOf';
+import { asTimeoutError } from './timeoutOf';
 
 /** An answer that began and did not end. */
-export function brokenOff(error: unknown): GatewayError {
+export function truncatedResponseError(error: unknown): GatewayError {
   if (error instanceof GatewayError) return error;
   return (
-    timeoutOf(error) ??
+    asTimeoutError(error) ??
     new GatewayError(
       'unreachable',
       'The connection to the API server broke off.',

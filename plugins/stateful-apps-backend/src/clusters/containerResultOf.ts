@@ -1,8 +1,8 @@
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
-import { malformedAnswer } from './malformedAnswer';
+import { malformedResponseError } from './malformedAnswer';
 
 /** How a command ended, as the gateway says; throws `malformed`. */
-export function containerResultOf({
+export function parseContainerResult({
   exitCode,
   stdout,
   stderr,
@@ -12,7 +12,7 @@ export function containerResultOf({
     typeof stdout !== 'string' ||
     typeof stderr !== 'string'
   ) {
-    throw malformedAnswer('does not say how the command ended');
+    throw malformedResponseError('does not say how the command ended');
   }
   return { exitCode, stdout, stderr };
 }

@@ -4,7 +4,7 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { DefaultCreateGateway } from './DefaultCreateGateway';
+import { CreateGatewayClient } from './DefaultCreateGateway';
 
 /** The part of the road to clusters that creates and deletes apps. */
 export const createGatewayServiceRef = createServiceRef<CreateGateway>({
@@ -13,6 +13,6 @@ export const createGatewayServiceRef = createServiceRef<CreateGateway>({
     createServiceFactory({
       service,
       deps: { auth: coreServices.auth, discovery: coreServices.discovery },
-      factory: deps => DefaultCreateGateway.create(deps),
+      factory: deps => CreateGatewayClient.create(deps),
     }),
 });

@@ -4,7 +4,7 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { DefaultGateway } from './DefaultGateway';
+import { GatewayClient } from './DefaultGateway';
 
 /** The plugin's one road to clusters. */
 export const gatewayServiceRef = createServiceRef<Gateway>({
@@ -13,6 +13,6 @@ export const gatewayServiceRef = createServiceRef<Gateway>({
     createServiceFactory({
       service,
       deps: { auth: coreServices.auth, discovery: coreServices.discovery },
-      factory: deps => DefaultGateway.create(deps),
+      factory: deps => GatewayClient.create(deps),
     }),
 });

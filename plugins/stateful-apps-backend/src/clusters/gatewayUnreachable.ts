@@ -1,9 +1,9 @@
 import { isError, toError } from '@backstage/errors';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { timeoutOf } from './timeoutOf';
+import { asTimeoutError } from './timeoutOf';
 
 /** A request that the gateway did not answer at all; `isLong` if it may take minutes to send. */
-export function gatewayUnreachable(
+export function gatewayUnreachableError(
   error: unknown,
   isLong: boolean,
 ): GatewayError {
@@ -14,7 +14,7 @@ export function gatewayUnreachable(
     ? ', and that its backend.server.requestTimeout is long enough for the data'
     : '';
   return (
-    timeoutOf(error) ??
+    asTimeoutError(error) ??
     new GatewayError(
       'gateway-missing',
       `plugin-kubernetes cannot be reached (${detail}); check that its backend runs and that discovery knows its address${limit}.`,

@@ -1,6 +1,6 @@
-export { DefaultCreateGateway } from './DefaultCreateGateway';
-export { DefaultGateway } from './DefaultGateway';
-export { DefaultRepairGateway } from './DefaultRepairGateway';
+export { CreateGatewayClient } from './DefaultCreateGateway';
+export { GatewayClient } from './DefaultGateway';
+export { RepairGatewayClient } from './DefaultRepairGateway';
 export { createGatewayServiceRef } from './createGatewayServiceRef';
 export { gatewayServiceRef } from './gatewayServiceRef';
 export { repairGatewayServiceRef } from './repairGatewayServiceRef';

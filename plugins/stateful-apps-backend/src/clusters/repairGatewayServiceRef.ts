@@ -4,7 +4,7 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { DefaultRepairGateway } from './DefaultRepairGateway';
+import { RepairGatewayClient } from './DefaultRepairGateway';
 
 /** The part of the road to clusters that repairs apps. */
 export const repairGatewayServiceRef = createServiceRef<RepairGateway>({
@@ -13,6 +13,6 @@ export const repairGatewayServiceRef = createServiceRef<RepairGateway>({
     createServiceFactory({
       service,
       deps: { auth: coreServices.auth, discovery: coreServices.discovery },
-      factory: deps => DefaultRepairGateway.create(deps),
+      factory: deps => RepairGatewayClient.create(deps),
     }),
 });

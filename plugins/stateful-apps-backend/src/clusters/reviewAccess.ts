@@ -1,6 +1,6 @@
 import { AccessAttributes } from '@stateful-apps/backstage-plugin-node';
 import { GatewayConnection } from './GatewayConnection';
-import { malformedAnswer } from './malformedAnswer';
+import { malformedResponseError } from './malformedAnswer';
 import { withTimeout } from './withTimeout';
 
 /** The gateway's own limit is below. */
@@ -24,6 +24,7 @@ export async function reviewAccess(
     },
     MAX_BYTES,
   );
-  if (typeof allowed !== 'boolean') throw malformedAnswer('reviews no access');
+  if (typeof allowed !== 'boolean')
+    throw malformedResponseError('reviews no access');
   return { allowed, ...(typeof reason === 'string' && reason && { reason }) };
 }

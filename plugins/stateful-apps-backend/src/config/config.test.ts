@@ -8,10 +8,10 @@ import {
   namespacesInDecision,
   readCreateSettings,
 } from '../create/settings';
-import { whyLogUnreadable } from '../logs/whyLogUnreadable';
-import { probeErrorOf } from '../probe/probeErrorOf';
+import { logErrorMessage } from '../logs/whyLogUnreadable';
+import { toProbeError } from '../probe/probeErrorOf';
 import { ProbeTarget } from '../probe/ProbeTarget';
-import { readRepairSettings, whyOff } from '../repair/settings';
+import { readRepairSettings, repairDisabledReason } from '../repair/settings';
 import { clusterStatus } from '../state/clusterStatus';
 import { readNamespaces } from '../watch/readNamespaces';
 import { WatchedCluster } from '../watch/types';
@@ -51,7 +51,7 @@ describe('settings', () => {
   it('applies patterns to repairs and backups', () => {
     const { repair, backups } = enabledIn(' prod ', 'Team-*, *-system,');
     for (const why of [
-      (namespace: string) => whyOff(repair, app(namespace)),
+      (namespace: string) => repairDisabledReason(repair, app(namespace)),
       (namespace: string) => whyDisabled(backups, app(namespace)),
     ]) {
       expect(why('team-a')).toBeUndefined();
@@ -63,10 +63,10 @@ describe('settings', () => {
   it('names a misspelt cluster, but no other cluster', () => {
     const { repair, backups } = enabledIn('Prod', ['shop']);
     const hint = '"Prod". Did you mean "prod"?';
-    expect(whyOff(repair, app('shop'))).toContain(hint);
+    expect(repairDisabledReason(repair, app('shop'))).toContain(hint);
     expect(whyDisabled(backups, app('shop'))).toContain(hint);
     const other = enabledIn('prod2', ['shop']).repair;
-    expect(whyOff(other, app('shop'))).not.toContain('prod2');
+    expect(repairDisabledReason(other, app('shop'))).not.toContain('prod2');
   });
 
   it('watches only valid namespace names', () => {
@@ -84,11 +84,11 @@ describe('settings', () => {
     const message = 'Unknown config key statefulApps.clusters[0].probes.';
     const error = new GatewayError('forbidden', message);
     const target = { ref: app('shop'), pod: 'a-0' } as ProbeTarget;
-    expect(probeErrorOf(error, target, '/')).toMatchObject({
+    expect(toProbeError(error, target, '/')).toMatchObject({
       kind: 'forbidden',
       message,
     });
-    expect(whyLogUnreadable(error, app('shop'))).toBe(message);
+    expect(logErrorMessage(error, app('shop'))).toBe(message);
   });
 
   it('keeps the backups of an ARN in one folder of its own', () => {

@@ -16,7 +16,7 @@ import {
 import { Request } from 'express';
 
 /** On whose behalf apps are created and deleted. */
-export interface CreatorCall {
+export interface CreationCall {
   credentials: BackstageCredentials;
   /** The HTTP request behind it, for the audit log. */
   request?: Request;
@@ -25,7 +25,7 @@ export interface CreatorCall {
 }
 
 /** A request to create an app, of which only the subject has been read so far. */
-export interface AskedApp extends AppSubject {
+export interface UnparsedAppRequest extends AppSubject {
   /**
    * Reads all of it, for those who may ask for it.
    *
@@ -53,7 +53,7 @@ export type NamespaceFilter = (cluster: string, namespace: string) => boolean;
  * Creates and deletes apps. What keeps an app from being created, and a write
  * that fails, are results; all else are errors of `@backstage/errors`.
  */
-export interface AppCreator {
+export interface AppCreationService {
   /** Where apps may be created, and of what the choices consist. */
   createOptions(
     request: {
@@ -61,27 +61,30 @@ export interface AppCreator {
       /** Namespaces that the permission policy mentions for the caller. */
       permitted?: string[];
     },
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<CreateOptionsView>;
 
   /** Everything that keeps the app from being created. Writes nothing. */
-  preflight(asked: AskedApp, call: CreatorCall): Promise<PreflightReport>;
+  preflight(
+    asked: UnparsedAppRequest,
+    call: CreationCall,
+  ): Promise<PreflightReport>;
 
   /** Brings the app to what is asked for. */
   create(
-    asked: AskedApp & { dryRun: boolean },
-    call: CreatorCall,
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
   ): Promise<CreateAppResult>;
 
   /** Deletes an app that was created here. */
   delete(
     request: DeleteAppRequest & { dryRun: boolean },
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<DeleteAppResult>;
 
   /** What `consul members` prints in a pod of an app that was created here. */
-  consulMembers(ref: AppRef, call: CreatorCall): Promise<ConsulMembersView>;
+  consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView>;
 
   /** Who votes in a Consul cluster that was created here, as one of its pods has it. */
-  consulVoters(ref: AppRef, call: CreatorCall): Promise<ConsulVotersView>;
+  consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView>;
 }

@@ -31,20 +31,24 @@ import { Clock } from '../clock';
 import { AppStore } from '../state';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import {
-  AppCreator,
-  AskedApp,
-  CreatorCall,
+  AppCreationService,
+  UnparsedAppRequest,
+  CreationCall,
   NamespaceFilter,
 } from './AppCreator';
 import { deleteApp } from './deletion';
 import { gatherPreflightFacts } from './gather';
-import { askConsulMembers, askConsulVoters, ServerQuestion } from './members';
+import {
+  fetchConsulMembers,
+  fetchConsulVoters,
+  ServerCommandRequest,
+} from './members';
 import { describeChoices } from './options';
 import { CreateSettings, listTargets } from './settings';
 import { writeApp } from './write/writeApp';
 
 /** Gathers, has pure functions decide, and writes; who may ask is decided around it. */
-export class DefaultAppCreator implements AppCreator {
+export class DefaultAppCreationService implements AppCreationService {
   readonly #gateway: CreateGateway;
   readonly #fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
   readonly #settings: CreateSettings;
@@ -82,7 +86,7 @@ export class DefaultAppCreator implements AppCreator {
       creatable = () => true,
       permitted = [],
     }: { creatable?: NamespaceFilter; permitted?: string[] },
-    { signal }: CreatorCall,
+    { signal }: CreationCall,
   ): Promise<CreateOptionsView> {
     const { targets, message } = listTargets(this.#settings, this.#fleet, {
       creatable,
@@ -102,19 +106,19 @@ export class DefaultAppCreator implements AppCreator {
   }
 
   async preflight(
-    asked: AskedApp,
-    { signal }: CreatorCall,
+    asked: UnparsedAppRequest,
+    { signal }: CreationCall,
   ): Promise<PreflightReport> {
     const facts = await this.#gather(asked.read(), asked, signal);
     return (await decide(asked, facts)).preflight;
   }
 
   async create(
-    { dryRun, ...asked }: AskedApp & { dryRun: boolean },
-    { signal }: CreatorCall,
+    { dryRun, ...asked }: UnparsedAppRequest & { dryRun: boolean },
+    { signal }: CreationCall,
   ): Promise<CreateAppResult> {
     const request = asked.read();
-    return this.#alone(request.ref, dryRun, async () => {
+    return this.#exclusively(request.ref, dryRun, async () => {
       const facts = await this.#gather(request, asked, signal);
       const { preflight, mark } = await decide(asked, facts);
       if (!preflight.allowed) {
@@ -144,11 +148,11 @@ export class DefaultAppCreator implements AppCreator {
 
   async delete(
     { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
-    { signal }: CreatorCall,
+    { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
     this.#requireNamed(request.ref);
     const gateway = this.#gateway;
-    return this.#alone(request.ref, dryRun, () =>
+    return this.#exclusively(request.ref, dryRun, () =>
       deleteApp({ gateway, request, dryRun, signal }).catch(error => {
         throw unread(error, request.ref);
       }),
@@ -157,19 +161,19 @@ export class DefaultAppCreator implements AppCreator {
 
   async consulMembers(
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<ConsulMembersView> {
-    return askConsulMembers(this.#question(ref, call));
+    return fetchConsulMembers(this.#serverRequest(ref, call));
   }
 
   async consulVoters(
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<ConsulVotersView> {
-    return askConsulVoters(this.#question(ref, call));
+    return fetchConsulVoters(this.#serverRequest(ref, call));
   }
 
-  #question(ref: AppRef, { signal }: CreatorCall): ServerQuestion {
+  #serverRequest(ref: AppRef, { signal }: CreationCall): ServerCommandRequest {
     this.#requireNamed(ref);
     return {
       gateway: this.#gateway,
@@ -200,7 +204,7 @@ export class DefaultAppCreator implements AppCreator {
 
   async #gather(
     request: CreateAppRequest,
-    { readable = () => true }: AskedApp,
+    { readable = () => true }: UnparsedAppRequest,
     signal: AbortSignal | undefined,
   ): Promise<PreflightFacts> {
     return gatherPreflightFacts(request, buildApp(request), {
@@ -222,7 +226,7 @@ export class DefaultAppCreator implements AppCreator {
    * wants it and the next run brings all to one, and keys are never made twice
    * (see SecretKeeper).
    */
-  async #alone<T>(
+  async #exclusively<T>(
     ref: AppRef,
     dryRun: boolean,
     run: () => Promise<T>,
@@ -244,7 +248,7 @@ export class DefaultAppCreator implements AppCreator {
 }
 
 /** The preflight as this caller may see it, and the marks that the caller's objects get. */
-async function decide({ admit }: AskedApp, facts: PreflightFacts) {
+async function decide({ admit }: UnparsedAppRequest, facts: PreflightFacts) {
   const preflight = assessPreflight(facts);
   const mark = (manifests: AppManifests) => manifests;
   return admit ? admit(facts, preflight) : { preflight, mark };

@@ -1,16 +1,16 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { X509Certificate } from 'crypto';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);
 
 describe('creating apps', () => {
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeEach(async () => {
-    creator = await startCreator();
+    creator = await startCreationService();
   });
 
   afterEach(() => creator.stop());

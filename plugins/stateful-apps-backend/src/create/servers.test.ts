@@ -10,19 +10,19 @@ import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
 import { makeView } from '../__testUtils__/makeView';
 import { AppRecord } from '../state';
-import { DefaultAppCreator } from './DefaultAppCreator';
+import { DefaultAppCreationService } from './DefaultAppCreator';
 
 const NEWER = { image: 'hashicorp/consul:1.23' };
 
 describe('changing a Consul cluster that stands', () => {
   let cluster: FakeCreateGateway;
   let state: HealthState;
-  let creator: DefaultAppCreator;
+  let creator: DefaultAppCreationService;
 
   beforeEach(() => {
     cluster = new FakeCreateGateway('course');
     state = 'healthy';
-    creator = new DefaultAppCreator({
+    creator = new DefaultAppCreationService({
       gateway: cluster,
       fleet: { clusters: () => new Map(), listed: () => true },
       settings: {

@@ -1,15 +1,15 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);
 
 describe('creating apps among objects that stand', () => {
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeEach(async () => {
-    creator = await startCreator();
+    creator = await startCreationService();
   });
 
   afterEach(() => creator.stop());

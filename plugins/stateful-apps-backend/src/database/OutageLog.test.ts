@@ -6,14 +6,14 @@ describe('OutageLog', () => {
     const logger = mockServices.logger.mock();
     const outage = new OutageLog('Timelines', logger);
     const error = new Error('No database.');
-    outage.worked();
+    outage.succeeded();
     expect(logger.info).not.toHaveBeenCalled();
     for (const times of [1, 2]) {
       outage.failed(error);
       outage.failed(error);
       expect(logger.warn).toHaveBeenCalledTimes(times);
-      outage.worked();
-      outage.worked();
+      outage.succeeded();
+      outage.succeeded();
       expect(logger.info).toHaveBeenCalledTimes(times);
     }
     expect(logger.warn).toHaveBeenLastCalledWith(

@@ -13,7 +13,7 @@ export class OutageLog {
     this.#logger = logger;
   }
 
-  worked(): void {
+  succeeded(): void {
     if (this.#isFailing) this.#logger.info(`${this.#what} are kept again.`);
     this.#isFailing = false;
   }

@@ -2,7 +2,7 @@
 const ROWS_PER_STATEMENT = 50;
 
 /** Rows in parts that one statement takes. */
-export function inParts<T>(rows: readonly T[]): T[][] {
+export function chunkRows<T>(rows: readonly T[]): T[][] {
   const parts: T[][] = [];
   for (let start = 0; start < rows.length; start += ROWS_PER_STATEMENT) {
     parts.push(rows.slice(start, start + ROWS_PER_STATEMENT));

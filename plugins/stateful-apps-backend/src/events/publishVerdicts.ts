@@ -9,7 +9,7 @@ import {
   VerdictEvent,
 } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state';
-import { TimelineKeeper } from '../timeline';
+import { TimelineRecorder } from '../timeline';
 import { EventsService } from './eventsServiceRef';
 
 /**
@@ -17,7 +17,7 @@ import { EventsService } from './eventsServiceRef';
  * it in the timeline, so once. The answer ends it.
  */
 export function publishVerdicts(options: {
-  timeline: TimelineKeeper;
+  timeline: TimelineRecorder;
   apps: AppStore;
   events: EventsService;
   logger: LoggerService;

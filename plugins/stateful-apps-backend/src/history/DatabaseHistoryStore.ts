@@ -4,7 +4,7 @@ import {
   IdentityIncarnation,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { CommitGroup, inParts, KeyBatch, readTogether } from '../database';
+import { CommitGroup, chunkRows, KeyBatch, readTogether } from '../database';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 
@@ -89,14 +89,14 @@ export class DatabaseHistoryStore implements HistoryStore {
       to_incarnation: JSON.stringify(change.to),
     }));
     await this.#writes.run(async tx => {
-      for (const rows of inParts(identities)) {
+      for (const rows of chunkRows(identities)) {
         await tx<IdentityRow>('identities')
           .insert(rows)
           .onConflict(['cluster', 'set_uid', 'ordinal'])
           .merge(['seen_at', 'incarnation']);
       }
       // When a change was first seen stays; what stood behind it may be known better.
-      for (const rows of inParts(changes)) {
+      for (const rows of chunkRows(changes)) {
         await tx<ChangeRow>('identity_changes')
           .insert(rows)
           .onConflict(['cluster', 'set_uid', 'ordinal', 'to_pod_uid'])

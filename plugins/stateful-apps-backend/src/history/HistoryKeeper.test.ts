@@ -11,7 +11,7 @@ import { eventually } from '../clusters/__testUtils__/eventually';
 import { openDatabase } from '../database';
 import { AppHistory } from './AppHistory';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
-import { HistoryKeeper } from './HistoryKeeper';
+import { HistoryRecorder } from './HistoryKeeper';
 import { HistoryStore } from './HistoryStore';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
@@ -42,16 +42,16 @@ function observation(podUid: string, now: string, nodeId?: string): AppInputs {
   } as unknown as AppInputs;
 }
 
-describe('HistoryKeeper', () => {
+describe('HistoryRecorder', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
   const logger = mockServices.logger.mock();
   let store: HistoryStore;
 
   /** A backend that has just started, with its memory loaded. */
-  async function started(): Promise<HistoryKeeper> {
-    const keeper = new HistoryKeeper({ store, logger });
-    await new Promise<void>(resolve => keeper.open(REF, SET.uid, resolve));
-    return keeper;
+  async function started(): Promise<HistoryRecorder> {
+    const recorder = new HistoryRecorder({ store, logger });
+    await new Promise<void>(resolve => recorder.open(REF, SET.uid, resolve));
+    return recorder;
   }
 
   /** Waits until what was observed is in the database. */
@@ -62,8 +62,8 @@ describe('HistoryKeeper', () => {
     );
   }
 
-  function observe(keeper: HistoryKeeper, inputs: AppInputs) {
-    return keeper.observe({ ...inputs, ...keeper.of(SET.uid) }).history;
+  function observe(recorder: HistoryRecorder, inputs: AppInputs) {
+    return recorder.observe({ ...inputs, ...recorder.of(SET.uid) }).history;
   }
 
   beforeEach(async () => {
@@ -91,10 +91,10 @@ describe('HistoryKeeper', () => {
   });
 
   it('adds the node id that is known only later', async () => {
-    const keeper = await started();
-    observe(keeper, observation('a', '2026-11-22T10:00:00Z', 'node-a'));
-    observe(keeper, observation('b', '2026-11-22T10:00:01Z'));
-    observe(keeper, observation('b', '2026-11-22T10:00:09Z', 'node-b'));
+    const recorder = await started();
+    observe(recorder, observation('a', '2026-11-22T10:00:00Z', 'node-a'));
+    observe(recorder, observation('b', '2026-11-22T10:00:01Z'));
+    observe(recorder, observation('b', '2026-11-22T10:00:09Z', 'node-b'));
     await saved(({ changes }) => changes[0]?.to.nodeId !== undefined);
     const [change] = await store.list('one', SET.uid);
     expect(change).toMatchObject({
@@ -105,12 +105,12 @@ describe('HistoryKeeper', () => {
   });
 
   it('counts nothing as a change before the memory is loaded', () => {
-    const keeper = new HistoryKeeper({ store, logger });
-    keeper.open(REF, SET.uid, () => {});
-    expect(observe(keeper, observation('a', '2026-11-22T10:00:00Z'))).toEqual(
+    const recorder = new HistoryRecorder({ store, logger });
+    recorder.open(REF, SET.uid, () => {});
+    expect(observe(recorder, observation('a', '2026-11-22T10:00:00Z'))).toEqual(
       [],
     );
-    expect(observe(keeper, observation('b', '2026-11-22T10:00:01Z'))).toEqual(
+    expect(observe(recorder, observation('b', '2026-11-22T10:00:01Z'))).toEqual(
       [],
     );
   });
@@ -159,23 +159,23 @@ describe('HistoryKeeper', () => {
   });
 
   it('goes on without a database, says so once for all apps, and saves what it missed', async () => {
-    const keeper = await started();
-    observe(keeper, observation('a', '2026-11-22T10:00:00Z'));
+    const recorder = await started();
+    observe(recorder, observation('a', '2026-11-22T10:00:00Z'));
     const none = new Error('No database.');
     const save = jest.spyOn(store, 'save').mockRejectedValue(none);
     const load = jest.spyOn(store, 'load').mockRejectedValue(none);
-    const changes = observe(keeper, observation('b', '2026-11-22T10:00:01Z'));
+    const changes = observe(recorder, observation('b', '2026-11-22T10:00:01Z'));
     expect(changes).toHaveLength(1);
-    keeper.open({ ...REF, name: 'other' }, 'other', () => {});
+    recorder.open({ ...REF, name: 'other' }, 'other', () => {});
     for (const second of [2, 3]) {
-      observe(keeper, observation('b', `2026-11-22T10:00:0${second}Z`));
+      observe(recorder, observation('b', `2026-11-22T10:00:0${second}Z`));
       await new Promise(resolve => setImmediate(resolve));
     }
     expect(save.mock.calls.length + load.mock.calls.length).toBeGreaterThan(2);
     expect(logger.warn).toHaveBeenCalledTimes(1);
     save.mockRestore();
     load.mockRestore();
-    observe(keeper, observation('c', '2026-11-22T10:00:04Z'));
+    observe(recorder, observation('c', '2026-11-22T10:00:04Z'));
     await saved(history => history.changes.length >= 2);
     await eventually(
       () => logger.info.mock.calls.length === 1,

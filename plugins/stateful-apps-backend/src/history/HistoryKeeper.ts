@@ -11,7 +11,10 @@ import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 
 /** What an assessment is told of before. */
-export type AppMemory = Pick<AppInputs, 'history' | 'incarnations' | 'raft'>;
+export type PriorAppState = Pick<
+  AppInputs,
+  'history' | 'incarnations' | 'raft'
+>;
 
 /** An index grows all the time; what was seen of it is saved this often. */
 const RAFT_INTERVAL_MS = 60_000;
@@ -35,7 +38,7 @@ interface KeptHistory {
  * loaded once for each; until then nothing counts as a change. A database that
  * does not answer costs the memory, never the view.
  */
-export class HistoryKeeper {
+export class HistoryRecorder {
   readonly #store: HistoryStore;
   readonly #outage: OutageLog;
   readonly #apps = new Map<string, KeptHistory>();
@@ -64,12 +67,12 @@ export class HistoryKeeper {
   }
 
   /** What is known before the present observation. */
-  of(setUid: string): AppMemory {
+  of(setUid: string): PriorAppState {
     return memoryOf(this.#apps.get(setUid)?.known);
   }
 
   /** Takes in an observation; answers with what is known now. */
-  observe(inputs: AppInputs): AppMemory {
+  observe(inputs: AppInputs): PriorAppState {
     const setUid = inputs.statefulSet.uid;
     const app = this.#apps.get(setUid);
     if (!app?.known) {
@@ -106,7 +109,7 @@ export class HistoryKeeper {
           ...known,
           ...(raft && { raft: { ...raft, isResumed: true } }),
         };
-        this.#outage.worked();
+        this.#outage.succeeded();
         app.onLoaded();
       })
       .catch(error => this.#outage.failed(error))
@@ -124,7 +127,7 @@ export class HistoryKeeper {
     app.saveAll = false;
     app.saving = app.saving
       .then(() => this.#store.save(app.ref, setUid, history, seenAt))
-      .then(() => this.#outage.worked())
+      .then(() => this.#outage.succeeded())
       .catch(error => {
         app.saveAll = true;
         this.#outage.failed(error);
@@ -132,7 +135,7 @@ export class HistoryKeeper {
   }
 }
 
-function memoryOf(known: AppHistory | undefined): AppMemory {
+function memoryOf(known: AppHistory | undefined): PriorAppState {
   if (!known) return { history: [] };
   const { changes: history, incarnations, raft } = known;
   return { history, incarnations, ...(raft && { raft }) };

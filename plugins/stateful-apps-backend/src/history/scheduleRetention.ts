@@ -10,7 +10,7 @@ import { Clock } from '../clock';
 const RETENTION_KEY = 'statefulApps.history.retention';
 
 /** What forgets whatever was before an instant. */
-export interface Memory {
+export interface Prunable {
   prune(before: string): Promise<void>;
 }
 
@@ -18,7 +18,7 @@ export interface Memory {
 export async function scheduleRetention(options: {
   config: RootConfigService;
   scheduler: SchedulerService;
-  memories: readonly Memory[];
+  memories: readonly Prunable[];
   clock: Clock;
   logger: LoggerService;
 }): Promise<void> {

@@ -89,7 +89,7 @@ export class AppLog {
   }
 
   /** Whether a position is one of this log; others are of another backend, or of the time before it was last opened. */
-  hasHad(position: number): boolean {
+  hasSeen(position: number): boolean {
     return position >= this.#ring.first && position <= this.#ring.end;
   }
 
@@ -141,7 +141,7 @@ export class AppLog {
     for (const source of sources.slice(0, MAX_CONTAINERS)) {
       if (!this.#readings.has(source.id)) this.#join(source, sources.length);
     }
-    if (this.isGone) this.#tell();
+    if (this.isGone) this.#emit();
   }
 
   stop(): void {
@@ -246,7 +246,7 @@ export class AppLog {
     if (held.length > 0) this.#releaseSoon();
     if (ready.length === 0) return;
     this.#ring.push(ready);
-    this.#tell();
+    this.#emit();
   }
 
   #onState(): void {
@@ -258,7 +258,7 @@ export class AppLog {
       // The lines of a log follow its head.
       this.#options.clock.after(HOLD_MS, () => this.#open());
     }
-    this.#tell();
+    this.#emit();
   }
 
   #open(): void {
@@ -268,7 +268,7 @@ export class AppLog {
     this.#openedNow();
   }
 
-  #tell(): void {
+  #emit(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

@@ -87,7 +87,7 @@ export class AppLogs {
   }
 
   #start(key: string, ref: AppRef, previous: boolean): OpenLog {
-    if (this.#open.size >= MAX_OPEN) this.#makeRoom();
+    if (this.#open.size >= MAX_OPEN) this.#evictIdle();
     const log = new AppLog({
       ref,
       previous,
@@ -111,7 +111,7 @@ export class AppLogs {
     );
   }
 
-  #makeRoom(): void {
+  #evictIdle(): void {
     for (const [key, open] of this.#open) {
       if (open.readers.size === 0) {
         this.#close(key, open);

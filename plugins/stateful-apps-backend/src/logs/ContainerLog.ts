@@ -10,7 +10,7 @@ import { Clock } from '../clock';
 import { RetryPolicy } from '../watch/RetryPolicy';
 import { sleep } from '../watch/sleep';
 import { Random } from '../watch/types';
-import { whyLogUnreadable } from './whyLogUnreadable';
+import { logErrorMessage } from './whyLogUnreadable';
 
 /** fetch gives up an answer that says nothing for 300 s, and a quiet log says nothing. */
 const RENEW_MS = 240_000;
@@ -73,14 +73,14 @@ export class ContainerLog {
     const { clock } = this.#options;
     while (!signal.aborted) {
       const { isWhole, waitMs } = await this.#read(signal);
-      if (!this.#goesOn(isWhole)) break;
+      if (!this.#shouldContinue(isWhole)) break;
       await sleep(clock, waitMs, signal);
-      if (!this.#goesOn(isWhole)) break;
+      if (!this.#shouldContinue(isWhole)) break;
     }
     this.#setState('ended');
   }
 
-  #goesOn(isWhole: boolean): boolean {
+  #shouldContinue(isWhole: boolean): boolean {
     const now = this.#options.now();
     return now !== undefined && (now.isRunning || !isWhole);
   }
@@ -116,7 +116,7 @@ export class ContainerLog {
       const waitMs = isIdle ? this.#retry.failed({ reason: 'short' }) : 0;
       return { isWhole: true, waitMs: Math.max(waitMs, SETTLE_MS) };
     } catch (error) {
-      this.#setState('failed', whyLogUnreadable(error, ref));
+      this.#setState('failed', logErrorMessage(error, ref));
       const waitMs = this.#retry.failed(
         error instanceof GatewayError ? error : { reason: 'malformed' },
       );
@@ -130,7 +130,7 @@ export class ContainerLog {
     const { pod, container } = this.#options.source;
     const count = this.#last?.time === time ? this.#last.count + 1 : 1;
     this.#last = { time, count };
-    this.#retry.worked();
+    this.#retry.succeeded();
     this.#options.onLine({ time, pod, container, text });
   }
 

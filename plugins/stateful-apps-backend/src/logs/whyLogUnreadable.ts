@@ -4,7 +4,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { namesSetting } from '../config';
 
 /** What keeps a log from being read, and what to do where that is known. The same for every container, where it is the same cause. */
-export function whyLogUnreadable(
+export function logErrorMessage(
   error: unknown,
   { cluster, namespace }: AppRef,
 ): string {

@@ -4,7 +4,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { appColumns } from '../database';
-import { NoticeStore, NoticeSubject, OpenNotice, Told } from './NoticeStore';
+import {
+  NoticeStore,
+  NoticeSubject,
+  OpenNotice,
+  SentNotice,
+} from './NoticeStore';
 
 interface NoticeRow extends AppRef {
   uid: string;
@@ -34,14 +39,14 @@ export class DatabaseNoticeStore implements NoticeStore {
     );
   }
 
-  async find(app: NoticeSubject): Promise<Told> {
+  async find(app: NoticeSubject): Promise<SentNotice> {
     const row = await this.#of(app).first();
     return row?.told;
   }
 
   async change(
     app: NoticeSubject,
-    { from, to, at }: { from: Told; to: Told; at: string },
+    { from, to, at }: { from: SentNotice; to: SentNotice; at: string },
   ): Promise<boolean> {
     if (from === undefined) {
       if (to === undefined) return true;

@@ -6,7 +6,7 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { openDatabase } from '../database';
 import { AppStore } from '../state';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';
-import { NoticeKeeper } from './NoticeKeeper';
+import { OwnerNotifier } from './NoticeKeeper';
 import { NoticeRetention } from './NoticeRetention';
 import { NoticeStore } from './NoticeStore';
 import { Notification } from './NotificationService';
@@ -15,19 +15,19 @@ const MINUTE = 60_000;
 
 jest.setTimeout(60_000);
 
-describe('NoticeKeeper', () => {
+describe('OwnerNotifier', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
   const logger = mockServices.logger.mock();
   let clock: ManualClock;
   let store: NoticeStore;
   let sent: Notification[];
   let send: () => Promise<void>;
-  let replicas: Array<{ apps: AppStore; keeper: NoticeKeeper }>;
+  let replicas: Array<{ apps: AppStore; keeper: OwnerNotifier }>;
 
   /** Another replica of the backend, or the same after a restart. */
   async function start() {
     const apps = new AppStore(clock);
-    const keeper = new NoticeKeeper({
+    const keeper = new OwnerNotifier({
       apps,
       store,
       notifications: {

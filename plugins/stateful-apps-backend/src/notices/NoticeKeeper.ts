@@ -9,7 +9,7 @@ import {
 import { Clock, isoTime } from '../clock';
 import { AppRecord, AppStore } from '../state';
 import { notifyOwners, Recipients } from './toNotification';
-import { NoticeStore, OpenNotice, Told } from './NoticeStore';
+import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
 import { NotificationService } from './NotificationService';
 
 /** What could not be told is tried again after this time. */
@@ -22,14 +22,14 @@ interface WatchedApp {
   since: string;
   reasonSince: string;
   wasKnown: boolean;
-  told: Told;
+  told: SentNotice;
   isBusy: boolean;
   /** Takes back the next look at it. */
   cancel: () => void;
 }
 
 /** Tells the owners of apps that these have become worse, once over all replicas. */
-export class NoticeKeeper {
+export class OwnerNotifier {
   readonly #apps: AppStore;
   readonly #store: NoticeStore;
   readonly #notifications: NotificationService;
@@ -94,7 +94,7 @@ export class NoticeKeeper {
         cancel: () => {},
       };
       this.#watched.set(key, app);
-      this.#look(app);
+      this.#check(app);
       return;
     }
     const { state, reason } = before.view.verdict;
@@ -102,7 +102,7 @@ export class NoticeKeeper {
     if (reason !== view.verdict.reason) before.reasonSince = now;
     if (state !== 'unknown') before.wasKnown = true;
     before.view = view;
-    this.#look(before);
+    this.#check(before);
   }
 
   #forget(ref: AppRef): void {
@@ -117,7 +117,7 @@ export class NoticeKeeper {
     else this.#told.set(key, { uid, told });
   }
 
-  #look(app: WatchedApp): void {
+  #check(app: WatchedApp): void {
     app.cancel();
     // It may have gone while its owners were told.
     if (this.#watched.get(stringifyAppRef(app.view.ref)) !== app) return;
@@ -127,15 +127,15 @@ export class NoticeKeeper {
       now: isoTime(this.#clock),
       delayMs: this.#delayMs,
     });
-    if (notice) void this.#tell(app, notice);
-    if (againMs !== undefined) this.#lookAfter(app, againMs);
+    if (notice) void this.#notify(app, notice);
+    if (againMs !== undefined) this.#scheduleCheck(app, againMs);
   }
 
-  #lookAfter(app: WatchedApp, delayMs: number): void {
-    app.cancel = this.#clock.after(delayMs, () => this.#look(app));
+  #scheduleCheck(app: WatchedApp, delayMs: number): void {
+    app.cancel = this.#clock.after(delayMs, () => this.#check(app));
   }
 
-  async #tell(app: WatchedApp, notice: Notice): Promise<void> {
+  async #notify(app: WatchedApp, notice: Notice): Promise<void> {
     const { uid, view, told: from } = app;
     const subject = { ref: view.ref, uid };
     const at = isoTime(this.#clock);
@@ -150,11 +150,11 @@ export class NoticeKeeper {
       app.told = isFirst ? notice.told : await this.#store.find(subject);
       this.#isFailing = false;
       app.isBusy = false;
-      this.#look(app);
+      this.#check(app);
     } catch (error) {
       this.#warn(error as Error);
       app.isBusy = false;
-      this.#lookAfter(app, RETRY_MS);
+      this.#scheduleCheck(app, RETRY_MS);
     }
   }
 
@@ -162,7 +162,7 @@ export class NoticeKeeper {
   async #send(
     { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
     notice: Notice,
-    from: Told,
+    from: SentNotice,
     at: string,
   ): Promise<void> {
     try {

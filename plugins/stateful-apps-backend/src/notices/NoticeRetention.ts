@@ -1,6 +1,6 @@
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../clock';
-import { Memory } from '../history';
+import { Prunable } from '../history';
 import { AppStore } from '../state';
 import { NoticeStore } from './NoticeStore';
 
@@ -8,7 +8,7 @@ import { NoticeStore } from './NoticeStore';
  * Forgets what was told of apps that are gone. Of one that stands it is kept
  * until it is over, however long that takes: its owners wait to hear so.
  */
-export class NoticeRetention implements Memory {
+export class NoticeRetention implements Prunable {
   readonly #apps: AppStore;
   readonly #store: NoticeStore;
   readonly #clock: Clock;

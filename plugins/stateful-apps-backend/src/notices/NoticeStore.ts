@@ -1,7 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 
 /** What an owner was told; `undefined` where nothing is open. */
-export type Told = string | undefined;
+export type SentNotice = string | undefined;
 
 /** An app for as long as its StatefulSet lives: one made again under its name is another. */
 export interface NoticeSubject {
@@ -21,7 +21,7 @@ export interface NoticeStore {
   /** By the id of the app. */
   load(): Promise<Map<string, OpenNotice>>;
 
-  find(app: NoticeSubject): Promise<Told>;
+  find(app: NoticeSubject): Promise<SentNotice>;
 
   /**
    * Notes that something else is told now.
@@ -31,7 +31,7 @@ export interface NoticeStore {
    */
   change(
     app: NoticeSubject,
-    change: { from: Told; to: Told; at: string },
+    change: { from: SentNotice; to: SentNotice; at: string },
   ): Promise<boolean>;
 
   /** Notes that an app was still there at an instant. */

@@ -6,7 +6,7 @@ import { readDurationFromConfig } from '@backstage/config';
 import { durationToMilliseconds } from '@backstage/types';
 import { Clock } from '../clock';
 import { AppStore } from '../state';
-import { NoticeKeeper } from './NoticeKeeper';
+import { OwnerNotifier } from './NoticeKeeper';
 import { NoticeStore } from './NoticeStore';
 import { NotificationService } from './NotificationService';
 import { Recipients } from './toNotification';
@@ -27,7 +27,7 @@ export function readNotificationDelay(
 }
 
 /** Tells owners what the configuration says, and nothing where it says so; the answer ends it. */
-export async function tellOwners(options: {
+export async function startOwnerNotifications(options: {
   config: RootConfigService;
   apps: AppStore;
   store: NoticeStore;
@@ -38,7 +38,7 @@ export async function tellOwners(options: {
 }): Promise<() => void> {
   const delayMs = readNotificationDelay(options.config);
   if (delayMs === undefined) return () => {};
-  const keeper = new NoticeKeeper({ ...options, delayMs });
+  const keeper = new OwnerNotifier({ ...options, delayMs });
   await keeper.start();
   return () => keeper.stop();
 }

@@ -8,7 +8,7 @@ import { Clock } from '../clock';
 const LINGER_MS = 30_000;
 
 /** Which apps somebody is looking at. However many look, it is one interest. */
-export class Interest {
+export class ViewerTracker {
   readonly #clock: Clock;
   readonly #open = new Map<string, number>();
   readonly #until = new Map<string, number>();
@@ -26,7 +26,7 @@ export class Interest {
       if (until <= now) this.#until.delete(key);
     }
     this.#until.set(stringifyAppRef(ref), now + LINGER_MS);
-    if (fresh) this.#tell(ref);
+    if (fresh) this.#emit(ref);
   }
 
   /** Somebody follows the app until the answer is called. */
@@ -58,7 +58,7 @@ export class Interest {
     return () => this.#listeners.delete(listener);
   }
 
-  #tell(ref: AppRef): void {
+  #emit(ref: AppRef): void {
     for (const listener of [...this.#listeners]) listener(ref);
   }
 }

@@ -4,7 +4,7 @@ import {
   ProbeErrorKind,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { Interest } from './Interest';
+import { ViewerTracker } from './Interest';
 import { MemberProber } from './MemberProber';
 import { ProbeTarget } from './ProbeTarget';
 
@@ -29,7 +29,7 @@ function answer({ podUid }: ProbeTarget, error?: ProbeErrorKind): MemberProbe {
 
 describe('MemberProber', () => {
   let clock: ManualClock;
-  let interest: Interest;
+  let viewers: ViewerTracker;
   let asked: string[];
   let probed: AppRef[];
   let ask: (target: ProbeTarget) => Promise<MemberProbe>;
@@ -46,13 +46,13 @@ describe('MemberProber', () => {
 
   beforeEach(() => {
     clock = new ManualClock();
-    interest = new Interest(clock);
+    viewers = new ViewerTracker(clock);
     asked = [];
     probed = [];
     ask = async it => answer(it);
     prober = new MemberProber({
       clock,
-      interest,
+      viewers,
       ask: it => {
         asked.push(it.pod);
         return ask(it);
@@ -83,10 +83,10 @@ describe('MemberProber', () => {
 
   it('asks as often for fifty viewers as for one', async () => {
     prober.setHealthy(REF, true);
-    const first = interest.open(REF);
+    const first = viewers.open(REF);
     await clock.advance(0);
     expect(await count(60_000)).toEqual({ 'consul-0': 6, 'consul-1': 6 });
-    const others = Array.from({ length: 49 }, () => interest.open(REF));
+    const others = Array.from({ length: 49 }, () => viewers.open(REF));
     expect(await count(60_000)).toEqual({ 'consul-0': 6, 'consul-1': 6 });
     for (const close of [first, ...others]) close();
     await clock.advance(60_000);
@@ -97,7 +97,7 @@ describe('MemberProber', () => {
     prober.setHealthy(REF, true);
     await clock.advance(20_000);
     asked = [];
-    interest.touch(REF);
+    viewers.touch(REF);
     await clock.advance(0);
     expect(asked).toEqual(['consul-0', 'consul-1']);
   });
@@ -106,7 +106,7 @@ describe('MemberProber', () => {
     prober.setHealthy(REF, true);
     await clock.advance(20_000);
     asked = [];
-    prober.hurry(REF);
+    prober.speedUp(REF);
     await clock.advance(0);
     expect(asked).toEqual(['consul-0', 'consul-1']);
     expect(await count(20_000)).toEqual({ 'consul-0': 20, 'consul-1': 20 });
@@ -116,7 +116,7 @@ describe('MemberProber', () => {
   it('does not wait for a clock that is set back', async () => {
     await clock.advance(0);
     clock.setBack(3_600_000);
-    prober.hurry(REF);
+    prober.speedUp(REF);
     expect(await count(10_000)).toEqual({ 'consul-0': 10, 'consul-1': 10 });
   });
 
@@ -130,7 +130,7 @@ describe('MemberProber', () => {
     await clock.advance(60_000);
     const gaps = times.slice(1).map((time, at) => time - times[at]);
     expect(Math.max(...gaps)).toBeLessThan(3_400);
-    prober.hurry(REF);
+    prober.speedUp(REF);
     await clock.advance(30_000);
     times.length = 0;
     expect(await count(30_000)).toEqual({

@@ -6,15 +6,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../clock';
-import { Interest } from './Interest';
-import { nextTurn } from './nextTurn';
+import { ViewerTracker } from './Interest';
+import { nextProbeTime } from './nextTurn';
 import { ProbeTarget } from './ProbeTarget';
 import { ServerProber } from './ServerProber';
 
-const WATCHED_MS = 10_000;
-const QUIET_MS = 60_000;
+const ACTIVE_PROBE_INTERVAL_MS = 10_000;
+const IDLE_PROBE_INTERVAL_MS = 60_000;
 /** After a pod or a node of the app changed, its servers are asked each second for a while: Consul needs up to 20 s to settle. */
-const HURRY_MS = 1_000;
+const FAST_PROBE_INTERVAL_MS = 1_000;
 const HURRY_FOR_MS = 20_000;
 
 interface ProbedApp {
@@ -36,7 +36,7 @@ interface ProbedApp {
  */
 export class MemberProber {
   readonly #clock: Clock;
-  readonly #interest: Interest;
+  readonly #viewers: ViewerTracker;
   readonly #ask: (
     target: ProbeTarget,
     signal: AbortSignal,
@@ -48,18 +48,18 @@ export class MemberProber {
 
   constructor(options: {
     clock: Clock;
-    interest: Interest;
+    viewers: ViewerTracker;
     ask: (target: ProbeTarget, signal: AbortSignal) => Promise<MemberProbe>;
     /** A new answer of a server of this app is there. */
     onProbe: (ref: AppRef) => void;
     onError: (error: Error) => void;
   }) {
     this.#clock = options.clock;
-    this.#interest = options.interest;
+    this.#viewers = options.viewers;
     this.#ask = options.ask;
     this.#onProbe = options.onProbe;
     this.#onError = options.onError;
-    this.#unsubscribe = options.interest.subscribe(ref => {
+    this.#unsubscribe = options.viewers.subscribe(ref => {
       const app = this.#apps.get(stringifyAppRef(ref));
       if (app) planAll(app);
     });
@@ -139,7 +139,7 @@ export class MemberProber {
   }
 
   /** A pod or a node of the app changed. */
-  hurry(ref: AppRef): void {
+  speedUp(ref: AppRef): void {
     const app = this.#apps.get(stringifyAppRef(ref));
     if (!app) return;
     app.hurryUntil = this.#clock.elapsed() + HURRY_FOR_MS;
@@ -163,19 +163,19 @@ export class MemberProber {
       dueAfter: last => this.#dueAfter(app, target, last),
       onProbe: probe => {
         app.probes.set(target.podUid, probe);
-        app.off = whyNoneCanBeAsked(app.probes.values());
+        app.off = probingDisabledReason(app.probes.values());
         this.#onProbe(app.ref);
       },
-      onSilence: () => this.#askNext(app, target),
+      onSilence: () => this.#probeNext(app, target),
       onError: this.#onError,
     });
   }
 
   /** What a silent server does not tell, as that the leader hangs, the next one does. */
-  #askNext(app: ProbedApp, { podUid }: ProbeTarget): void {
+  #probeNext(app: ProbedApp, { podUid }: ProbeTarget): void {
     const turns = [...app.targets.keys()];
     const next = turns[(turns.indexOf(podUid) + 1) % turns.length];
-    app.servers.get(next)?.askEarly();
+    app.servers.get(next)?.probeEarly();
   }
 
   /**
@@ -184,16 +184,19 @@ export class MemberProber {
    */
   #dueAfter(app: ProbedApp, { podUid }: ProbeTarget, last: number): number {
     const interval = this.#intervalMs(app);
-    const soonest = last + HURRY_MS;
-    if (interval <= HURRY_MS || last === -Infinity) return soonest;
+    const soonest = last + FAST_PROBE_INTERVAL_MS;
+    if (interval <= FAST_PROBE_INTERVAL_MS || last === -Infinity)
+      return soonest;
     const turn = [...app.targets.keys()].indexOf(podUid) / app.targets.size;
-    return nextTurn(app.since + turn * interval, interval, soonest);
+    return nextProbeTime(app.since + turn * interval, interval, soonest);
   }
 
   #intervalMs(app: ProbedApp): number {
-    if (app.off) return QUIET_MS;
-    if (app.hurryUntil > this.#clock.elapsed()) return HURRY_MS;
-    return this.#interest.has(app.ref) || !app.healthy ? WATCHED_MS : QUIET_MS;
+    if (app.off) return IDLE_PROBE_INTERVAL_MS;
+    if (app.hurryUntil > this.#clock.elapsed()) return FAST_PROBE_INTERVAL_MS;
+    return this.#viewers.has(app.ref) || !app.healthy
+      ? ACTIVE_PROBE_INTERVAL_MS
+      : IDLE_PROBE_INTERVAL_MS;
   }
 }
 
@@ -202,7 +205,9 @@ function planAll(app: ProbedApp): void {
 }
 
 /** A right that is missing is missing for every server, and so is a credential: the first such error tells it. */
-function whyNoneCanBeAsked(probes: Iterable<MemberProbe>): string | undefined {
+function probingDisabledReason(
+  probes: Iterable<MemberProbe>,
+): string | undefined {
   let why: string | undefined;
   for (const { errors } of probes) {
     const refused = errors.find(

@@ -47,7 +47,7 @@ export class ServerProber {
   }
 
   /** Has its next turn now, and none when that was due; unless the last one is nearer. */
-  askEarly(): void {
+  probeEarly(): void {
     if (this.#running || this.#ending.signal.aborted) return;
     const now = this.#clock.elapsed();
     const due = this.#due();

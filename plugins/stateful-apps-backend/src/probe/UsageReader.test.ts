@@ -2,7 +2,7 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { Interest } from './Interest';
+import { ViewerTracker } from './Interest';
 import { UsageReader } from './UsageReader';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
@@ -19,7 +19,7 @@ const VOLUME = {
 describe('UsageReader', () => {
   let clock: ManualClock;
   let gateway: FakeGateway;
-  let interest: Interest;
+  let viewers: ViewerTracker;
   let asked: string[];
   let told: AppRef[];
   let reader: UsageReader;
@@ -29,7 +29,7 @@ describe('UsageReader', () => {
       gateway,
       cluster: { ...cluster('one'), nodeStats },
       clock,
-      interest,
+      viewers,
       onUsage: ref => told.push(ref),
     });
     reader.setNodes(REF, ['node-1', 'node-2']);
@@ -38,7 +38,7 @@ describe('UsageReader', () => {
   beforeEach(() => {
     clock = new ManualClock();
     gateway = new FakeGateway();
-    interest = new Interest(clock);
+    viewers = new ViewerTracker(clock);
     asked = [];
     told = [];
     gateway.stats = async node => {
@@ -59,8 +59,8 @@ describe('UsageReader', () => {
     expect(reader.unknown(REF)).toMatch(/while somebody looks/);
     await clock.advance(300_000);
     expect(asked).toEqual([]);
-    const close = interest.open(REF);
-    interest.open(REF);
+    const close = viewers.open(REF);
+    viewers.open(REF);
     await clock.advance(0);
     expect(asked).toEqual(['node-1', 'node-2']);
     expect(told).toEqual([REF, REF]);
@@ -76,7 +76,7 @@ describe('UsageReader', () => {
 
   it('asks no kubelet where that is not switched on, and says how to', async () => {
     create(false);
-    interest.open(REF);
+    viewers.open(REF);
     await clock.advance(120_000);
     expect(asked).toEqual([]);
     expect(reader.unknown(REF)).toMatch(/usage\.kubeletStats/);
@@ -88,7 +88,7 @@ describe('UsageReader', () => {
       asked.push(node);
       throw new GatewayError('forbidden', 'no');
     };
-    interest.open(REF);
+    viewers.open(REF);
     await clock.advance(540_000);
     expect(asked).toHaveLength(2);
     expect(reader.unknown(REF)).toMatch(/may not get nodes\/proxy/);
@@ -102,7 +102,7 @@ describe('UsageReader', () => {
       if (node === 'node-2') throw new GatewayError('timeout', 'Took 30 s.');
       return { pods: 'nonsense' };
     };
-    interest.open(REF);
+    viewers.open(REF);
     await clock.advance(0);
     expect(reader.unknown(REF)).toBe(
       'Disk use of node node-2 cannot be read: Took 30 s.',

@@ -9,7 +9,7 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
-import { Interest } from './Interest';
+import { ViewerTracker } from './Interest';
 import { parseNodeStats } from './parseNodeStats';
 
 const INTERVAL_MS = 60_000;
@@ -36,7 +36,7 @@ export class UsageReader {
   readonly #gateway: Gateway;
   readonly #cluster: GatewayCluster;
   readonly #clock: Clock;
-  readonly #interest: Interest;
+  readonly #viewers: ViewerTracker;
   readonly #onUsage: (ref: AppRef) => void;
   readonly #nodes = new Map<string, NodeUsage>();
   readonly #apps = new Map<string, { ref: AppRef; nodes: Set<string> }>();
@@ -48,16 +48,16 @@ export class UsageReader {
     gateway: Gateway;
     cluster: GatewayCluster;
     clock: Clock;
-    interest: Interest;
+    viewers: ViewerTracker;
     /** New numbers of the volumes of this app are there. */
     onUsage: (ref: AppRef) => void;
   }) {
     this.#gateway = options.gateway;
     this.#cluster = options.cluster;
     this.#clock = options.clock;
-    this.#interest = options.interest;
+    this.#viewers = options.viewers;
     this.#onUsage = options.onUsage;
-    this.#unsubscribe = options.interest.subscribe(ref => {
+    this.#unsubscribe = options.viewers.subscribe(ref => {
       if (this.#apps.has(stringifyAppRef(ref))) this.#turn();
     });
     this.#plan();
@@ -115,7 +115,7 @@ export class UsageReader {
     const used = new Set<string>();
     const wanted = new Set<string>();
     for (const { ref, nodes } of this.#apps.values()) {
-      const watched = this.#interest.has(ref);
+      const watched = this.#viewers.has(ref);
       for (const node of nodes) {
         used.add(node);
         if (watched) wanted.add(node);

@@ -7,8 +7,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../clock';
-import { askOperations } from './askOperations';
-import { probeErrorOf } from './probeErrorOf';
+import { requestOperations } from './askOperations';
+import { toProbeError } from './probeErrorOf';
 import { ProbeTarget } from './ProbeTarget';
 
 /** Answered by every server from its own knowledge, with or without a leader. */
@@ -29,7 +29,7 @@ const LARGE_LIST_BYTES = 8 * 1024 * 1024;
 const SETTLING_MS = 60_000;
 
 /** Asks one Consul server for its own view: everything by one request, and the leader for autopilot's besides. */
-export async function askConsul(
+export async function probeConsul(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
@@ -45,7 +45,7 @@ export async function askConsul(
     operations: ConsulOperation[],
     maxBytes?: number,
   ): Promise<void> => {
-    const answers = await askOperations(
+    const answers = await requestOperations(
       gateway,
       target,
       operations,
@@ -55,7 +55,7 @@ export async function askConsul(
     for (const { operation, outcome } of answers) {
       if (outcome instanceof Error) {
         const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
-        probe.errors.push(probeErrorOf(outcome, target, endpoint));
+        probe.errors.push(toProbeError(outcome, target, endpoint));
         continue;
       }
       const { status, body } = outcome;

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { askMember } from './askMember';
+import { probeMember } from './askMember';
 import { ProbeTarget } from './ProbeTarget';
 
 const SERVER: ProbeTarget = {
@@ -31,13 +31,13 @@ function self(state: string): MemberResponse {
   });
 }
 
-describe('askMember', () => {
+describe('probeMember', () => {
   const clock = new ManualClock();
   let gateway: FakeGateway;
   let answers: Partial<Record<MemberOperation, MemberResponse | Error>>;
 
   const ask = <T>(target: ProbeTarget) =>
-    askMember(
+    probeMember(
       gateway,
       clock,
       target,

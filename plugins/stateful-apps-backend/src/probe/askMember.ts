@@ -1,12 +1,12 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
-import { askConsul } from './askConsul';
-import { askWeb } from './askWeb';
+import { probeConsul } from './askConsul';
+import { probeWeb } from './askWeb';
 import { ProbeTarget } from './ProbeTarget';
 
 /** One probe round of one server. Never rejects: what fails is in the probe. */
-export function askMember(
+export function probeMember(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
@@ -14,9 +14,9 @@ export function askMember(
 ): Promise<MemberProbe> {
   switch (target.kind) {
     case 'consul':
-      return askConsul(gateway, clock, target, signal);
+      return probeConsul(gateway, clock, target, signal);
     case 'web':
-      return askWeb(gateway, clock, target, signal);
+      return probeWeb(gateway, clock, target, signal);
     default:
       throw new Error(`No probe for apps of kind ${target.kind}`);
   }

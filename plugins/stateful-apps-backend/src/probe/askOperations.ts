@@ -9,7 +9,7 @@ const TIMEOUT_MS = 3_000;
 const MAX_BYTES = 1024 * 1024;
 
 /** Asks one server several things by one request, and tells what became of each. Never rejects. */
-export async function askOperations<T extends MemberOperation>(
+export async function requestOperations<T extends MemberOperation>(
   gateway: Gateway,
   { ref, pod, podUid, endpoint }: ProbeTarget,
   operations: readonly T[],

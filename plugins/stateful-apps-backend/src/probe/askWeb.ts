@@ -2,12 +2,12 @@ import { createHash } from 'crypto';
 import { parseWebPage, WebProbe } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../clock';
-import { askOperations } from './askOperations';
-import { probeErrorOf } from './probeErrorOf';
+import { requestOperations } from './askOperations';
+import { toProbeError } from './probeErrorOf';
 import { ProbeTarget } from './ProbeTarget';
 
 /** Asks one web server for its page. */
-export async function askWeb(
+export async function probeWeb(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
@@ -16,14 +16,14 @@ export async function askWeb(
   const about = { kind: 'web' as const, podUid: target.podUid };
   const { path = '/' } = target.endpoint;
   const operations = ['web-page'] as const;
-  const [{ outcome }] = await askOperations(
+  const [{ outcome }] = await requestOperations(
     gateway,
     target,
     operations,
     signal,
   );
   if (outcome instanceof Error) {
-    const errors = [probeErrorOf(outcome, target, `GET ${path}`)];
+    const errors = [toProbeError(outcome, target, `GET ${path}`)];
     return { ...about, at: isoTime(clock), errors };
   }
   const sha256 = createHash('sha256').update(outcome.body).digest('hex');

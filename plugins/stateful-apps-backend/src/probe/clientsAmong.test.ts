@@ -3,7 +3,7 @@ import {
   PodFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { Interest } from './Interest';
+import { ViewerTracker } from './Interest';
 import { MemberProber } from './MemberProber';
 
 describe('MemberProber.clientsAmong', () => {
@@ -25,7 +25,7 @@ describe('MemberProber.clientsAmong', () => {
     };
     const prober = new MemberProber({
       clock,
-      interest: new Interest(clock),
+      viewers: new ViewerTracker(clock),
       ask: async ({ podUid }) => ({
         kind: 'consul',
         podUid,

@@ -6,7 +6,7 @@ import {
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
-import { askMember } from './askMember';
+import { probeMember } from './askMember';
 
 const ESCAPE = String.fromCharCode(27);
 const ODD = 2;
@@ -85,7 +85,7 @@ describe('one server of three answers with', () => {
       if (given instanceof Error) throw given;
       return given;
     };
-    const probe = await askMember(
+    const probe = await probeMember(
       gateway,
       { now: () => Date.parse(inputs.now) },
       {

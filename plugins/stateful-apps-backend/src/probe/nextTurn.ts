@@ -1,5 +1,5 @@
 /** The first turn that is no sooner than `soonest`, of those that come each `interval` from `first` on. */
-export function nextTurn(
+export function nextProbeTime(
   first: number,
   interval: number,
   soonest: number,

@@ -24,11 +24,11 @@ const KINDS: Partial<Record<GatewayErrorReason, ProbeErrorKind>> = {
 const OTHER_RIGHT = /cannot (\w+) resource "(pods(?:\/portforward)?)"/;
 
 /** Go's words for a port that nothing listens on, and for the wrong scheme. */
-const REFUSED_WORDS = /connection refused/i;
-const TLS_WORDS = /\btls: |x509: |HTTP response to HTTPS client/;
+const REFUSED_PATTERN = /connection refused/i;
+const TLS_PATTERN = /\btls: |x509: |HTTP response to HTTPS client/;
 
 /** What kept a member from answering, as data. */
-export function probeErrorOf(
+export function toProbeError(
   error: unknown,
   { ref, pod }: ProbeTarget,
   endpoint: string,
@@ -59,8 +59,8 @@ export function probeErrorOf(
 }
 
 function kindOf(error: unknown, said: string): ProbeErrorKind {
-  if (TLS_WORDS.test(said)) return 'tls';
-  if (REFUSED_WORDS.test(said)) return 'refused';
+  if (TLS_PATTERN.test(said)) return 'tls';
+  if (REFUSED_PATTERN.test(said)) return 'refused';
   if (!(error instanceof GatewayError)) return 'failed';
   return KINDS[error.reason] ?? 'failed';
 }

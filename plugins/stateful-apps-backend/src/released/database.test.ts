@@ -4,7 +4,7 @@ import { openDatabase } from '../database';
 import { BackupCipher } from '../repair/backup/BackupCipher';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';
-import { ReleasedStage } from './__testUtils__/ReleasedStage';
+import { ReleasedDriver } from './__testUtils__/ReleasedStage';
 
 const databases = emptyDatabases();
 
@@ -52,7 +52,7 @@ describe.each(databases.eachSupportedId())('a released database in %p', id => {
     'answers the history, the timeline, a finished %s and its files as before',
     async strategy => {
       const knex = await databases.init(id);
-      const stage = await ReleasedStage.start(strategy);
+      const stage = await ReleasedDriver.start(strategy);
       try {
         const recording = new Recording(strategy);
         const set = stage.world.store.get('statefulsets', 'course', 'consul');

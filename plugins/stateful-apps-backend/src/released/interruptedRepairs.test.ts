@@ -1,7 +1,7 @@
 /* eslint jest/expect-expect: ["warn", { "assertFunctionNames": ["expect*"] }] */
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';
-import { CANARY, ReleasedStage } from './__testUtils__/ReleasedStage';
+import { CANARY, ReleasedDriver } from './__testUtils__/ReleasedStage';
 
 const databases = emptyDatabases();
 
@@ -34,7 +34,7 @@ describe.each(databases.eachSupportedId())(
     async function upgradeAt(strategy, checkpoint, meanwhile = async () => {}) {
       const knex = await databases.init(id);
       const recording = new Recording(strategy);
-      stage = await ReleasedStage.start(strategy);
+      stage = await ReleasedDriver.start(strategy);
       recording.adopt(await stage.loseQuorum());
       untouched = await clusterState();
       expect(untouched.raftFiles).toEqual(['peers.info']);

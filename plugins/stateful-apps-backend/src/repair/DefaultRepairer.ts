@@ -24,19 +24,19 @@ import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { RestoreSource } from '../backups/types';
 import { Clock, isoTime } from '../clock';
-import { Interest } from '../probe';
+import { ViewerTracker } from '../probe';
 import { AppLookup, ClusterDirectory } from '../state';
-import { TimelineKeeper } from '../timeline';
+import { TimelineRecorder } from '../timeline';
 import { RepairBackups } from './backup';
 import { BeingRepairedError } from './BeingRepairedError';
 import { RepairExecutor } from './execute';
 import { RepairJournal } from './journal';
 import { NodeLeases } from './NodeLeases';
 import { planIdOf } from './planIdOf';
-import { RepairCall, Repairer } from './Repairer';
+import { RepairCall, RepairService } from './Repairer';
 import { requireConsent } from './requireConsent';
 import { requireFresh } from './requireFresh';
-import { requireRights } from './requireRights';
+import { assertClusterAccess } from './requireRights';
 import { requireSameApproval } from './requireSameApproval';
 
 /** What keeps a plan back, in the words of the guard. */
@@ -46,17 +46,17 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
 }
 
 /** Plans from what is known at this moment, and writes into the journal what was approved; who may is decided around it. */
-export class DefaultRepairer implements Repairer {
+export class DefaultRepairService implements RepairService {
   readonly #apps: AppLookup;
   readonly #clusters: ClusterDirectory;
   readonly #leases: Pick<NodeLeases, 'addTo'>;
-  readonly #interest: Interest;
+  readonly #viewers: ViewerTracker;
   readonly #journal: RepairJournal;
   readonly #backups: RepairBackups;
   readonly #restoreSource?: RestoreSource;
   readonly #gateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
   readonly #executor: Pick<RepairExecutor, 'wake'>;
-  readonly #timeline: Pick<TimelineKeeper, 'record'>;
+  readonly #timeline: Pick<TimelineRecorder, 'record'>;
   readonly #auth: AuthService;
   readonly #clock: Clock;
 
@@ -64,20 +64,20 @@ export class DefaultRepairer implements Repairer {
     apps: AppLookup;
     clusters: ClusterDirectory;
     leases: Pick<NodeLeases, 'addTo'>;
-    interest: Interest;
+    viewers: ViewerTracker;
     journal: RepairJournal;
     backups: RepairBackups;
     restoreSource?: RestoreSource;
     repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
     executor: Pick<RepairExecutor, 'wake'>;
-    timeline: Pick<TimelineKeeper, 'record'>;
+    timeline: Pick<TimelineRecorder, 'record'>;
     auth: AuthService;
     clock: Clock;
   }) {
     this.#apps = options.apps;
     this.#clusters = options.clusters;
     this.#leases = options.leases;
-    this.#interest = options.interest;
+    this.#viewers = options.viewers;
     this.#journal = options.journal;
     this.#backups = options.backups;
     this.#restoreSource = options.restoreSource;
@@ -198,7 +198,12 @@ export class DefaultRepairer implements Repairer {
         `The plan for ${name} has no steps.${refusal} Nothing was changed.`,
       );
     }
-    await requireRights(this.#gateway, ref, this.#apps.inputsOf(ref), plan);
+    await assertClusterAccess(
+      this.#gateway,
+      ref,
+      this.#apps.inputsOf(ref),
+      plan,
+    );
     return plan;
   }
 
@@ -209,7 +214,7 @@ export class DefaultRepairer implements Repairer {
   ): Promise<RepairPlan> {
     const inputs = this.#apps.inputsOf(ref);
     // Servers that somebody looks at are asked more often.
-    this.#interest.touch(ref);
+    this.#viewers.touch(ref);
     const plan =
       request.repair === 'restore'
         ? planRestore(inputs, request, await this.#backupOf(ref, request, call))

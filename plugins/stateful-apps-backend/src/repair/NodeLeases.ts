@@ -9,7 +9,7 @@ import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
 import { parseRenewal, Renewal } from './parseRenewal';
 
-const MAX_TOLD = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
 interface Seen {
   renewedAt: string;
@@ -90,6 +90,6 @@ function whyUnread(node: string, error: unknown): string {
     return `the Lease of ${node} may not be read (missing verb get on leases in namespace kube-node-lease: apply docs/rbac/read.yaml)`;
   }
   const why = error instanceof Error ? error.message : String(error);
-  const told = cleanText(why, MAX_TOLD).replace(/\.$/, '');
+  const told = cleanText(why, MAX_MESSAGE_LENGTH).replace(/\.$/, '');
   return `the Lease of ${node} cannot be read: ${told}`;
 }

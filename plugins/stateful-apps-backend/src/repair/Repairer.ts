@@ -21,7 +21,7 @@ export interface RepairCall {
  * Plans repairs, and has them carried out. Failures are errors of
  * `@backstage/errors`, whose messages name the object and the next step.
  */
-export interface Repairer {
+export interface RepairService {
   /** How it would be done. Changes nothing. */
   plan(
     ref: AppRef,

@@ -1,5 +1,5 @@
 import { rulesOf } from '../clusters/__testUtils__/rulesOf';
-import { clusterRightsOf } from './clusterRightsOf';
+import { requiredClusterAccess } from './clusterRightsOf';
 
 const TYPES = [
   'save-data',
@@ -29,10 +29,10 @@ it('takes all that the role for repairs gives, and no more', async () => {
     ),
   );
   const steps = TYPES.map(type => ({ action: { type } }));
-  expect(clusterRightsOf({ steps }).sort()).toEqual(given.sort());
+  expect(requiredClusterAccess({ steps }).sort()).toEqual(given.sort());
 });
 
 it('is what a plan needs, and no more', () => {
   const steps = [{ action: { type: 'change-set' } as const }, {}];
-  expect(clusterRightsOf({ steps })).not.toContain('delete pods');
+  expect(requiredClusterAccess({ steps })).not.toContain('delete pods');
 });

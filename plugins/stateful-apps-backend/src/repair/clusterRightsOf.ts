@@ -38,7 +38,7 @@ const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
 };
 
 /** What the steps of a plan take of the API server, each as a verb and a resource; `docs/rbac/repair.yaml` gives all of it. */
-export function clusterRightsOf({
+export function requiredClusterAccess({
   steps,
 }: {
   steps: ReadonlyArray<{ action?: Pick<RepairAction, 'type'> }>;

@@ -1,15 +1,15 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Memory } from '../history';
+import { Prunable } from '../history';
 import { DatabaseRepairBackups } from './backup';
-import { RepairExecutor, RepairTools } from './execute';
+import { RepairExecutor, RepairDependencies } from './execute';
 import { DatabaseRepairJournal } from './journal';
 import { RepairSettings } from './settings';
 
-type Given = Omit<RepairTools, 'journal' | 'backups' | 'decide'> & {
+type Given = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
   knex: Knex;
   settings: RepairSettings;
-  decide?: RepairTools['decide'];
+  decide?: RepairDependencies['decide'];
 };
 
 /** What keeps repairs, and what carries them out. */
@@ -27,7 +27,7 @@ export function createRepairs(options: Given) {
   });
   const tools = { ...options, journal, backups, decide };
   const executor = new RepairExecutor(tools);
-  const memories: Memory[] = [journal, { prune: () => backups.prune() }];
+  const memories: Prunable[] = [journal, { prune: () => backups.prune() }];
   const { restoreSource } = options;
   return { journal, backups, restoreSource, executor, leases, memories };
 }

@@ -16,12 +16,12 @@ import {
   RepairGateway,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { checkRebuildPath, serversNow } from './actions';
-import { clusterRightsOf } from './clusterRightsOf';
+import { checkRebuildPath, currentServers } from './actions';
+import { requiredClusterAccess } from './clusterRightsOf';
 
-const MAX_TOLD = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
-type RightsGateway = Pick<RepairGateway, 'run' | 'reviewAccess'>;
+type AccessReviewGateway = Pick<RepairGateway, 'run' | 'reviewAccess'>;
 
 /**
  * Sees, before anything of a plan is done, that the repairing account may do all
@@ -30,8 +30,8 @@ type RightsGateway = Pick<RepairGateway, 'run' | 'reviewAccess'>;
  *
  * @throws ConflictError that names the right which is missing.
  */
-export async function requireRights(
-  gateway: RightsGateway,
+export async function assertClusterAccess(
+  gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,
   plan: RepairPlan,
@@ -52,13 +52,13 @@ export async function requireRights(
 }
 
 async function findForbidden(
-  gateway: RightsGateway,
+  gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,
   plan: RepairPlan,
 ): Promise<string | undefined> {
   const answers = await Promise.all(
-    clusterRightsOf(plan).map(async right => {
+    requiredClusterAccess(plan).map(async right => {
       const [verb, path] = right.split(' ');
       const [resource, subresource] = path.split('/');
       const { group } = REPAIR_RESOURCES[resource as RepairResource];
@@ -80,7 +80,7 @@ async function findForbidden(
   return `The account that repairs apps may not ${rights} in namespace ${
     ref.namespace
   }${
-    reason ? ` (${cleanText(reason, MAX_TOLD)})` : ''
+    reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : ''
   }: bind the role of docs/rbac/repair.yaml to it there`;
 }
 
@@ -91,7 +91,7 @@ function namesOf(
   inputs: AppInputs,
   { steps }: RepairPlan,
 ): string[] {
-  const servers = serversNow({ run: { ref }, inputs: () => inputs });
+  const servers = currentServers({ run: { ref }, inputs: () => inputs });
   if (subresource === 'proxy') {
     return servers.map(
       ({ scheme = 'http', pod, port = 8500 }) => `${scheme}:${pod}:${port}`,
@@ -104,7 +104,7 @@ function namesOf(
 }
 
 async function findMissing(
-  gateway: RightsGateway,
+  gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,
   plan: RepairPlan,
@@ -119,7 +119,7 @@ async function findMissing(
       (error: Error) => error.message.replace(/[.]$/, ''),
     );
   }
-  const servers = serversNow(context);
+  const servers = currentServers(context);
   // One without data knows no token.
   const best = plan.survivors[0]?.name;
   const server = servers.find(({ pod }) => pod === best) ?? servers[0];
@@ -130,7 +130,7 @@ async function findMissing(
   if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
   // What Consul says itself of one that it does not know.
   const isOurs = /^(lacks|is missing)/.test(stderr);
-  const told = cleanText(stderr, MAX_TOLD);
+  const told = cleanText(stderr, MAX_MESSAGE_LENGTH);
   return `The token by which Consul of ${stringifyAppRef(ref)} is repaired ${
     isOurs ? told : `is refused: ${told}`
   }`;

@@ -5,12 +5,16 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
-import { AppCreator, AskedApp, CreatorCall } from '../create';
+import {
+  AppCreationService,
+  UnparsedAppRequest,
+  CreationCall,
+} from '../create';
 import { readQuery } from './readQuery';
-import { refOf } from './refOf';
+import { appRefFromPath } from './refOf';
 import { deletionSchema, writeQuerySchema } from './schemas';
 import { untilClosed } from './sendEventStream';
-import { sendFresh } from './sendFresh';
+import { sendUncached } from './sendFresh';
 
 /** Pages of HTML are part of a request; a ConfigMap takes no more of them. */
 const MAX_BODY = '1mb';
@@ -18,7 +22,7 @@ const MAX_BODY = '1mb';
 /** The part of the API that creates and deletes apps, for users only. */
 export function createCreationRouter(options: {
   httpAuth: HttpAuthService;
-  creator: AppCreator;
+  creator: AppCreationService;
 }): express.Router {
   const { httpAuth, creator } = options;
   const router = Router();
@@ -27,7 +31,7 @@ export function createCreationRouter(options: {
   async function callOf(
     request: Request,
     response: Response,
-  ): Promise<CreatorCall> {
+  ): Promise<CreationCall> {
     const credentials = await httpAuth.credentials(request, {
       allow: ['user'],
     });
@@ -36,19 +40,22 @@ export function createCreationRouter(options: {
 
   router.get('/create/options', async (request, response) => {
     const call = await callOf(request, response);
-    sendFresh(response, await creator.createOptions({}, call));
+    sendUncached(response, await creator.createOptions({}, call));
   });
 
   router.post('/create/preflight', json, async (request, response) => {
     const call = await callOf(request, response);
-    sendFresh(response, await creator.preflight(askedApp(request.body), call));
+    sendUncached(
+      response,
+      await creator.preflight(askedApp(request.body), call),
+    );
   });
 
   router.post('/create', json, async (request, response) => {
     const call = await callOf(request, response);
     const { dryRun } = readQuery(writeQuerySchema, request.query);
     const asked = askedApp(request.body);
-    sendFresh(response, await creator.create({ ...asked, dryRun }, call));
+    sendUncached(response, await creator.create({ ...asked, dryRun }, call));
   });
 
   router.post(
@@ -56,10 +63,10 @@ export function createCreationRouter(options: {
     json,
     async (request, response) => {
       const call = await callOf(request, response);
-      const ref = refOf(request);
+      const ref = appRefFromPath(request);
       const { dryRun } = readQuery(writeQuerySchema, request.query);
       const choices = readQuery(deletionSchema, request.body);
-      sendFresh(
+      sendUncached(
         response,
         await creator.delete({ ref, ...choices, dryRun }, call),
       );
@@ -70,8 +77,8 @@ export function createCreationRouter(options: {
     '/apps/:cluster/:namespace/:name/consul-members',
     async (request, response) => {
       const call = await callOf(request, response);
-      const ref = refOf(request);
-      sendFresh(response, await creator.consulMembers(ref, call));
+      const ref = appRefFromPath(request);
+      sendUncached(response, await creator.consulMembers(ref, call));
     },
   );
 
@@ -79,14 +86,14 @@ export function createCreationRouter(options: {
     '/apps/:cluster/:namespace/:name/consul-voters',
     async (request, response) => {
       const call = await callOf(request, response);
-      const ref = refOf(request);
-      sendFresh(response, await creator.consulVoters(ref, call));
+      const ref = appRefFromPath(request);
+      sendUncached(response, await creator.consulVoters(ref, call));
     },
   );
 
   return router;
 }
 
-function askedApp(body: unknown): AskedApp {
+function askedApp(body: unknown): UnparsedAppRequest {
   return { ...readAppSubject(body), read: () => parseCreateAppRequest(body) };
 }

@@ -3,13 +3,13 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import express, { Request } from 'express';
 import Router from 'express-promise-router';
-import { RepairCall, Repairer } from '../repair';
+import { RepairCall, RepairService } from '../repair';
 import { z } from 'zod';
 import { approvalSchema } from './approvalSchema';
 import { readQuery } from './readQuery';
-import { refOf } from './refOf';
+import { appRefFromPath } from './refOf';
 import { repairQuerySchema } from './repairSchemas';
-import { sendFresh } from './sendFresh';
+import { sendUncached } from './sendFresh';
 
 const MAX_BODY = '16kb';
 
@@ -29,7 +29,7 @@ const APP = '/apps/:cluster/:namespace/:name';
 /** The part of the API that plans repairs and carries them out, for users only. */
 export function createRepairRouter(options: {
   httpAuth: HttpAuthService;
-  repairer: Repairer;
+  repairer: RepairService;
 }): express.Router {
   const { httpAuth, repairer } = options;
   const router = Router();
@@ -44,12 +44,15 @@ export function createRepairRouter(options: {
   router.get(`${APP}/repair-plan`, async (request, response) => {
     const call = await callOf(request);
     const asked = readQuery(repairQuerySchema, planQueryOf(request));
-    sendFresh(response, await repairer.plan(refOf(request), asked, call));
+    sendUncached(
+      response,
+      await repairer.plan(appRefFromPath(request), asked, call),
+    );
   });
 
   router.get(`${APP}/repairs`, async (request, response) => {
     const call = await callOf(request);
-    sendFresh(response, await repairer.list(refOf(request), call));
+    sendUncached(response, await repairer.list(appRefFromPath(request), call));
   });
 
   router.post(
@@ -58,30 +61,34 @@ export function createRepairRouter(options: {
     async (request, response) => {
       const call = await callOf(request);
       const approval = readQuery(approvalSchema, request.body);
-      const run = await repairer.start(refOf(request), approval, call);
-      sendFresh(response.status(202), run);
+      const run = await repairer.start(appRefFromPath(request), approval, call);
+      sendUncached(response.status(202), run);
     },
   );
 
   router.get(`${APP}/repairs/:id`, async (request, response) => {
     const call = await callOf(request);
-    sendFresh(
+    sendUncached(
       response,
-      await repairer.get(refOf(request), idOf(request), call),
+      await repairer.get(appRefFromPath(request), idOf(request), call),
     );
   });
 
   router.post(`${APP}/repairs/:id/cancel`, async (request, response) => {
     const call = await callOf(request);
-    const run = await repairer.cancel(refOf(request), idOf(request), call);
-    sendFresh(response.status(202), run);
+    const run = await repairer.cancel(
+      appRefFromPath(request),
+      idOf(request),
+      call,
+    );
+    sendUncached(response.status(202), run);
   });
 
   router.get(`${APP}/repairs/:id/backups`, async (request, response) => {
     const call = await callOf(request);
-    sendFresh(
+    sendUncached(
       response,
-      await repairer.listBackups(refOf(request), idOf(request), call),
+      await repairer.listBackups(appRefFromPath(request), idOf(request), call),
     );
   });
 
@@ -89,7 +96,7 @@ export function createRepairRouter(options: {
     const call = await callOf(request);
     const { id, file } = readQuery(backupSchema, request.params);
     const bytes = await begun(
-      await repairer.readBackup(refOf(request), id, file, call),
+      await repairer.readBackup(appRefFromPath(request), id, file, call),
     );
     response.type('application/octet-stream').set({
       'Cache-Control': 'no-store',

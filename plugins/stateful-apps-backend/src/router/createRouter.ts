@@ -8,7 +8,7 @@ import Router from 'express-promise-router';
 import { z } from 'zod';
 import { CallOptions, StatefulAppsService } from '../service';
 import { readQuery } from './readQuery';
-import { refOf } from './refOf';
+import { appRefFromPath } from './refOf';
 import {
   forecastQuestionSchema,
   listQuerySchema,
@@ -103,7 +103,7 @@ export function createRouter(options: {
 
   router.get('/apps/:cluster/:namespace/:name', async (request, response) => {
     const caller = await callOptions(request);
-    const view = await service.getApp(refOf(request), caller);
+    const view = await service.getApp(appRefFromPath(request), caller);
     // The catalog, too, has a say in which entities an app has.
     const parts = [view.revision, ...view.entityRefs].map(encodeURIComponent);
     const etag = `W/"${parts.join('+')}"`;
@@ -128,7 +128,10 @@ export function createRouter(options: {
         streamQuerySchema,
         async (query, caller) =>
           sentMessages(
-            await service.watchApp({ ref: refOf(request), ...query }, caller),
+            await service.watchApp(
+              { ref: appRefFromPath(request), ...query },
+              caller,
+            ),
           ),
       );
     },
@@ -138,7 +141,7 @@ export function createRouter(options: {
     '/apps/:cluster/:namespace/:name/history',
     async (request, response) => {
       const caller = await callOptions(request);
-      const history = await service.getHistory(refOf(request), caller);
+      const history = await service.getHistory(appRefFromPath(request), caller);
       sendJson(response.set('Cache-Control', 'no-store'), history);
     },
   );
@@ -149,7 +152,7 @@ export function createRouter(options: {
       const caller = await callOptions(request);
       const page = readQuery(timelineQuerySchema, request.query);
       const timeline = await service.getTimeline(
-        { ref: refOf(request), ...page },
+        { ref: appRefFromPath(request), ...page },
         caller,
       );
       sendJson(response.set('Cache-Control', 'no-store'), timeline);
@@ -160,7 +163,7 @@ export function createRouter(options: {
     '/apps/:cluster/:namespace/:name/advice',
     async (request, response) => {
       const caller = await callOptions(request);
-      const advice = await service.getAdvice(refOf(request), caller);
+      const advice = await service.getAdvice(appRefFromPath(request), caller);
       sendJson(response.set('Cache-Control', 'no-store'), advice);
     },
   );
@@ -169,7 +172,10 @@ export function createRouter(options: {
     '/apps/:cluster/:namespace/:name/server-views',
     async (request, response) => {
       const caller = await callOptions(request);
-      const views = await service.getServerViews(refOf(request), caller);
+      const views = await service.getServerViews(
+        appRefFromPath(request),
+        caller,
+      );
       sendJson(response.set('Cache-Control', 'no-store'), views);
     },
   );
@@ -179,7 +185,7 @@ export function createRouter(options: {
     express.json({ limit: MAX_QUESTION }),
     async (request, response) => {
       const caller = await callOptions(request);
-      const ref = refOf(request);
+      const ref = appRefFromPath(request);
       const question = readQuery(forecastQuestionSchema, request.body);
       const forecast = await service.getForecast({ ref, question }, caller);
       sendJson(response.set('Cache-Control', 'no-store'), forecast);
@@ -190,7 +196,10 @@ export function createRouter(options: {
     '/apps/:cluster/:namespace/:name/drain-order',
     async (request, response) => {
       const caller = await callOptions(request);
-      const order = await service.getDrainOrder(refOf(request), caller);
+      const order = await service.getDrainOrder(
+        appRefFromPath(request),
+        caller,
+      );
       sendJson(response.set('Cache-Control', 'no-store'), order);
     },
   );
@@ -204,7 +213,7 @@ export function createRouter(options: {
       const giveBack = slots.take(caller.credentials);
       try {
         const logs = await service.getLogs(
-          { ref: refOf(request), ...query },
+          { ref: appRefFromPath(request), ...query },
           caller,
         );
         sendJson(response.set('Cache-Control', 'no-store'), logs);
@@ -218,7 +227,7 @@ export function createRouter(options: {
     '/apps/:cluster/:namespace/:name/logs/events',
     async (request, response) => {
       await stream(request, response, logStreamQuerySchema, (query, caller) =>
-        service.watchLogs({ ref: refOf(request), ...query }, caller),
+        service.watchLogs({ ref: appRefFromPath(request), ...query }, caller),
       );
     },
   );

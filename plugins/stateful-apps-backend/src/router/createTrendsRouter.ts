@@ -4,7 +4,7 @@ import Router from 'express-promise-router';
 import { z } from 'zod';
 import { TrendsService } from '../trends';
 import { readQuery } from './readQuery';
-import { refOf } from './refOf';
+import { appRefFromPath } from './refOf';
 
 const querySchema = z
   .object({
@@ -32,7 +32,7 @@ export function createTrendsRouter(options: {
       });
       const { range } = readQuery(querySchema, request.query);
       const caller = { credentials, request };
-      const view = await trends.get(refOf(request), range, caller);
+      const view = await trends.get(appRefFromPath(request), range, caller);
       // `response.json` indents in development, with one line for each sample.
       response
         .set('Cache-Control', 'no-store')

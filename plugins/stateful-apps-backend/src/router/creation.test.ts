@@ -2,7 +2,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import request from 'supertest';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 const MEMBERS = '/apps/{cluster}/{namespace}/{name}/consul-members';
 const VOTERS = '/apps/{cluster}/{namespace}/{name}/consul-voters';
@@ -15,10 +15,10 @@ const OURS = {
 jest.setTimeout(60_000);
 
 describe('the API that creates', () => {
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeAll(async () => {
-    creator = await startCreator();
+    creator = await startCreationService();
     const { gateway } = creator;
     const image = 'hashicorp/consul:1.22';
     for (const [name, labels] of [

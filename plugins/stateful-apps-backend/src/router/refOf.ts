@@ -4,6 +4,6 @@ import { readQuery } from './readQuery';
 import { appRefSchema } from './schemas';
 
 /** The app that a path names. */
-export function refOf(request: Request): AppRef {
+export function appRefFromPath(request: Request): AppRef {
   return readQuery(appRefSchema, request.params);
 }

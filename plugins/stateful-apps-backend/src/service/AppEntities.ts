@@ -8,9 +8,9 @@ import { Clock } from '../clock';
 import { CreateSettings } from '../create';
 import { AppRecord } from '../state';
 import { describedComponent } from './describedComponent';
-import { EntityClaims } from './EntityClaims';
+import { AnnotatedEntities } from './EntityClaims';
 import { principalKey } from './principalKey';
-import { withinLimit } from './withinLimit';
+import { withDeadline } from './withinLimit';
 
 /** What a reader sees of the catalog is asked for anew after so long. */
 const MAX_AGE_MS = 30_000;
@@ -29,11 +29,11 @@ type Sight = Map<string, Promise<boolean>>;
 export class AppEntities {
   readonly #catalog: CatalogService;
   readonly #auth: AuthService;
-  readonly #claims: EntityClaims;
+  readonly #claims: AnnotatedEntities;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #settings: CreateSettings;
-  readonly #isPolicyAsked: boolean;
+  readonly #usesPolicy: boolean;
   readonly #readers = new Map<string, { since: number; sight: Sight }>();
 
   constructor(options: {
@@ -47,11 +47,11 @@ export class AppEntities {
   }) {
     this.#catalog = options.catalog;
     this.#auth = options.auth;
-    this.#claims = new EntityClaims(options);
+    this.#claims = new AnnotatedEntities(options);
     this.#clock = options.clock;
     this.#logger = options.logger;
     this.#settings = options.settings;
-    this.#isPolicyAsked = options.isPolicyAsked;
+    this.#usesPolicy = options.isPolicyAsked;
   }
 
   /** References for each of the apps, those that claim it first: they have its board. */
@@ -60,7 +60,7 @@ export class AppEntities {
     credentials: BackstageCredentials,
   ): Promise<string[][]> {
     try {
-      return await withinLimit(
+      return await withDeadline(
         this.#clock,
         LIMIT_MS,
         this.#known(records, credentials),
@@ -82,7 +82,7 @@ export class AppEntities {
     entityRefs: readonly string[],
     credentials: BackstageCredentials,
   ): Promise<Set<string>> {
-    if (!this.#isPolicyAsked || entityRefs.length === 0) return new Set();
+    if (!this.#usesPolicy || entityRefs.length === 0) return new Set();
     const find = async () => {
       const seen = await this.#seen(new Set(entityRefs), credentials);
       const unseen = new Set(entityRefs.filter(ref => !seen.has(ref)));
@@ -90,7 +90,7 @@ export class AppEntities {
       return this.#seen(unseen, await this.#auth.getOwnServiceCredentials());
     };
     try {
-      return await withinLimit(this.#clock, LIMIT_MS, find());
+      return await withDeadline(this.#clock, LIMIT_MS, find());
     } catch (error) {
       this.#logger.debug('Cannot check which entities a reader may see.', {
         error: String(error),
@@ -125,7 +125,7 @@ export class AppEntities {
     refs: ReadonlySet<string>,
     credentials: BackstageCredentials,
   ): Promise<Set<string>> {
-    const sight = this.#sightOf(credentials);
+    const sight = this.#visibilityOf(credentials);
     const unknown = [...refs].filter(ref => !sight.has(ref));
     if (unknown.length > 0) {
       const answer = this.#catalog.getEntitiesByRefs(
@@ -144,12 +144,12 @@ export class AppEntities {
     return new Set([...refs].filter((_, index) => seen[index]));
   }
 
-  #sightOf(credentials: BackstageCredentials): Sight {
+  #visibilityOf(credentials: BackstageCredentials): Sight {
     const now = this.#clock.elapsed();
     for (const [key, { since }] of this.#readers) {
       if (since + MAX_AGE_MS <= now) this.#readers.delete(key);
     }
-    const key = this.#isPolicyAsked ? principalKey(credentials) : '';
+    const key = this.#usesPolicy ? principalKey(credentials) : '';
     let reader = this.#readers.get(key);
     if (!reader) {
       reader = { since: now, sight: new Map() };

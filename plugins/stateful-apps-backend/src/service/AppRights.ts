@@ -32,7 +32,7 @@ const VERBS: Readonly<Record<string, string>> = {
 };
 
 /** What callers may do with the apps that are watched. */
-export class AppRights {
+export class AppAuthorizer {
   readonly #permissions: PermissionsService;
   readonly #matches: AppMatcher;
   readonly #owners: AppOwners;

@@ -1,6 +1,6 @@
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { nginxRequest } from '../__testUtils__/createRequests';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 const app = { cluster: 'one', namespace: 'course', name: 'web' };
 const by = { initiator: 'user:default/mock' };
@@ -10,11 +10,11 @@ jest.setTimeout(60_000);
 
 describe('the audit log', () => {
   let denied = false;
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeEach(async () => {
     denied = false;
-    creator = await startCreator({
+    creator = await startCreationService({
       decide: () => ({
         result: denied ? AuthorizeResult.DENY : AuthorizeResult.ALLOW,
       }),

@@ -13,19 +13,23 @@ import {
   ObjectChange,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppCreator, AskedApp, CreatorCall } from '../create';
+import {
+  AppCreationService,
+  UnparsedAppRequest,
+  CreationCall,
+} from '../create';
 import { CallAuditor, Outcome } from './CallAuditor';
 
 /**
  * Records who creates and deletes what, and who was refused. Objects are
  * recorded by name and namespace; nothing of what stands in them is.
  */
-export class AuditedAppCreator implements AppCreator {
-  readonly #inner: AppCreator;
+export class AuditedAppCreationService implements AppCreationService {
+  readonly #inner: AppCreationService;
   readonly #calls: CallAuditor;
 
   constructor(options: {
-    inner: AppCreator;
+    inner: AppCreationService;
     auditor: AuditorService;
     auth: AuthService;
   }) {
@@ -35,7 +39,7 @@ export class AuditedAppCreator implements AppCreator {
 
   createOptions(
     request: object,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<CreateOptionsView> {
     return this.#calls.audit(
       { eventId: 'app-create', severityLevel: 'low' },
@@ -46,7 +50,10 @@ export class AuditedAppCreator implements AppCreator {
     );
   }
 
-  preflight(asked: AskedApp, call: CreatorCall): Promise<PreflightReport> {
+  preflight(
+    asked: UnparsedAppRequest,
+    call: CreationCall,
+  ): Promise<PreflightReport> {
     return this.#calls.audit(
       { eventId: 'app-create', severityLevel: 'medium' },
       { actionType: 'preflight', ...aboutCreation(asked) },
@@ -57,8 +64,8 @@ export class AuditedAppCreator implements AppCreator {
   }
 
   create(
-    asked: AskedApp & { dryRun: boolean },
-    call: CreatorCall,
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
   ): Promise<CreateAppResult> {
     return this.#calls.audit(
       { eventId: 'app-create', severityLevel: 'medium' },
@@ -71,7 +78,7 @@ export class AuditedAppCreator implements AppCreator {
 
   delete(
     request: DeleteAppRequest & { dryRun: boolean },
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<DeleteAppResult> {
     const { ref, deleteClaims, deleteSecrets, dryRun } = request;
     return this.#calls.audit(
@@ -88,22 +95,22 @@ export class AuditedAppCreator implements AppCreator {
     );
   }
 
-  consulMembers(ref: AppRef, call: CreatorCall): Promise<ConsulMembersView> {
-    return this.#askedInPod('consul-members', ref, call, () =>
+  consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView> {
+    return this.#auditPodCommand('consul-members', ref, call, () =>
       this.#inner.consulMembers(ref, call),
     );
   }
 
-  consulVoters(ref: AppRef, call: CreatorCall): Promise<ConsulVotersView> {
-    return this.#askedInPod('consul-voters', ref, call, () =>
+  consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView> {
+    return this.#auditPodCommand('consul-voters', ref, call, () =>
       this.#inner.consulVoters(ref, call),
     );
   }
 
-  #askedInPod<T extends { pod: string }>(
+  #auditPodCommand<T extends { pod: string }>(
     queryType: string,
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
     ask: () => Promise<T>,
   ): Promise<T> {
     return this.#calls.audit(

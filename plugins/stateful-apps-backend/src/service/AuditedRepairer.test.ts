@@ -1,7 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { Repairer } from '../repair';
-import { AuditedRepairer } from './AuditedRepairer';
+import { RepairService } from '../repair';
+import { AuditedRepairService } from './AuditedRepairer';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
 const quorum = { repair: 'quorum' } as const;
@@ -9,15 +9,15 @@ const quorum = { repair: 'quorum' } as const;
 type Told = Pick<RepairPlanView, 'id' | 'refusedBy'>;
 
 describe('the audit log of plans', () => {
-  let plan: Repairer['plan'];
+  let plan: RepairService['plan'];
   let audited: Array<Record<string, unknown>>;
-  let repairer: AuditedRepairer;
+  let repairer: AuditedRepairService;
 
   beforeEach(() => {
     audited = [];
-    const inner: Partial<Repairer> = { plan: (...call) => plan(...call) };
-    repairer = new AuditedRepairer({
-      inner: inner as Repairer,
+    const inner: Partial<RepairService> = { plan: (...call) => plan(...call) };
+    repairer = new AuditedRepairService({
+      inner: inner as RepairService,
       auth: mockServices.auth(),
       auditor: mockServices.auditor.mock({
         createEvent: async ({ severityLevel }) => ({

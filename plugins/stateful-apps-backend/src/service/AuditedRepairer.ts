@@ -8,19 +8,19 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { RepairCall, Repairer } from '../repair';
+import { RepairCall, RepairService } from '../repair';
 import { CallAuditor } from './CallAuditor';
-import { PlansTold } from './PlansTold';
+import { PlanAuditCache } from './PlansTold';
 import { principalKey } from './principalKey';
 
 /** Records who reads, approves and cancels repairs, and who was refused. What a repair then does is recorded step by step. */
-export class AuditedRepairer implements Repairer {
-  readonly #inner: Repairer;
+export class AuditedRepairService implements RepairService {
+  readonly #inner: RepairService;
   readonly #calls: CallAuditor;
-  readonly #told = new PlansTold();
+  readonly #told = new PlanAuditCache();
 
   constructor(options: {
-    inner: Repairer;
+    inner: RepairService;
     auditor: AuditorService;
     auth: AuthService;
   }) {

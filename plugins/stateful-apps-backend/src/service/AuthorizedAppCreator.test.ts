@@ -13,7 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import request from 'supertest';
 import { nginxRequest } from '../__testUtils__/createRequests';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 const { inNamespace, inCluster, isEntityOwner } = statefulAppsConditions;
 const CREATE = {
@@ -40,11 +40,11 @@ jest.setTimeout(60_000);
 
 describe('who may create and delete apps', () => {
   let decisions: Record<string, PolicyDecision>;
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   async function start(config?: any) {
     decisions = {};
-    creator = await startCreator({
+    creator = await startCreationService({
       config,
       decide: permission =>
         decisions[permission] ?? { result: AuthorizeResult.ALLOW },

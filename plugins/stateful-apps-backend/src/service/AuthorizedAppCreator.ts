@@ -18,16 +18,16 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppCreator,
-  AskedApp,
+  AppCreationService,
+  UnparsedAppRequest,
   CreateSettings,
-  CreatorCall,
+  CreationCall,
   OwnerFilter,
 } from '../create';
 import { namespacesInDecision } from '../create/settings';
 import { AppStore } from '../state';
 import { AppOwners } from './AppOwners';
-import { AppPermission, AppRights } from './AppRights';
+import { AppPermission, AppAuthorizer } from './AppRights';
 import { CreateAdmission } from './CreateAdmission';
 import { AppMatcher } from './registerApps';
 
@@ -36,11 +36,11 @@ import { AppMatcher } from './registerApps';
  * creating is switched off, or the permission framework is, nobody may: that
  * framework would allow everything.
  */
-export class AuthorizedAppCreator implements AppCreator {
-  readonly #inner: AppCreator;
+export class AuthorizedAppCreationService implements AppCreationService {
+  readonly #inner: AppCreationService;
   readonly #settings: CreateSettings;
   readonly #auth: AuthService;
-  readonly #rights: AppRights;
+  readonly #authorizer: AppAuthorizer;
   readonly #matches: AppMatcher;
   readonly #owners: AppOwners;
   readonly #store: AppStore;
@@ -48,10 +48,10 @@ export class AuthorizedAppCreator implements AppCreator {
   readonly #ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
 
   constructor(options: {
-    inner: AppCreator;
+    inner: AppCreationService;
     settings: CreateSettings;
     auth: AuthService;
-    rights: AppRights;
+    authorizer: AppAuthorizer;
     matches: AppMatcher;
     owners: AppOwners;
     store: AppStore;
@@ -62,7 +62,7 @@ export class AuthorizedAppCreator implements AppCreator {
     this.#inner = options.inner;
     this.#settings = options.settings;
     this.#auth = options.auth;
-    this.#rights = options.rights;
+    this.#authorizer = options.authorizer;
     this.#matches = options.matches;
     this.#owners = options.owners;
     this.#store = options.store;
@@ -72,13 +72,16 @@ export class AuthorizedAppCreator implements AppCreator {
 
   async createOptions(
     request: object,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<CreateOptionsView> {
     const { off } = this.#settings;
     if (off) return { clusters: [], message: off };
     this.#requireUser(call);
     const permission = statefulAppsAppCreatePermission;
-    const decision = await this.#rights.decide(permission, call.credentials);
+    const decision = await this.#authorizer.decide(
+      permission,
+      call.credentials,
+    );
     const creatable = (cluster: string, namespace: string) =>
       this.#matches(decision, {
         ref: { cluster, namespace, name: '' },
@@ -94,8 +97,8 @@ export class AuthorizedAppCreator implements AppCreator {
   }
 
   async preflight(
-    asked: AskedApp,
-    call: CreatorCall,
+    asked: UnparsedAppRequest,
+    call: CreationCall,
   ): Promise<PreflightReport> {
     await this.#requireCreate(asked.ref, call);
     const readable = await this.#readable(asked.ref, call);
@@ -104,8 +107,8 @@ export class AuthorizedAppCreator implements AppCreator {
   }
 
   async create(
-    asked: AskedApp & { dryRun: boolean },
-    call: CreatorCall,
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
   ): Promise<CreateAppResult> {
     await this.#requireCreate(asked.ref, call);
     const readable = await this.#readable(asked.ref, call);
@@ -115,7 +118,7 @@ export class AuthorizedAppCreator implements AppCreator {
 
   async delete(
     request: DeleteAppRequest & { dryRun: boolean },
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<DeleteAppResult> {
     this.#requireOn(call);
     const { ref } = request;
@@ -127,35 +130,35 @@ export class AuthorizedAppCreator implements AppCreator {
 
   async consulMembers(
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<ConsulMembersView> {
-    await this.#requireAsk(ref, call);
+    await this.#requireQueryAccess(ref, call);
     return this.#inner.consulMembers(ref, call);
   }
 
   async consulVoters(
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<ConsulVotersView> {
-    await this.#requireAsk(ref, call);
+    await this.#requireQueryAccess(ref, call);
     return this.#inner.consulVoters(ref, call);
   }
 
   /** Pods are asked with the credential that creates, and answer what reading would. */
-  async #requireAsk(ref: AppRef, call: CreatorCall): Promise<void> {
+  async #requireQueryAccess(ref: AppRef, call: CreationCall): Promise<void> {
     await this.#requireCreate(ref, call);
     await this.#require(statefulAppsAppReadPermission, ref, call, () =>
       this.#ownersOf(ref),
     );
   }
 
-  async #requireCreate(ref: AppRef, call: CreatorCall): Promise<void> {
+  async #requireCreate(ref: AppRef, call: CreationCall): Promise<void> {
     this.#requireOn(call);
     // Decided by cluster and namespace. `CreateAdmission` protects apps that exist.
     await this.#require(statefulAppsAppCreatePermission, ref, call, () => []);
   }
 
-  #admit(call: CreatorCall): AskedApp['admit'] {
+  #admit(call: CreationCall): UnparsedAppRequest['admit'] {
     const user = this.#requireUser(call).toLowerCase();
     const { credentials } = call;
     return (facts, report) =>
@@ -164,21 +167,21 @@ export class AuthorizedAppCreator implements AppCreator {
 
   async #readable(
     ref: AppRef,
-    { credentials }: CreatorCall,
+    { credentials }: CreationCall,
   ): Promise<OwnerFilter> {
     const permission = statefulAppsAppReadPermission;
-    const decision = await this.#rights.decide(permission, credentials);
+    const decision = await this.#authorizer.decide(permission, credentials);
     return owner => this.#matches(decision, { ref, owners: [owner] });
   }
 
-  #requireOn(call: CreatorCall): void {
+  #requireOn(call: CreationCall): void {
     const { off } = this.#settings;
     if (off) throw new NotAllowedError(off);
     this.#requireUser(call);
   }
 
   /** Returns the user's entity reference. Policies are never asked about services, which may do everything. */
-  #requireUser({ credentials }: CreatorCall): string {
+  #requireUser({ credentials }: CreationCall): string {
     if (this.#auth.isPrincipal(credentials, 'user')) {
       return credentials.principal.userEntityRef;
     }
@@ -194,10 +197,13 @@ export class AuthorizedAppCreator implements AppCreator {
   async #require(
     permission: AppPermission,
     ref: AppRef,
-    call: CreatorCall,
+    call: CreationCall,
     owners: () => string[] | Promise<string[]>,
   ): Promise<void> {
-    const decision = await this.#rights.decide(permission, call.credentials);
+    const decision = await this.#authorizer.decide(
+      permission,
+      call.credentials,
+    );
     const conditional = decision.result === AuthorizeResult.CONDITIONAL;
     const resource = { ref, owners: conditional ? await owners() : [] };
     if (this.#matches(decision, resource)) return;

@@ -13,8 +13,13 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { RepairCall, Repairer, RepairSettings, whyOff } from '../repair';
-import { AppPermission, AppRights } from './AppRights';
+import {
+  RepairCall,
+  RepairService,
+  RepairSettings,
+  repairDisabledReason,
+} from '../repair';
+import { AppPermission, AppAuthorizer } from './AppRights';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
@@ -26,22 +31,22 @@ const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
  * right to that. Where repairs are switched off, or the permission framework is,
  * nobody may: that framework would allow everything.
  */
-export class AuthorizedRepairer implements Repairer {
-  readonly #inner: Repairer;
+export class AuthorizedRepairService implements RepairService {
+  readonly #inner: RepairService;
   readonly #settings: RepairSettings;
   readonly #auth: AuthService;
-  readonly #rights: AppRights;
+  readonly #authorizer: AppAuthorizer;
 
   constructor(options: {
-    inner: Repairer;
+    inner: RepairService;
     settings: RepairSettings;
     auth: AuthService;
-    rights: AppRights;
+    authorizer: AppAuthorizer;
   }) {
     this.#inner = options.inner;
     this.#settings = options.settings;
     this.#auth = options.auth;
-    this.#rights = options.rights;
+    this.#authorizer = options.authorizer;
   }
 
   async plan(
@@ -58,9 +63,13 @@ export class AuthorizedRepairer implements Repairer {
     approval: RepairApproval,
     call: RepairCall,
   ): Promise<RepairRun> {
-    await this.#requireMay(EXECUTE, ref, call);
+    await this.#requirePermission(EXECUTE, ref, call);
     if (approval.request.repair === 'restore') {
-      await this.#requireMay(statefulAppsBackupRestorePermission, ref, call);
+      await this.#requirePermission(
+        statefulAppsBackupRestorePermission,
+        ref,
+        call,
+      );
     }
     return this.#inner.start(ref, approval, call);
   }
@@ -68,7 +77,7 @@ export class AuthorizedRepairer implements Repairer {
   async list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
     await this.#requireRead(ref, call);
     const all = await this.#inner.list(ref, call);
-    const { readsEarlier, present } = await this.#rights.readableSets(
+    const { readsEarlier, present } = await this.#authorizer.readableSets(
       ref,
       call.credentials,
     );
@@ -76,9 +85,9 @@ export class AuthorizedRepairer implements Repairer {
       ({ setUid }) => readsEarlier || setUid === present?.uid,
     );
     const view = { ...all, repairs };
-    const off = await this.#whyNot(EXECUTE, ref, call);
+    const off = await this.#denialReason(EXECUTE, ref, call);
     if (off === undefined) return view;
-    const isOffForAll = whyOff(this.#settings, ref) !== undefined;
+    const isOffForAll = repairDisabledReason(this.#settings, ref) !== undefined;
     return { ...view, off, isOffForAll };
   }
 
@@ -90,9 +99,9 @@ export class AuthorizedRepairer implements Repairer {
   }
 
   async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
-    await this.#requireMay(EXECUTE, ref, call);
+    await this.#requirePermission(EXECUTE, ref, call);
     const { setUid } = await this.#inner.get(ref, id, call);
-    await this.#requireMay(EXECUTE, ref, call, setUid);
+    await this.#requirePermission(EXECUTE, ref, call, setUid);
     return this.#inner.cancel(ref, id, call);
   }
 
@@ -103,7 +112,7 @@ export class AuthorizedRepairer implements Repairer {
   ): Promise<RepairBackupsView> {
     const { setUid } = await this.get(ref, id, call);
     const view = await this.#inner.listBackups(ref, id, call);
-    const off = await this.#whyNot(DOWNLOAD, ref, call, setUid);
+    const off = await this.#denialReason(DOWNLOAD, ref, call, setUid);
     return { ...view, ...(off !== undefined && { off }) };
   }
 
@@ -114,9 +123,9 @@ export class AuthorizedRepairer implements Repairer {
     call: RepairCall,
   ): Promise<AsyncIterable<Uint8Array>> {
     // Who may download nothing is not told which repairs there are.
-    await this.#requireMay(DOWNLOAD, ref, call);
+    await this.#requirePermission(DOWNLOAD, ref, call);
     const { setUid } = await this.#inner.get(ref, id, call);
-    await this.#requireMay(DOWNLOAD, ref, call, setUid);
+    await this.#requirePermission(DOWNLOAD, ref, call, setUid);
     return this.#inner.readBackup(ref, id, name, call);
   }
 
@@ -126,7 +135,7 @@ export class AuthorizedRepairer implements Repairer {
     setUid?: string,
   ): Promise<void> {
     const permission = statefulAppsAppReadPermission;
-    const why = await this.#rights.refusalOf(
+    const why = await this.#authorizer.refusalOf(
       permission,
       ref,
       credentials,
@@ -136,28 +145,28 @@ export class AuthorizedRepairer implements Repairer {
   }
 
   /** @throws NotAllowedError */
-  async #requireMay(
+  async #requirePermission(
     permission: AppPermission,
     ref: AppRef,
     call: RepairCall,
     setUid?: string,
   ): Promise<void> {
-    const why = await this.#whyNot(permission, ref, call, setUid);
+    const why = await this.#denialReason(permission, ref, call, setUid);
     if (why !== undefined) throw new NotAllowedError(why);
   }
 
   /** Policies are never asked about services, which may do everything. */
-  async #whyNot(
+  async #denialReason(
     permission: AppPermission,
     ref: AppRef,
     { credentials }: RepairCall,
     setUid?: string,
   ): Promise<string | undefined> {
-    const off = whyOff(this.#settings, ref);
+    const off = repairDisabledReason(this.#settings, ref);
     if (off !== undefined) return off;
     if (!this.#auth.isPrincipal(credentials, 'user')) {
       return 'Apps are repaired in the name of a user; call with the credentials of the user who approves it.';
     }
-    return this.#rights.refusalOf(permission, ref, credentials, setUid);
+    return this.#authorizer.refusalOf(permission, ref, credentials, setUid);
   }
 }

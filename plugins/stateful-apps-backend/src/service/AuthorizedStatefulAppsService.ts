@@ -25,7 +25,7 @@ import {
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state';
 import { AppOwners } from './AppOwners';
-import { AppPermission, AppRights } from './AppRights';
+import { AppPermission, AppAuthorizer } from './AppRights';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
 import {
   AppFilter,
@@ -54,8 +54,8 @@ interface ReaderScope {
 /** Lets callers see the apps that they may read and their clusters, and no others. */
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #inner: StatefulAppsService;
-  readonly #rights: AppRights;
-  readonly #isPolicyAsked: boolean;
+  readonly #authorizer: AppAuthorizer;
+  readonly #usesPolicy: boolean;
   readonly #matches: (
     decision: PolicyDecision,
     resource: AppResource | undefined,
@@ -67,7 +67,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   constructor(options: {
     inner: StatefulAppsService;
-    rights: AppRights;
+    authorizer: AppAuthorizer;
     /** Whether a policy is asked at all: without one the framework allows everything. */
     isPolicyAsked: boolean;
     /** Applies a decision to one app, as `createConditionAuthorizer` makes it. */
@@ -81,8 +81,8 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     auth: AuthService;
   }) {
     this.#inner = options.inner;
-    this.#rights = options.rights;
-    this.#isPolicyAsked = options.isPolicyAsked;
+    this.#authorizer = options.authorizer;
+    this.#usesPolicy = options.isPolicyAsked;
     this.#matches = options.matches;
     this.#owners = options.owners;
     this.#store = options.store;
@@ -114,7 +114,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   ): Promise<TimelineView> {
     await this.#require(request.ref, options);
     const view = await this.#inner.getTimeline(request, options);
-    const { readsEarlier, present } = await this.#rights.readableSets(
+    const { readsEarlier, present } = await this.#authorizer.readableSets(
       request.ref,
       options.credentials,
     );
@@ -221,7 +221,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   async #requireLogs(ref: AppRef, options: CallOptions): Promise<void> {
     const permission = statefulAppsDiagnosticsReadPermission;
-    if (!this.#isPolicyAsked) {
+    if (!this.#usesPolicy) {
       throw new NotAllowedError(
         `Logs may hold secrets, and permission.enabled is not true: everybody who is signed in could read them. Switch the permission framework on, and grant ${permission.name}.`,
       );
@@ -246,12 +246,12 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     { credentials }: CallOptions,
     permission: AppPermission = statefulAppsAppReadPermission,
   ): Promise<void> {
-    return this.#rights.require(permission, ref, credentials);
+    return this.#authorizer.require(permission, ref, credentials);
   }
 
   /** @throws NotAllowedError where no app at all may be read. */
   async #scope(options: CallOptions): Promise<ReaderScope> {
-    const decision = await this.#rights.decide(
+    const decision = await this.#authorizer.decide(
       statefulAppsAppReadPermission,
       options.credentials,
     );

@@ -12,7 +12,7 @@ import {
 import request from 'supertest';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 const TEAM = 'group:default/team';
 const OTHERS = 'group:default/others';
@@ -34,12 +34,12 @@ const NAME_TAKEN = [
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);
 
-let creator: Awaited<ReturnType<typeof startCreator>>;
+let creator: Awaited<ReturnType<typeof startCreationService>>;
 let claims: string[];
 let readsAll: boolean;
 
 /** Everybody may create. Owners may read and delete. */
-async function start(options: Parameters<typeof startCreator>[0] = {}) {
+async function start(options: Parameters<typeof startCreationService>[0] = {}) {
   claims = [];
   readsAll = false;
   const decide = (permission: string): PolicyDecision =>
@@ -49,7 +49,7 @@ async function start(options: Parameters<typeof startCreator>[0] = {}) {
           statefulAppsAppReadPermission,
           statefulAppsConditions.isEntityOwner({ claims }),
         );
-  creator = await startCreator({ ...options, decide });
+  creator = await startCreationService({ ...options, decide });
 }
 
 async function createAs(user: string, group: string, app: object) {

@@ -24,7 +24,7 @@ import { entityRefsOf } from '../gather';
 import { TimelineStore } from '../timeline';
 import { disallowedImages } from './allowedImages';
 import { AppOwners } from './AppOwners';
-import { AppRights } from './AppRights';
+import { AppAuthorizer } from './AppRights';
 
 const DELETE = statefulAppsAppDeletePermission;
 const READ = statefulAppsAppReadPermission;
@@ -59,7 +59,7 @@ export class CreateAdmission {
   constructor(
     private readonly options: {
       createGateway: CreateGateway;
-      rights: AppRights;
+      authorizer: AppAuthorizer;
       owners: AppOwners;
       settings: CreateSettings;
       timelines: Pick<TimelineStore, 'list'>;
@@ -75,11 +75,14 @@ export class CreateAdmission {
     preflight: PreflightReport;
     mark: (manifests: AppManifests) => AppManifests;
   }> {
-    const { rights } = this.options;
+    const { authorizer } = this.options;
     const { ref } = facts.request;
     const [mayDelete, mayRead] = await Promise.all(
       [DELETE, READ].map(async permission => {
-        const matches = await rights.matcher(permission, caller.credentials);
+        const matches = await authorizer.matcher(
+          permission,
+          caller.credentials,
+        );
         return (owners: string[]) => matches({ ref, owners });
       }),
     );

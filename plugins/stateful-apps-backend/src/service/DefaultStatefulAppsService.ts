@@ -25,17 +25,17 @@ import { Clock, isoTime } from '../clock';
 import { CreateSettings } from '../create';
 import { HistoryStore } from '../history';
 import { AppLogs } from '../logs';
-import { Interest } from '../probe';
+import { ViewerTracker } from '../probe';
 import { AppLookup, AppStore, ClusterDirectory } from '../state';
 import { TimelineStore } from '../timeline';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
-import { barePods } from './barePods';
+import { unownedPods } from './barePods';
 import { countStates } from './countStates';
 import { decodeCursor } from './decodeCursor';
 import { encodeCursor } from './encodeCursor';
 import { describedComponent } from './describedComponent';
-import { isReadWhole } from './isReadWhole';
+import { isFleetComplete } from './isReadWhole';
 import { matchesQuery } from './matchesQuery';
 import { pageOfRows } from './pageOfRows';
 import { principalKey } from './principalKey';
@@ -70,7 +70,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   readonly #history: HistoryStore;
   readonly #timelines: TimelineStore;
   readonly #logs: AppLogs;
-  readonly #interest: Interest;
+  readonly #viewers: ViewerTracker;
   readonly #catalog: CatalogService;
   readonly #clock: Clock;
   readonly #settings: CreateSettings;
@@ -84,7 +84,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     history: HistoryStore;
     timelines: TimelineStore;
     logs: AppLogs;
-    interest: Interest;
+    viewers: ViewerTracker;
     catalog: CatalogService;
     clock: Clock;
     settings: CreateSettings;
@@ -97,7 +97,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     this.#history = options.history;
     this.#timelines = options.timelines;
     this.#logs = options.logs;
-    this.#interest = options.interest;
+    this.#viewers = options.viewers;
     this.#catalog = options.catalog;
     this.#clock = options.clock;
     this.#settings = options.settings;
@@ -117,7 +117,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     };
     const clusters = visibleClusters(this.#clusters, mayKnow);
     // Pods are no apps; who may see only some apps is not told of them.
-    const pods = mayKnow?.() ?? true ? barePods(this.#fleet) : [];
+    const pods = mayKnow?.() ?? true ? unownedPods(this.#fleet) : [];
     const isWhole = !moment.loading && clusters.problems.length === 0;
     const among = {
       all,
@@ -152,7 +152,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
 
   async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {
     const record = this.#apps.record(ref);
-    this.#interest.touch(ref);
+    this.#viewers.touch(ref);
     const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     const [[entityRefs], hidden] = await Promise.all([
       this.#entities.of([record], credentials),
@@ -207,7 +207,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   async getServerViews(ref: AppRef): Promise<ServerViewsView> {
     const inputs = this.#apps.inputsOf(ref);
     // Servers that somebody looks at are asked more often.
-    this.#interest.touch(ref);
+    this.#viewers.touch(ref);
     const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     return { ...compareServerViews(inputs), asOf };
   }
@@ -238,7 +238,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       return [{ ref, ...described, ...(createdAt && { createdAt }) }];
     });
     const { statuses } = visibleClusters(this.#clusters, mayKnow);
-    const complete = isReadWhole(this.#clusters, this.#settings);
+    const complete = isFleetComplete(this.#clusters, this.#settings);
     return { items, complete, clusters: statuses };
   }
 
@@ -247,7 +247,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<AppStreamMessage>> {
     this.#apps.record(ref);
-    const close = this.#interest.open(ref);
+    const close = this.#viewers.open(ref);
     if (signal.aborted) close();
     signal.addEventListener('abort', close, { once: true });
     return streamApp({

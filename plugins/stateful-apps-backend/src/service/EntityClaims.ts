@@ -29,7 +29,7 @@ interface Reading {
  * The entities whose annotations name an app. The catalog is read once for all
  * who ask, and what it said is kept for a moment. A claim gives nobody a right.
  */
-export class EntityClaims {
+export class AnnotatedEntities {
   readonly #catalog: CatalogService;
   readonly #auth: AuthService;
   readonly #clock: Clock;

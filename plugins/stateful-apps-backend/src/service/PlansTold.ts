@@ -4,7 +4,7 @@ import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 const MAX_KEPT = 1_000;
 
 /** Knows what each reader was told last: a dialog reads its plan again every ten seconds. */
-export class PlansTold {
+export class PlanAuditCache {
   readonly #last = new Map<string, string>();
 
   /**

@@ -1,13 +1,13 @@
 import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { nginxRequest } from '../__testUtils__/createRequests';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);
 
 describe('what is done through the plugin', () => {
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   async function timeline(): Promise<TimelineEntry[]> {
     const { body } = await creator.ask(
@@ -19,7 +19,7 @@ describe('what is done through the plugin', () => {
   }
 
   beforeEach(async () => {
-    creator = await startCreator();
+    creator = await startCreationService();
   });
 
   afterEach(() => creator.stop());

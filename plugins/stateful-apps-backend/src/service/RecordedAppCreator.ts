@@ -12,19 +12,23 @@ import {
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../clock';
-import { AppCreator, AskedApp, CreatorCall } from '../create';
-import { TimelineKeeper } from '../timeline';
+import {
+  AppCreationService,
+  UnparsedAppRequest,
+  CreationCall,
+} from '../create';
+import { TimelineRecorder } from '../timeline';
 
 /** Puts what was created, changed and deleted into the timeline of the app, with who asked for it. */
-export class RecordedAppCreator implements AppCreator {
-  readonly #inner: AppCreator;
-  readonly #timeline: TimelineKeeper;
+export class RecordedAppCreationService implements AppCreationService {
+  readonly #inner: AppCreationService;
+  readonly #timeline: TimelineRecorder;
   readonly #auth: AuthService;
   readonly #clock: Clock;
 
   constructor(options: {
-    inner: AppCreator;
-    timeline: TimelineKeeper;
+    inner: AppCreationService;
+    timeline: TimelineRecorder;
     auth: AuthService;
     clock: Clock;
   }) {
@@ -36,18 +40,21 @@ export class RecordedAppCreator implements AppCreator {
 
   createOptions(
     request: object,
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<CreateOptionsView> {
     return this.#inner.createOptions(request, call);
   }
 
-  preflight(asked: AskedApp, call: CreatorCall): Promise<PreflightReport> {
+  preflight(
+    asked: UnparsedAppRequest,
+    call: CreationCall,
+  ): Promise<PreflightReport> {
     return this.#inner.preflight(asked, call);
   }
 
   async create(
-    asked: AskedApp & { dryRun: boolean },
-    call: CreatorCall,
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
   ): Promise<CreateAppResult> {
     const result = await this.#inner.create(asked, call);
     await this.#record(asked.ref, { type: 'create', result }, call);
@@ -56,25 +63,25 @@ export class RecordedAppCreator implements AppCreator {
 
   async delete(
     request: DeleteAppRequest & { dryRun: boolean },
-    call: CreatorCall,
+    call: CreationCall,
   ): Promise<DeleteAppResult> {
     const result = await this.#inner.delete(request, call);
     await this.#record(request.ref, { type: 'delete', result }, call);
     return result;
   }
 
-  consulMembers(ref: AppRef, call: CreatorCall): Promise<ConsulMembersView> {
+  consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView> {
     return this.#inner.consulMembers(ref, call);
   }
 
-  consulVoters(ref: AppRef, call: CreatorCall): Promise<ConsulVotersView> {
+  consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView> {
     return this.#inner.consulVoters(ref, call);
   }
 
   async #record(
     ref: AppRef,
     action: Pick<Action, 'type' | 'result'>,
-    { credentials }: CreatorCall,
+    { credentials }: CreationCall,
   ): Promise<void> {
     const entry = describeAction({
       ...action,

@@ -2,7 +2,7 @@ import { StatefulSetCandidate } from '@stateful-apps/backstage-plugin-common';
 import { FleetWatcher } from '../watch/types';
 
 /** Pods that run and that nobody controls, in every cluster, as the annotations of entities select them. */
-export function* barePods(
+export function* unownedPods(
   fleet: Pick<FleetWatcher, 'clusters'>,
 ): Generator<StatefulSetCandidate> {
   for (const [cluster, { watcher }] of fleet.clusters()) {

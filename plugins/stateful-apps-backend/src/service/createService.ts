@@ -16,37 +16,37 @@ import {
 import { Knex } from 'knex';
 import { Clock } from '../clock';
 import {
-  AppCreator,
+  AppCreationService,
   CreateSettings,
-  DefaultAppCreator,
-  findLeftOwnership,
+  DefaultAppCreationService,
+  findLeftoverOwnership,
 } from '../create';
 import { HistoryStore } from '../history';
 import { AppLogs } from '../logs';
-import { Interest } from '../probe';
+import { ViewerTracker } from '../probe';
 import {
   createRepairs,
-  DefaultRepairer,
-  Repairer,
+  DefaultRepairService,
+  RepairService,
   RepairSettings,
 } from '../repair';
 import { AppLookup, AppStore, ClusterDirectory, InputsSource } from '../state';
-import { TimelineKeeper, TimelineStore } from '../timeline';
+import { TimelineRecorder, TimelineStore } from '../timeline';
 import { FleetWatcher } from '../watch/types';
-import { AuditedAppCreator } from './AuditedAppCreator';
-import { AuditedRepairer } from './AuditedRepairer';
+import { AuditedAppCreationService } from './AuditedAppCreator';
+import { AuditedRepairService } from './AuditedRepairer';
 import { AuditedStatefulAppsService } from './AuditedStatefulAppsService';
-import { AuthorizedAppCreator } from './AuthorizedAppCreator';
-import { AuthorizedRepairer } from './AuthorizedRepairer';
+import { AuthorizedAppCreationService } from './AuthorizedAppCreator';
+import { AuthorizedRepairService } from './AuthorizedRepairer';
 import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
 import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
 import { AppEntities } from './AppEntities';
 import { AppOwners } from './AppOwners';
-import { AppRights } from './AppRights';
+import { AppAuthorizer } from './AppRights';
 import { CreateAdmission } from './CreateAdmission';
 import { EntityLinks } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
-import { RecordedAppCreator } from './RecordedAppCreator';
+import { RecordedAppCreationService } from './RecordedAppCreator';
 import { AppMatcher, registerApps } from './registerApps';
 import { StatefulAppsService } from './StatefulAppsService';
 
@@ -56,7 +56,7 @@ const GRACE_KEY = 'statefulApps.ownership.gracePeriod';
 export interface AppAccess {
   owners: AppOwners;
   matches: AppMatcher;
-  rights: AppRights;
+  authorizer: AppAuthorizer;
 }
 
 /** Registers the resource type with the permission framework, so call it once. */
@@ -81,8 +81,8 @@ export function createAppAccess(options: {
   const links = new EntityLinks({ ...options, entities, graceMs });
   const owners = new AppOwners({ ...options, entities, links });
   const matches = registerApps({ ...options, owners });
-  const rights = new AppRights({ ...options, owners, matches });
-  return { owners, matches, rights };
+  const authorizer = new AppAuthorizer({ ...options, owners, matches });
+  return { owners, matches, authorizer };
 }
 
 /** What reads and what writes, each with its decorators, from the outside in: audit, permission, answers. What writes is recorded in between. */
@@ -97,10 +97,10 @@ export function createService(options: {
   repairs: ReturnType<typeof createRepairs> & { settings: RepairSettings };
   crypto: Crypto;
   history: HistoryStore;
-  timeline: TimelineKeeper;
+  timeline: TimelineRecorder;
   timelines: TimelineStore;
   logs: AppLogs;
-  interest: Interest;
+  viewers: ViewerTracker;
   auditor: AuditorService;
   auth: AuthService;
   catalog: CatalogService;
@@ -112,38 +112,38 @@ export function createService(options: {
   access: AppAccess;
 }): {
   service: StatefulAppsService;
-  creator: AppCreator;
-  repairer: Repairer;
+  creator: AppCreationService;
+  repairer: RepairService;
 } {
-  const { owners, matches, rights } = options.access;
+  const { owners, matches, authorizer } = options.access;
   const apps = new AppLookup(options);
   const service = new AuthorizedStatefulAppsService({
     ...options,
     owners,
     matches,
-    rights,
+    authorizer,
     inner: new DefaultStatefulAppsService({
       ...options,
       apps,
       entities: new AppEntities(options),
     }),
   });
-  const repairer = new AuthorizedRepairer({
+  const repairer = new AuthorizedRepairService({
     ...options,
-    rights,
+    authorizer,
     settings: options.repairs.settings,
-    inner: new DefaultRepairer({ ...options, ...options.repairs, apps }),
+    inner: new DefaultRepairService({ ...options, ...options.repairs, apps }),
   });
-  const creator = new AuthorizedAppCreator({
+  const creator = new AuthorizedAppCreationService({
     ...options,
     owners,
     matches,
-    rights,
-    admission: new CreateAdmission({ ...options, owners, rights }),
-    ownershipOfLeft: ref => findLeftOwnership(options.createGateway, ref),
-    inner: new RecordedAppCreator({
+    authorizer,
+    admission: new CreateAdmission({ ...options, owners, authorizer }),
+    ownershipOfLeft: ref => findLeftoverOwnership(options.createGateway, ref),
+    inner: new RecordedAppCreationService({
       ...options,
-      inner: new DefaultAppCreator({
+      inner: new DefaultAppCreationService({
         ...options,
         gateway: options.createGateway,
       }),
@@ -151,7 +151,7 @@ export function createService(options: {
   });
   return {
     service: new AuditedStatefulAppsService({ ...options, inner: service }),
-    creator: new AuditedAppCreator({ ...options, inner: creator }),
-    repairer: new AuditedRepairer({ ...options, inner: repairer }),
+    creator: new AuditedAppCreationService({ ...options, inner: creator }),
+    repairer: new AuditedRepairService({ ...options, inner: repairer }),
   };
 }

@@ -7,7 +7,7 @@ import { ClusterDirectory } from '../state';
  * these that is not listed may be back in a moment; how others are read changes
  * nothing.
  */
-export function isReadWhole(
+export function isFleetComplete(
   clusters: ClusterDirectory,
   settings: CreateSettings,
 ): boolean {

@@ -14,7 +14,7 @@ import {
 import request from 'supertest';
 import { consulRequest } from '../__testUtils__/createRequests';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { startCreator } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreator';
 
 const TEAM = 'group:default/team';
 const entityRef = 'component:default/consul';
@@ -25,7 +25,7 @@ jest.setTimeout(60_000);
 
 describe('the owner of an app that was created here', () => {
   let claims: string[];
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   function decide(permission: string): PolicyDecision {
     const condition = statefulAppsConditions.isEntityOwner({ claims });
@@ -47,7 +47,7 @@ describe('the owner of an app that was created here', () => {
 
   beforeEach(async () => {
     claims = [TEAM];
-    creator = await startCreator({ decide });
+    creator = await startCreationService({ decide });
   });
 
   afterEach(() => creator.stop());

@@ -7,7 +7,7 @@ import { visibleClusters } from './visibleClusters';
 import { Wakeup } from './Wakeup';
 
 /** Rows are gathered for this long before they are sent. */
-const GATHER_MS = 250;
+const FLEET_BATCH_MS = 250;
 
 /**
  * The rows of the fleet. As in `streamApp` nothing is queued: each turn asks
@@ -82,7 +82,7 @@ export async function* streamFleet(options: {
         }
       }
       quiet = !(await wakeup.sleep(HEARTBEAT_MS));
-      if (!quiet) await wakeup.pause(GATHER_MS);
+      if (!quiet) await wakeup.pause(FLEET_BATCH_MS);
     }
   } finally {
     for (const end of endings) end();

@@ -5,7 +5,7 @@ import { HEARTBEAT_MS } from './streamApp';
 import { Wakeup } from './Wakeup';
 
 /** Lines are gathered for this long before they are sent. */
-const GATHER_MS = 100;
+const LOG_BATCH_MS = 100;
 
 /**
  * What an app's containers write. As in `streamApp` nothing is queued: a reader
@@ -25,7 +25,7 @@ export async function* streamLogs(options: {
   let toldSources = 0;
   let quiet = true;
   try {
-    if (!log.hasHad(position)) {
+    if (!log.hasSeen(position)) {
       const reason = 'What was written since is no longer known.';
       yield { type: 'resync', revision: log.end, reason };
       position = log.end;
@@ -54,7 +54,7 @@ export async function* streamLogs(options: {
       }
       if (position < log.end) continue;
       quiet = !(await wakeup.sleep(HEARTBEAT_MS));
-      if (!quiet) await wakeup.pause(GATHER_MS);
+      if (!quiet) await wakeup.pause(LOG_BATCH_MS);
     }
   } finally {
     unsubscribe();

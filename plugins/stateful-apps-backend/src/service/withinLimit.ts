@@ -5,7 +5,7 @@ import { Clock } from '../clock';
  *
  * @throws what it throws, or that it took too long.
  */
-export async function withinLimit<T>(
+export async function withDeadline<T>(
   clock: Pick<Clock, 'after'>,
   limitMs: number,
   promise: Promise<T>,

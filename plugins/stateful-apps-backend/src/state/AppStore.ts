@@ -9,7 +9,7 @@ import {
 import { Clock, wholeSeconds } from '../clock';
 import { AppChange } from './AppChange';
 import { AppRecord } from './AppRecord';
-import { equalExceptClocks } from './equalExceptClocks';
+import { equalIgnoringTimestamps } from './equalExceptClocks';
 
 /** Removals that a reader who comes back can still be told one by one. */
 const MAX_REMOVALS = 1000;
@@ -63,11 +63,11 @@ export class AppStore {
   put(view: AppView, statefulSet: StatefulSetFacts): AppRecord {
     const key = stringifyAppRef(view.ref);
     const last = this.#records.get(key);
-    const same = last !== undefined && equalExceptClocks(last.view, view);
+    const same = last !== undefined && equalIgnoringTimestamps(last.view, view);
     const revision = same ? last.view.revision : this.#next();
     const current: AppView = { ...view, revision };
     const summary = this.#row(current, last?.summary);
-    const rowChanged = !last || !equalExceptClocks(last.summary, summary);
+    const rowChanged = !last || !equalIgnoringTimestamps(last.summary, summary);
     const record: AppRecord = {
       view: current,
       summary,
@@ -81,7 +81,7 @@ export class AppStore {
       );
     }
     if (!same) {
-      this.#tell({
+      this.#emit({
         type: 'changed',
         ref: view.ref,
         revision,
@@ -102,7 +102,7 @@ export class AppStore {
     if (this.#removals.length > MAX_REMOVALS) {
       this.#forgotten = this.#removals.shift()!.revision;
     }
-    this.#tell({ type: 'removed', ref, revision, reason });
+    this.#emit({ type: 'removed', ref, revision, reason });
   }
 
   /**
@@ -153,7 +153,7 @@ export class AppStore {
     return wholeSeconds(view.asOf);
   }
 
-  #tell(change: AppChange): void {
+  #emit(change: AppChange): void {
     for (const listener of [...this.#listeners]) listener(change);
   }
 }

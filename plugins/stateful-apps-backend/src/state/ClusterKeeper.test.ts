@@ -7,14 +7,14 @@ import {
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { HistoryKeeper } from '../history';
-import { Interest, MemberProber, UsageReader } from '../probe';
-import { TimelineKeeper } from '../timeline';
+import { HistoryRecorder } from '../history';
+import { ViewerTracker, MemberProber, UsageReader } from '../probe';
+import { TimelineRecorder } from '../timeline';
 import { applyEvent } from '../watch/store/applyEvent';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { ClusterWatcher, StoreEvent } from '../watch/types';
 import { AppStore } from './AppStore';
-import { ClusterKeeper } from './ClusterKeeper';
+import { ClusterController } from './ClusterKeeper';
 import { SlicedQueue } from './SlicedQueue';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'web' };
@@ -29,14 +29,14 @@ class FragileStore extends DefaultClusterStore {
   }
 }
 
-describe('ClusterKeeper', () => {
+describe('ClusterController', () => {
   const clock = new ManualClock();
   const store = new FragileStore();
   const apps = new AppStore(clock);
   const logger = mockServices.logger.mock();
-  const interest = new Interest(clock);
+  const viewers = new ViewerTracker(clock);
   const gateway = new FakeGateway();
-  let keeper: ClusterKeeper;
+  let controller: ClusterController;
 
   function put(resource: 'statefulsets' | 'pods', raw: object) {
     const facts = projectObject(resource, raw);
@@ -60,11 +60,11 @@ describe('ClusterKeeper', () => {
           since: '2026-11-22T10:00:00Z',
         })),
     };
-    keeper = new ClusterKeeper({
+    controller = new ClusterController({
       cluster: cluster('one'),
       watcher: watcher as ClusterWatcher,
       apps,
-      history: new HistoryKeeper({
+      history: new HistoryRecorder({
         store: {
           load: async () => ({ changes: [], incarnations: {} }),
           save: async () => {},
@@ -73,7 +73,7 @@ describe('ClusterKeeper', () => {
         },
         logger,
       }),
-      timeline: new TimelineKeeper({
+      timeline: new TimelineRecorder({
         store: {
           load: async () => ({ marks: new Map(), last: 0 }),
           keep: async () => ({ news: [], last: 0 }),
@@ -86,7 +86,7 @@ describe('ClusterKeeper', () => {
       prober: onProbe =>
         new MemberProber({
           clock,
-          interest,
+          viewers,
           ask: () => Promise.reject(new Error('Nobody is asked here.')),
           onProbe,
           onError: () => {},
@@ -96,7 +96,7 @@ describe('ClusterKeeper', () => {
           gateway,
           cluster: cluster('one'),
           clock,
-          interest,
+          viewers,
           onUsage,
         }),
       repairs: () => ({}),
@@ -106,7 +106,7 @@ describe('ClusterKeeper', () => {
     });
   });
 
-  afterAll(() => keeper.stop());
+  afterAll(() => controller.stop());
 
   const verdict = () => apps.get(REF)!.view.verdict;
 
@@ -115,7 +115,7 @@ describe('ClusterKeeper', () => {
     expect(verdict().state).toBe('healthy');
 
     store.broken = true;
-    keeper.refresh();
+    controller.refresh();
     await clock.advance(1_000);
     expect(verdict()).toMatchObject({
       state: 'unknown',

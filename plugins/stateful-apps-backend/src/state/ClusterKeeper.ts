@@ -14,15 +14,15 @@ import {
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
 import { entityRefsOf, freshnessFor, gatherInputs } from '../gather';
-import { HistoryKeeper } from '../history';
+import { HistoryRecorder } from '../history';
 import { MemberProber, probeTargets, UsageReader } from '../probe';
-import { TimelineKeeper } from '../timeline';
+import { TimelineRecorder } from '../timeline';
 import { ClusterWatcher } from '../watch/types';
 import { AppRecord } from './AppRecord';
 import { AppStore } from './AppStore';
 import { BackupLookup } from './BackupLookup';
 import { hasEssentials } from './clusterStatus';
-import { KeptApp } from './KeptApp';
+import { AssessmentScheduler } from './KeptApp';
 import { RepairLookup } from './RepairLookup';
 import { SlicedQueue } from './SlicedQueue';
 import { unassessedView } from './unassessedView';
@@ -40,12 +40,12 @@ const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
 const FAILED_MS = 10_000;
 
 /** Keeps the apps of one cluster assessed: after each change of an object, a probe, a disk use or a freshness. */
-export class ClusterKeeper {
+export class ClusterController {
   readonly #cluster: GatewayCluster;
   readonly #watcher: ClusterWatcher;
   readonly #apps: AppStore;
-  readonly #history: HistoryKeeper;
-  readonly #timeline: TimelineKeeper;
+  readonly #history: HistoryRecorder;
+  readonly #timeline: TimelineRecorder;
   readonly #prober: MemberProber;
   readonly #usage: UsageReader;
   readonly #repairs: RepairLookup;
@@ -53,8 +53,8 @@ export class ClusterKeeper {
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
   readonly #logger: LoggerService;
-  readonly #kept = new Map<string, KeptApp>();
-  readonly #keptByName = new Map<string, KeptApp>();
+  readonly #kept = new Map<string, AssessmentScheduler>();
+  readonly #keptByName = new Map<string, AssessmentScheduler>();
   /** What the pods and nodes of an app looked like when it was last assessed. */
   readonly #marks = new Map<string, string>();
   /** Apps whose last assessment failed; the log has it once. */
@@ -64,8 +64,8 @@ export class ClusterKeeper {
     cluster: GatewayCluster;
     watcher: ClusterWatcher;
     apps: AppStore;
-    history: HistoryKeeper;
-    timeline: TimelineKeeper;
+    history: HistoryRecorder;
+    timeline: TimelineRecorder;
     prober: (onProbe: (ref: AppRef) => void) => MemberProber;
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
     repairs: RepairLookup;
@@ -79,7 +79,7 @@ export class ClusterKeeper {
     this.#apps = options.apps;
     this.#history = options.history;
     this.#timeline = options.timeline;
-    this.#prober = options.prober(ref => this.again(ref));
+    this.#prober = options.prober(ref => this.requeue(ref));
     this.#usage = options.usage(ref =>
       this.#keptByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
     );
@@ -99,20 +99,20 @@ export class ClusterKeeper {
   touch(uids: Iterable<string>): void {
     for (const uid of uids) {
       const set = this.#watcher.store.get('statefulsets', uid);
-      if (set) this.#keep(set);
-      else this.#drop(uid, this.#whyGone(uid));
+      if (set) this.#track(set);
+      else this.#untrack(uid, this.#goneReason(uid));
     }
   }
 
   /** How current the data are changed: every app says so. */
   refresh(): void {
     for (const set of this.#watcher.store.all('statefulsets')) {
-      this.#keep(set, app => app.scheduleWithOthers());
+      this.#track(set, app => app.scheduleWithOthers());
     }
   }
 
   /** Something about an app is known that is no object: it is assessed anew. */
-  again(ref: AppRef): void {
+  requeue(ref: AppRef): void {
     this.#keptByName.get(stringifyAppRef(ref))?.schedule();
   }
 
@@ -150,7 +150,7 @@ export class ClusterKeeper {
 
   /** The cluster is no longer read, and its apps with it. */
   remove(reason: string): void {
-    for (const uid of [...this.#kept.keys()]) this.#drop(uid, reason);
+    for (const uid of [...this.#kept.keys()]) this.#untrack(uid, reason);
     this.stop();
   }
 
@@ -161,9 +161,9 @@ export class ClusterKeeper {
     this.#usage.stop();
   }
 
-  #keep(
+  #track(
     set: StatefulSetFacts,
-    schedule = (app: KeptApp) => app.schedule(),
+    schedule = (app: AssessmentScheduler) => app.schedule(),
   ): void {
     const known = this.#kept.get(set.uid);
     if (known) {
@@ -177,7 +177,7 @@ export class ClusterKeeper {
       namespace: set.namespace ?? '',
       name: set.name,
     };
-    const app = new KeptApp({
+    const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
       clock: this.#clock,
@@ -194,7 +194,7 @@ export class ClusterKeeper {
     return hasEssentials(this.#watcher.freshness({ namespace }));
   }
 
-  #drop(uid: string, reason: string): void {
+  #untrack(uid: string, reason: string): void {
     const app = this.#kept.get(uid);
     if (!app) return;
     app.end();
@@ -213,7 +213,7 @@ export class ClusterKeeper {
     this.#apps.remove(ref, reason);
   }
 
-  #whyGone(uid: string): string {
+  #goneReason(uid: string): string {
     const ref = this.#kept.get(uid)?.ref;
     const unreadable = this.#watcher
       .freshness()
@@ -227,12 +227,12 @@ export class ClusterKeeper {
       : 'The StatefulSet was deleted.';
   }
 
-  #assess(app: KeptApp): void {
+  #assess(app: AssessmentScheduler): void {
     const { ref, uid } = app;
     const { store } = this.#watcher;
     const set = store.get('statefulsets', uid);
     if (!set) {
-      this.#drop(uid, this.#whyGone(uid));
+      this.#untrack(uid, this.#goneReason(uid));
       return;
     }
     let record: AppRecord;
@@ -251,11 +251,11 @@ export class ClusterKeeper {
     const { state, reason } = record.view.verdict;
     this.#prober.setHealthy(ref, state === 'healthy');
     if (state !== 'healthy') app.schedule(UNHEALTHY_MS);
-    if (SETTLING.has(reason)) this.#prober.hurry(ref);
+    if (SETTLING.has(reason)) this.#prober.speedUp(ref);
   }
 
   #gather(
-    { ref, uid }: KeptApp,
+    { ref, uid }: AssessmentScheduler,
     set: StatefulSetFacts,
     { ignoreReconnects = false } = {},
   ): AppInputs {
@@ -283,7 +283,7 @@ export class ClusterKeeper {
     });
   }
 
-  #viewOf(app: KeptApp, set: StatefulSetFacts): AppView {
+  #viewOf(app: AssessmentScheduler, set: StatefulSetFacts): AppView {
     const inputs = this.#gather(app, set, { ignoreReconnects: true });
     // Repairs rely on the history, so it records only what open watches show.
     const freshness = freshnessFor(
@@ -305,7 +305,11 @@ export class ClusterKeeper {
   }
 
   /** The last view must not stay: it may say that all is well. */
-  #failed(app: KeptApp, set: StatefulSetFacts, error: Error): AppView {
+  #failed(
+    app: AssessmentScheduler,
+    set: StatefulSetFacts,
+    error: Error,
+  ): AppView {
     const { ref, uid } = app;
     if (!this.#failing.has(uid)) {
       this.#failing.add(uid);
@@ -325,7 +329,11 @@ export class ClusterKeeper {
   }
 
   /** Tells prober and usage reader which pods there are, and to hurry after an event. */
-  #observe(app: KeptApp, set: StatefulSetFacts, pods: PodFacts[]): void {
+  #observe(
+    app: AssessmentScheduler,
+    set: StatefulSetFacts,
+    pods: PodFacts[],
+  ): void {
     const { ref, uid } = app;
     const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
     this.#prober.setTargets(ref, probeTargets(ref, set, pods));
@@ -339,7 +347,7 @@ export class ClusterKeeper {
     ].join('\n');
     const last = this.#marks.get(uid);
     this.#marks.set(uid, mark);
-    if (last !== undefined && last !== mark) this.#prober.hurry(ref);
+    if (last !== undefined && last !== mark) this.#prober.speedUp(ref);
   }
 }
 

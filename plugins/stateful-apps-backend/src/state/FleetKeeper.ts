@@ -7,33 +7,38 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../clock';
-import { HistoryStore, HistoryKeeper } from '../history';
-import { askMember, Interest, MemberProber, UsageReader } from '../probe';
-import { TimelineKeeper } from '../timeline';
+import { HistoryStore, HistoryRecorder } from '../history';
+import {
+  probeMember,
+  ViewerTracker,
+  MemberProber,
+  UsageReader,
+} from '../probe';
+import { TimelineRecorder } from '../timeline';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
 import { BackupLookup } from './BackupLookup';
 import { ClusterDirectory } from './ClusterDirectory';
-import { ClusterKeeper } from './ClusterKeeper';
+import { ClusterController } from './ClusterKeeper';
 import { clusterStatus } from './clusterStatus';
 import { InputsSource } from './InputsSource';
 import { RepairLookup } from './RepairLookup';
 import { SlicedQueue } from './SlicedQueue';
 
 /** Keeps the apps of every watched cluster in the store, and knows how well each cluster is read. */
-export class FleetKeeper implements ClusterDirectory, InputsSource {
+export class FleetController implements ClusterDirectory, InputsSource {
   readonly #fleet: FleetWatcher;
   readonly #gateway: Gateway;
   readonly #apps: AppStore;
   readonly #history: HistoryStore;
-  readonly #timeline: TimelineKeeper;
-  readonly #interest: Interest;
+  readonly #timeline: TimelineRecorder;
+  readonly #viewers: ViewerTracker;
   readonly #repairs: RepairLookup;
   readonly #backups?: BackupLookup;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
-  readonly #keepers = new Map<string, ClusterKeeper>();
+  readonly #controllers = new Map<string, ClusterController>();
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: Array<() => void>;
 
@@ -42,8 +47,8 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     gateway: Gateway;
     apps: AppStore;
     history: HistoryStore;
-    timeline: TimelineKeeper;
-    interest: Interest;
+    timeline: TimelineRecorder;
+    viewers: ViewerTracker;
     repairs: RepairLookup;
     backups?: BackupLookup;
     clock: Clock;
@@ -54,7 +59,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     this.#apps = options.apps;
     this.#history = options.history;
     this.#timeline = options.timeline;
-    this.#interest = options.interest;
+    this.#viewers = options.viewers;
     this.#repairs = options.repairs;
     this.#backups = options.backups;
     this.#clock = options.clock;
@@ -64,10 +69,10 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
       this.#fleet.subscribe(it => this.#onChange(it)),
       // The view says how far its timeline goes.
       this.#timeline.subscribe(({ ref }) =>
-        this.#keepers.get(ref.cluster)?.again(ref),
+        this.#controllers.get(ref.cluster)?.requeue(ref),
       ),
       this.#backups?.subscribe(ref =>
-        this.#keepers.get(ref.cluster)?.again(ref),
+        this.#controllers.get(ref.cluster)?.requeue(ref),
       ) ?? (() => {}),
     ];
     this.#syncClusters();
@@ -90,7 +95,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
   }
 
   isPending(ref: AppRef): boolean {
-    return this.#keepers.get(ref.cluster)?.isPending(ref) ?? false;
+    return this.#controllers.get(ref.cluster)?.isPending(ref) ?? false;
   }
 
   isLoading(cluster?: string): boolean {
@@ -100,12 +105,12 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
       const { state } = clusterStatus(watched);
       // Of a cluster that cannot be read nothing more comes.
       if (state === 'failed') return false;
-      return state === 'loading' || !this.#keepers.get(name)?.isSettled();
+      return state === 'loading' || !this.#controllers.get(name)?.isSettled();
     });
   }
 
   inputsOf(ref: AppRef): AppInputs | undefined {
-    return this.#keepers.get(ref.cluster)?.inputsOf(ref);
+    return this.#controllers.get(ref.cluster)?.inputsOf(ref);
   }
 
   asOf(cluster?: string, namespace?: string): string {
@@ -135,22 +140,22 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
 
   stop(): void {
     for (const end of this.#unsubscribe) end();
-    for (const keeper of this.#keepers.values()) keeper.stop();
-    this.#keepers.clear();
+    for (const controller of this.#controllers.values()) controller.stop();
+    this.#controllers.clear();
   }
 
   #onChange(change: ClusterChange): void {
     switch (change.type) {
       case 'objects':
-        this.#keepers.get(change.cluster)?.touch(change.touched);
+        this.#controllers.get(change.cluster)?.touch(change.touched);
         break;
       case 'freshness':
-        this.#keepers.get(change.cluster)?.refresh();
-        this.#tell();
+        this.#controllers.get(change.cluster)?.refresh();
+        this.#emit();
         break;
       case 'clusters':
         this.#syncClusters();
-        this.#tell();
+        this.#emit();
         break;
       default:
         throw new Error(`Unknown change ${JSON.stringify(change)}`);
@@ -159,39 +164,42 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
 
   #syncClusters(): void {
     const watched = this.#fleet.clusters();
-    for (const [name, keeper] of this.#keepers) {
-      if (watched.get(name)?.watcher === keeper.watcher) continue;
-      keeper.remove(`Cluster ${name} is no longer read.`);
-      this.#keepers.delete(name);
+    for (const [name, controller] of this.#controllers) {
+      if (watched.get(name)?.watcher === controller.watcher) continue;
+      controller.remove(`Cluster ${name} is no longer read.`);
+      this.#controllers.delete(name);
     }
     for (const [name, it] of watched) {
-      const keeper = !this.#keepers.has(name) && this.#keeperOf(it);
-      if (keeper) this.#keepers.set(name, keeper);
+      const controller = !this.#controllers.has(name) && this.#controllerOf(it);
+      if (controller) this.#controllers.set(name, controller);
     }
   }
 
-  #keeperOf({ cluster, watcher }: WatchedCluster): ClusterKeeper | undefined {
+  #controllerOf({
+    cluster,
+    watcher,
+  }: WatchedCluster): ClusterController | undefined {
     if (!watcher) return undefined;
     const gateway = this.#gateway;
     const clock = this.#clock;
-    const interest = this.#interest;
+    const viewers = this.#viewers;
     const logger = this.#logger.child({ cluster: cluster.name });
-    return new ClusterKeeper({
+    return new ClusterController({
       cluster,
       watcher,
       apps: this.#apps,
-      history: new HistoryKeeper({ store: this.#history, logger }),
+      history: new HistoryRecorder({ store: this.#history, logger }),
       timeline: this.#timeline,
       prober: onProbe =>
         new MemberProber({
           clock,
-          interest,
-          ask: (target, signal) => askMember(gateway, clock, target, signal),
+          viewers,
+          ask: (target, signal) => probeMember(gateway, clock, target, signal),
           onProbe,
           onError: error => logger.error('A probe failed', error),
         }),
       usage: onUsage =>
-        new UsageReader({ gateway, cluster, clock, interest, onUsage }),
+        new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
       repairs: this.#repairs,
       backups: this.#backups,
       clock,
@@ -200,7 +208,7 @@ export class FleetKeeper implements ClusterDirectory, InputsSource {
     });
   }
 
-  #tell(): void {
+  #emit(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

@@ -1,20 +1,20 @@
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { KeptApp } from './KeptApp';
+import { AssessmentScheduler } from './KeptApp';
 import { SlicedQueue } from './SlicedQueue';
 
 const REF = { cluster: 'one', namespace: 'course', name: 'consul' };
 
-describe('KeptApp', () => {
+describe('AssessmentScheduler', () => {
   let clock: ManualClock;
   let start: number;
   let runs: number[];
-  let app: KeptApp;
+  let app: AssessmentScheduler;
 
   beforeEach(() => {
     clock = new ManualClock();
     start = clock.now();
     runs = [];
-    app = new KeptApp({
+    app = new AssessmentScheduler({
       ref: REF,
       uid: 'uid',
       clock,
@@ -60,10 +60,10 @@ describe('KeptApp', () => {
     });
     const queue = new SlicedQueue(busy);
     const order: number[] = [];
-    const apps: KeptApp[] = Array.from(
+    const apps: AssessmentScheduler[] = Array.from(
       { length: 1000 },
       (_, index) =>
-        new KeptApp({
+        new AssessmentScheduler({
           ref: REF,
           uid: `${index}`,
           clock,

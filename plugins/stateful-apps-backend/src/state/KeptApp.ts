@@ -6,7 +6,7 @@ import { SlicedQueue } from './SlicedQueue';
 const GAP_MS = 200;
 
 /** When an app is assessed: at once after a change, then not again too soon. */
-export class KeptApp {
+export class AssessmentScheduler {
   readonly ref: AppRef;
   readonly uid: string;
   readonly #clock: Clock;

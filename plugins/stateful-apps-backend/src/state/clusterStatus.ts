@@ -15,7 +15,7 @@ const ESSENTIAL: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
 const MAX_NAMED = 5;
 
 /** Who reads the status of a cluster need not be allowed to see the object: the log and the views of its apps name it. */
-export function withoutNames({
+export function redactObjectNames({
   unreadable,
   ...freshness
 }: WatchedFreshness): ResourceFreshness {
@@ -57,7 +57,7 @@ function notLiveIn(
   return watcher
     .freshness({ namespace, ignoreReconnects: true })
     .filter(({ state }) => state !== 'live')
-    .map(withoutNames);
+    .map(redactObjectNames);
 }
 
 /** The status of a cluster in which some namespaces are unreadable and others are not. */

@@ -17,7 +17,7 @@ const CONTACT_THRESHOLD_MS = 200;
  * Whether two views say the same, whenever they were made. A change of this
  * kind reaches viewers with the next real one; their ages come from heartbeats.
  */
-export function equalExceptClocks(a: unknown, b: unknown): boolean {
+export function equalIgnoringTimestamps(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
   if (Array.isArray(a) || Array.isArray(b)) {
@@ -25,7 +25,7 @@ export function equalExceptClocks(a: unknown, b: unknown): boolean {
       Array.isArray(a) &&
       Array.isArray(b) &&
       a.length === b.length &&
-      a.every((item, index) => equalExceptClocks(item, b[index]))
+      a.every((item, index) => equalIgnoringTimestamps(item, b[index]))
     );
   }
   const left = new Map(Object.entries(a));
@@ -34,7 +34,7 @@ export function equalExceptClocks(a: unknown, b: unknown): boolean {
     if (CLOCKS.has(key)) continue;
     if (key === 'lastContactMs') {
       if (contact(left.get(key)) !== contact(right.get(key))) return false;
-    } else if (!equalExceptClocks(left.get(key), right.get(key))) {
+    } else if (!equalIgnoringTimestamps(left.get(key), right.get(key))) {
       return false;
     }
   }

@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppSources } from '../gather';
 import { isoTime } from '../clock';
-import { withoutNames } from './clusterStatus';
+import { redactObjectNames } from './clusterStatus';
 
 /**
  * What is shown of an app whose assessment throws: its set as it is written,
@@ -46,7 +46,7 @@ export function unassessedView(
     settings: set.app.settings,
     notLive: sources.freshness
       .filter(({ state }) => state !== 'live')
-      .map(withoutNames),
+      .map(redactObjectNames),
     entityRefs: sources.entityRefs,
   };
 }

@@ -4,12 +4,12 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { Interest } from '../probe';
-import { TimelineKeeper } from '../timeline';
+import { ViewerTracker } from '../probe';
+import { TimelineRecorder } from '../timeline';
 import { DefaultFleetWatcher } from '../watch';
 import { AppLookup } from './AppLookup';
 import { AppStore } from './AppStore';
-import { FleetKeeper } from './FleetKeeper';
+import { FleetController } from './FleetKeeper';
 
 jest.setTimeout(60_000);
 
@@ -59,7 +59,7 @@ const refIn = (namespace, name = 'web') => ({
 let clock: ManualClock;
 let gateway: FaultyGateway;
 let fleet: DefaultFleetWatcher;
-let clusters: FleetKeeper;
+let clusters: FleetController;
 let lookup: AppLookup;
 
 async function pass(ms: number) {
@@ -91,7 +91,7 @@ async function start(fault: FaultyGateway['fault'] = () => undefined) {
   });
   const store = new AppStore(clock);
   fleet = DefaultFleetWatcher.create({ gateway, clock, logger, config });
-  clusters = new FleetKeeper({
+  clusters = new FleetController({
     ...{ fleet, gateway, clock, logger, apps: store },
     history: {
       load: async () => ({ changes: [], incarnations: {} }),
@@ -102,8 +102,8 @@ async function start(fault: FaultyGateway['fault'] = () => undefined) {
       observe: () => {},
       last: () => undefined,
       close: () => {},
-    } as unknown as TimelineKeeper,
-    interest: new Interest(clock),
+    } as unknown as TimelineRecorder,
+    viewers: new ViewerTracker(clock),
     repairs: () => ({}),
   });
   lookup = new AppLookup({ store, clusters, inputs: clusters });

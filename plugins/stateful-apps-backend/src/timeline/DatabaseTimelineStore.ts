@@ -7,14 +7,14 @@ import { Knex } from 'knex';
 import {
   appColumns,
   CommitGroup,
-  inParts,
+  chunkRows,
   KeyBatch,
   readTogether,
 } from '../database';
 import {
   KnownTimeline,
   MAX_ENTRIES,
-  SeenAnew,
+  TimelineDelta,
   TimelinePage,
   TimelinePosition,
   TimelineStore,
@@ -59,7 +59,7 @@ export class DatabaseTimelineStore implements TimelineStore {
 
   async keep(
     ref: AppRef,
-    { marks: seen, changes, seenAt }: SeenAnew,
+    { marks: seen, changes, seenAt }: TimelineDelta,
   ): Promise<{ news: TimelineChange[]; last: number }> {
     const key = appColumns(ref);
     return this.#writes.run(async tx => {
@@ -168,7 +168,7 @@ async function insert(
     at: entry.at,
     entry: JSON.stringify(entry),
   }));
-  for (const part of inParts(rows)) await tx(ENTRIES).insert(part);
+  for (const part of chunkRows(rows)) await tx(ENTRIES).insert(part);
   const oldest = await tx<EntryRow>(ENTRIES)
     .where(key)
     .orderBy('at', 'desc')

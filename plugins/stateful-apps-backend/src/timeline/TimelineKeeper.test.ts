@@ -4,7 +4,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { eventually } from '../clusters/__testUtils__/eventually';
 import { openDatabase } from '../database';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
-import { TimelineKeeper, TimelineNews } from './TimelineKeeper';
+import { TimelineRecorder, TimelineUpdate } from './TimelineKeeper';
 import { TimelineStore } from './TimelineStore';
 
 const BEFORE = () => loadFixture('web-two-identities');
@@ -19,20 +19,20 @@ function after(uid = 'new'): AppInputs {
 
 jest.setTimeout(60_000);
 
-describe('TimelineKeeper', () => {
+describe('TimelineRecorder', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
   const logger = mockServices.logger.mock();
   let store: TimelineStore;
 
   /** A replica of the backend that has just started. */
   function replica() {
-    const keeper = new TimelineKeeper({ store, logger });
-    const news: TimelineNews[] = [];
-    keeper.subscribe(it => news.push(it));
+    const recorder = new TimelineRecorder({ store, logger });
+    const news: TimelineUpdate[] = [];
+    recorder.subscribe(it => news.push(it));
     const observe = (inputs: AppInputs) =>
-      keeper.observe(inputs, assessApp(inputs, 1));
+      recorder.observe(inputs, assessApp(inputs, 1));
     return {
-      keeper,
+      keeper: recorder,
       observe,
       /** What it was the first to tell. */
       told: () => news.flatMap(it => it.entries.map(({ reason }) => reason)),
@@ -120,8 +120,8 @@ describe('TimelineKeeper', () => {
   });
 
   it('keeps what somebody did, also to an app that is not there', async () => {
-    const { keeper, told } = replica();
-    await keeper.record(REF, {
+    const { keeper: recorder, told } = replica();
+    await recorder.record(REF, {
       at: '2026-12-17T10:00:00.000Z',
       lane: 'action',
       reason: 'AppDeleted',

@@ -11,14 +11,14 @@ import {
   TimelineMarks,
 } from '@stateful-apps/backstage-plugin-common';
 import { OutageLog } from '../database';
-import { differenceOf } from './differenceOf';
+import { diffMarks } from './differenceOf';
 import { TimelineStore } from './TimelineStore';
 
 /** Changes that wait for a database that does not answer. */
 const MAX_WAITING = 100;
 
 /** What subscribers are told of one app. */
-export interface TimelineNews {
+export interface TimelineUpdate {
   ref: AppRef;
   /** Entries that this replica was the first to tell; none where others were, or where the timeline was only loaded. */
   entries: readonly TimelineEntry[];
@@ -43,13 +43,13 @@ interface KeptTimeline {
  * down is found afterwards. A database that does not answer costs the memory,
  * never the view.
  */
-export class TimelineKeeper {
+export class TimelineRecorder {
   readonly #store: TimelineStore;
   readonly #logger: LoggerService;
   readonly #outage: OutageLog;
   readonly #onObserve?: (inputs: AppInputs, view: AppView) => void;
   readonly #apps = new Map<string, KeptTimeline>();
-  readonly #listeners = new Set<(news: TimelineNews) => void>();
+  readonly #listeners = new Set<(news: TimelineUpdate) => void>();
 
   constructor(options: {
     store: TimelineStore;
@@ -64,7 +64,7 @@ export class TimelineKeeper {
   }
 
   /** Tells of what is new, once it is kept; the answer ends it. */
-  subscribe(listener: (news: TimelineNews) => void): () => void {
+  subscribe(listener: (news: TimelineUpdate) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -102,7 +102,7 @@ export class TimelineKeeper {
     }
     const app = this.#apps.get(name);
     if (app) app.last = last;
-    this.#tell({ ref, entries: [entry] });
+    this.#emit({ ref, entries: [entry] });
   }
 
   /** The app is not followed any more; what is remembered of it stays. */
@@ -132,7 +132,7 @@ export class TimelineKeeper {
     try {
       if (!app.marks) await this.#load(app);
       while (app.marks !== app.saved) await this.#save(app);
-      this.#outage.worked();
+      this.#outage.succeeded();
     } catch (error) {
       this.#outage.failed(error);
     } finally {
@@ -146,13 +146,13 @@ export class TimelineKeeper {
     // Not the same object, so that the database hears that the app is still there.
     app.saved = new Map(marks);
     app.last = last;
-    this.#tell({ ref: app.ref, entries: [] });
+    this.#emit({ ref: app.ref, entries: [] });
   }
 
   async #save(app: KeptTimeline): Promise<void> {
     const { marks = app.saved, waiting, seenAt } = app;
     const { news, last } = await this.#store.keep(app.ref, {
-      marks: differenceOf(app.saved, marks),
+      marks: diffMarks(app.saved, marks),
       changes: waiting,
       seenAt,
     });
@@ -160,10 +160,10 @@ export class TimelineKeeper {
     app.waiting = app.waiting.filter(change => !waiting.includes(change));
     if (last === app.last) return;
     app.last = last;
-    this.#tell({ ref: app.ref, entries: news.map(({ entry }) => entry) });
+    this.#emit({ ref: app.ref, entries: news.map(({ entry }) => entry) });
   }
 
-  #tell(news: TimelineNews): void {
+  #emit(news: TimelineUpdate): void {
     for (const listener of [...this.#listeners]) listener(news);
   }
 }

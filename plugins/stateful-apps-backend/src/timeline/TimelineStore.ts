@@ -16,7 +16,7 @@ export interface KnownTimeline {
 }
 
 /** What one replica saw anew. */
-export interface SeenAnew {
+export interface TimelineDelta {
   /** Marks that changed, with their values; without one where they are gone. */
   marks: ReadonlyMap<string, string | undefined>;
   changes: readonly TimelineChange[];
@@ -47,7 +47,7 @@ export interface TimelineStore {
    */
   keep(
     ref: AppRef,
-    seen: SeenAnew,
+    seen: TimelineDelta,
   ): Promise<{ news: TimelineChange[]; last: number }>;
 
   /** Keeps what nobody else can have seen; answers with its number. */

@@ -1,7 +1,7 @@
 import { TimelineMarks } from '@stateful-apps/backstage-plugin-common';
 
 /** Marks that differ, with their later values; without one where they are gone. */
-export function differenceOf(
+export function diffMarks(
   before: TimelineMarks,
   after: TimelineMarks,
 ): Map<string, string | undefined> {

@@ -7,7 +7,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock';
-import { inParts, OutageLog } from '../database';
+import { chunkRows, OutageLog } from '../database';
 import { AppStore, ClusterDirectory } from '../state';
 import {
   addState,
@@ -151,7 +151,7 @@ export class TrendRecorder {
   async #saveBuffer(): Promise<void> {
     const current = hourOf(this.#clock.now());
     try {
-      for (const part of inParts([...this.#buffer])) {
+      for (const part of chunkRows([...this.#buffer])) {
         await Promise.all(
           part.map(async ([key, { ref, hour, samples }]) => {
             await this.#table.merge(ref, hour, samples);
@@ -159,7 +159,7 @@ export class TrendRecorder {
           }),
         );
       }
-      this.#outage.worked();
+      this.#outage.succeeded();
     } catch (error) {
       this.#outage.failed(error);
     }

@@ -63,7 +63,7 @@ describe.each(databases.eachSupportedId())('TrendsService, %p', id => {
       timelines,
       backupRuns,
       apps: { record: () => ({ statefulSet }) } as any,
-      rights: {
+      authorizer: {
         require: async () => {},
         readableSets: async () => ({ readsEarlier }),
       } as any,

@@ -24,7 +24,7 @@ export class TrendsService {
       timelines: TimelineStore;
       backupRuns: BackupRuns;
       apps: AppLookup;
-      rights: AppAccess['rights'];
+      authorizer: AppAccess['authorizer'];
       auditor: AuditorService;
       auth: AuthService;
       clock: Clock;
@@ -51,10 +51,10 @@ export class TrendsService {
     range: TrendRange,
     { credentials }: CallOptions,
   ): Promise<TrendsView> {
-    const { recorder, timelines, backupRuns, apps, rights } = this.options;
-    await rights.require(statefulAppsAppReadPermission, ref, credentials);
+    const { recorder, timelines, backupRuns, apps, authorizer } = this.options;
+    await authorizer.require(statefulAppsAppReadPermission, ref, credentials);
     const { uid, creationTimestamp = '' } = apps.record(ref).statefulSet;
-    const { readsEarlier } = await rights.readableSets(ref, credentials);
+    const { readsEarlier } = await authorizer.readableSets(ref, credentials);
     const now = this.options.clock.now();
     const from = rangeStart(range, now);
     const [hours, { items }, backups] = await Promise.all([

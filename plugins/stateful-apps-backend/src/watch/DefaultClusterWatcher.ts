@@ -6,7 +6,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock';
 import { logFreshness } from './logFreshness';
-import { Pulse } from './Pulse';
+import { ApiServerHealthCheck } from './Pulse';
 import {
   ALL_NAMESPACES,
   ReflectorStates,
@@ -59,7 +59,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   readonly #cache = new Map<string, WatchedFreshness[]>();
   readonly #counters = new Map<ResourceName, WatchCounters>();
   readonly #stop = new AbortController();
-  readonly #pulse: Pulse;
+  readonly #healthCheck: ApiServerHealthCheck;
   readonly #running: Promise<unknown>;
   #touched = new Set<string>();
   #toLog: WatchedFreshness[] = [];
@@ -69,7 +69,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   private constructor(options: ClusterWatcherOptions) {
     this.#options = options;
     const { gateway, cluster, clock } = options;
-    this.#pulse = new Pulse(gateway, cluster, clock);
+    this.#healthCheck = new ApiServerHealthCheck(gateway, cluster, clock);
     const loading = { state: 'loading' as const, since: clock.now() };
     for (const resource of RESOURCE_NAMES) {
       this.#states.set(resource, new Map([[ALL_NAMESPACES, loading]]));
@@ -85,7 +85,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     }
     this.#running = Promise.all([
       ...RESOURCE_NAMES.map(name => this.#watch(name)),
-      this.#pulse.run(this.#stop.signal),
+      this.#healthCheck.run(this.#stop.signal),
     ]);
   }
 
@@ -123,7 +123,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   }
 
   answeredAt(): string {
-    return toInstant(this.#pulse.answeredAt);
+    return toInstant(this.#healthCheck.answeredAt);
   }
 
   counters(resource: ResourceName): Readonly<WatchCounters> {
@@ -153,7 +153,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
         }
         if (this.#touched.size > 0) this.#flushSoon();
       },
-      onHeard: () => this.#pulse.heard(),
+      onResponse: () => this.#healthCheck.recordResponse(),
       onStates: states => this.#setStates(resource, states),
       onSkipped: why => {
         // The first says all that is needed; a stream of garbage must not fill the log.

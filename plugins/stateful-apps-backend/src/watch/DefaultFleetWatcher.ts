@@ -92,7 +92,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
       try {
         const clusters = await gateway.listClusters({ signal });
         if (signal.aborted) return;
-        retry.worked();
+        retry.succeeded();
         this.#take(clusters);
       } catch (error) {
         if (signal.aborted) return;

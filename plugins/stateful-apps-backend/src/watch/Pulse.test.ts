@@ -1,19 +1,19 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { Pulse } from './Pulse';
+import { ApiServerHealthCheck } from './Pulse';
 
-describe('Pulse', () => {
+describe('ApiServerHealthCheck', () => {
   const stop = new AbortController();
   let clock: ManualClock;
   let gateway: FakeGateway;
-  let pulse: Pulse;
+  let healthCheck: ApiServerHealthCheck;
 
   beforeEach(() => {
     clock = new ManualClock(0);
     gateway = new FakeGateway();
-    pulse = new Pulse(gateway, 'one', clock);
-    pulse.run(stop.signal);
+    healthCheck = new ApiServerHealthCheck(gateway, 'one', clock);
+    healthCheck.run(stop.signal);
   });
 
   afterAll(() => stop.abort());
@@ -23,16 +23,16 @@ describe('Pulse', () => {
     expect(gateway.requests).toBe(0);
     await clock.advance(30_000);
     expect(gateway.requests).toBe(2);
-    expect(pulse.answeredAt).toBe(30_000);
+    expect(healthCheck.answeredAt).toBe(30_000);
   });
 
   it('asks nothing while watches prove that the server is there', async () => {
     for (let second = 0; second < 120; second += 10) {
       await clock.advance(10_000);
-      pulse.heard();
+      healthCheck.recordResponse();
     }
     expect(gateway.requests).toBe(0);
-    expect(pulse.answeredAt).toBe(120_000);
+    expect(healthCheck.answeredAt).toBe(120_000);
     await clock.advance(15_000);
     expect(gateway.requests).toBe(1);
   });
@@ -42,7 +42,7 @@ describe('Pulse', () => {
     clock.setBack(3_600_000);
     await clock.advance(5_000);
     expect(gateway.requests).toBe(1);
-    expect(pulse.answeredAt).toBe(15_000 - 3_600_000);
+    expect(healthCheck.answeredAt).toBe(15_000 - 3_600_000);
   });
 
   it('proves nothing while there is no answer, and again once there is', async () => {
@@ -55,10 +55,10 @@ describe('Pulse', () => {
         );
       });
     await clock.advance(61_000);
-    expect(pulse.answeredAt).toBe(0);
+    expect(healthCheck.answeredAt).toBe(0);
     gateway.list = list;
     await clock.advance(13_000);
-    expect(pulse.answeredAt).toBe(75_000);
+    expect(healthCheck.answeredAt).toBe(75_000);
   });
 
   it.each([
@@ -72,12 +72,12 @@ describe('Pulse', () => {
       throw new GatewayError(reason, 'No.');
     };
     await clock.advance(15_000);
-    expect(pulse.answeredAt).toBe(answeredAt);
+    expect(healthCheck.answeredAt).toBe(answeredAt);
   });
 
   it('ends at once, also while it waits for an answer', async () => {
     const ending = new AbortController();
-    const other = new Pulse(gateway, 'one', clock);
+    const other = new ApiServerHealthCheck(gateway, 'one', clock);
     const running = other.run(ending.signal);
     ending.abort();
     await expect(running).resolves.toBeUndefined();

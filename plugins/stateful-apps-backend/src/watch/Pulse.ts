@@ -20,7 +20,7 @@ const TIMEOUT_MS = 5_000;
  * for 90 s, and a server that hangs leaves all of them open; whether it answers
  * shows within seconds.
  */
-export class Pulse {
+export class ApiServerHealthCheck {
   readonly #gateway: Gateway;
   readonly #cluster: string;
   readonly #clock: Clock;
@@ -41,7 +41,7 @@ export class Pulse {
   }
 
   /** A watch was opened, or an event or a bookmark came on one: as good as an answer. */
-  heard(): void {
+  recordResponse(): void {
     this.#answeredAt = this.#clock.elapsed();
   }
 

@@ -67,7 +67,7 @@ export interface ReflectorOptions {
   apply: (event: StoreEvent) => void;
   onState: (state: ReflectorState) => void;
   /** Told of each sign of life of the API server on a watch. */
-  onHeard: () => void;
+  onResponse: () => void;
   /** Told why an object or a line was left out. */
   onSkipped: (why: string) => void;
 }
@@ -201,7 +201,7 @@ export class Reflector {
     const onOpen = () => {
       openedAt = clock.now();
       this.#wasStable = false;
-      this.#options.onHeard();
+      this.#options.onResponse();
       this.#cancelStale();
       this.#stalledSince = undefined;
       this.#setLive();
@@ -211,7 +211,7 @@ export class Reflector {
       hear();
       for await (const event of this.#events(watch.signal, onOpen)) {
         hear();
-        this.#options.onHeard();
+        this.#options.onResponse();
         lines += 1;
         if (this.#take(event) === 'lost' && !cancelRelist) {
           const wait = (this.#listedAt ?? 0) + RELIST_MS - clock.now();
@@ -226,7 +226,7 @@ export class Reflector {
       cancelStall();
       cancelRelist?.();
       if (openedAt !== undefined && clock.now() - openedAt >= HEALTHY_MS) {
-        this.#retry.worked();
+        this.#retry.succeeded();
         this.#wasStable = true;
       }
     }
@@ -235,7 +235,7 @@ export class Reflector {
       // Some API servers send no bookmarks while nothing at all is written.
       // Only a list tells such a silence from a stream that lets nothing through.
       if (lines === 0) this.#mustList = true;
-      this.#doubt(heardAt);
+      this.#markStale(heardAt);
       return;
     }
     if (clock.now() - startedAt < SHORT_MS) {
@@ -248,7 +248,7 @@ export class Reflector {
   }
 
   /** The stream gave no sign of life since then; a new one has to come soon. */
-  #doubt(since: number): void {
+  #markStale(since: number): void {
     const { clock, counters } = this.#options;
     counters.stalls += 1;
     this.#stalledSince = since;

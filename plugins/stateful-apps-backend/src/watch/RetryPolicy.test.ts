@@ -40,7 +40,7 @@ describe('RetryPolicy', () => {
     const policy = new RetryPolicy(() => 0);
     policy.failed(failure('server-error'));
     expect(policy.failed(failure('server-error'))).toBe(1600);
-    policy.worked();
+    policy.succeeded();
     expect(policy.failed(failure('server-error'))).toBe(800);
     expect(policy.failed(failure('unauthorized'))).toBe(800);
   });

@@ -48,7 +48,7 @@ export class RetryPolicy {
   }
 
   /** The next failure is the first of its kind again. */
-  worked(): void {
+  succeeded(): void {
     this.#failures = 0;
   }
 }

@@ -1,15 +1,15 @@
 import { eventually } from '../clusters/__testUtils__/eventually';
 import { pod, statefulSet } from '../clusters/__testUtils__/objects';
-import { Rig } from './__testUtils__/Rig';
+import { WatchHarness } from './__testUtils__/Rig';
 
 // Real sockets, on machines that have other things to do.
 jest.setTimeout(60_000);
 
 describe('faults between us and the API server', () => {
-  let rig: Rig;
+  let rig: WatchHarness;
 
   beforeAll(async () => {
-    rig = await Rig.start();
+    rig = await WatchHarness.start();
   });
   afterEach(() => rig.reset());
   afterAll(() => rig.stop());

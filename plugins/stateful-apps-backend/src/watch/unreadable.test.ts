@@ -1,14 +1,14 @@
 import { projectObject } from '@stateful-apps/backstage-plugin-common';
 import { pod } from '../clusters/__testUtils__/objects';
-import { Rig } from './__testUtils__/Rig';
+import { WatchHarness } from './__testUtils__/Rig';
 
 jest.setTimeout(60_000);
 
 describe('objects that cannot be read', () => {
-  let rig: Rig;
+  let rig: WatchHarness;
 
   beforeAll(async () => {
-    rig = await Rig.start();
+    rig = await WatchHarness.start();
   });
   afterAll(() => rig.stop());
 

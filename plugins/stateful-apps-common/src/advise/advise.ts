@@ -2,9 +2,9 @@ import { stringify } from 'yaml';
 import { Advice, AdviceItem, AppInputs } from '../model';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
-import { createCase } from './createCase';
+import { createAdviceCase } from './createCase';
 import { patchCommands } from './patch';
-import { replaceInTurn } from './replaceInTurn';
+import { rollingRestartCommands } from './replaceInTurn';
 import { runChecks } from './runChecks';
 import { describeSource } from './source';
 
@@ -41,7 +41,7 @@ function toItem(
   if (!subject.source) {
     item.commands = [
       ...preconditions,
-      ...replaceInTurn(subject, patch, patchCommands(patch)),
+      ...rollingRestartCommands(subject, patch, patchCommands(patch)),
       ...(commands ?? []),
     ];
   }
@@ -59,7 +59,7 @@ function toItem(
  * @public
  */
 export function advise(inputs: AppInputs): Advice {
-  const subject = createCase(inputs);
+  const subject = createAdviceCase(inputs);
   const { findings, notChecked } = runChecks(subject);
   return {
     items: findings.map(finding => toItem(subject, finding)),

@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '../model';
 import { updatesAtOnce } from '../assess/identities';
 
 /** What a change of the pod template does to the pods. @internal */
-export function afterChange(set: StatefulSetFacts): string {
+export function describeRolloutEffect(set: StatefulSetFacts): string {
   const atOnce = updatesAtOnce(set);
   const pace =
     atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one by one';

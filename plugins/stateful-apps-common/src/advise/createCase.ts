@@ -13,7 +13,7 @@ function isSelfContained({ inputs, slots }: AssessContext): boolean {
 }
 
 /** @internal */
-export function createCase(inputs: AppInputs): AdviceCase {
+export function createAdviceCase(inputs: AppInputs): AdviceCase {
   const context = createContext(inputs);
   const { set } = context;
   const found = findSource(set);

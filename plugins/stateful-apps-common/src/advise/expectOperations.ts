@@ -2,7 +2,7 @@ import { ConsulTraits } from '../model';
 import { changeArgument } from './patch';
 
 /** Operations that have Consul wait for so many servers; none where the number is not an argument of its own. @internal */
-export function expectOperations(
+export function bootstrapExpectPatch(
   consul: ConsulTraits,
   servers: number,
 ): object[] {

@@ -4,7 +4,7 @@ import { AppObjects } from './__testUtils__/AppObjects';
 import { advise } from './advise';
 
 /** All that is advised on manifests that people use, the gravest first. */
-const EXPECTED: Record<string, AdviceReason[]> = {
+const EXPECTED_DURATIONS: Record<string, AdviceReason[]> = {
   'course-1': [
     'NoPersistence',
     'NotKeptApart',
@@ -74,12 +74,12 @@ function reasons(app: AppObjects): AdviceReason[] {
   return advise(app.inputs()).items.map(({ reason }) => reason);
 }
 
-describe.each(Object.keys(EXPECTED))('the manifest %s', name => {
+describe.each(Object.keys(EXPECTED_DURATIONS))('the manifest %s', name => {
   const app = AppObjects.load(name);
   const { items, notChecked } = advise(app.inputs());
 
   it('gets this advice, and no other', () => {
-    expect(items.map(({ reason }) => reason)).toEqual(EXPECTED[name]);
+    expect(items.map(({ reason }) => reason)).toEqual(EXPECTED_DURATIONS[name]);
   });
 
   it('says what could not be looked at', () => {

@@ -1,9 +1,9 @@
 import { assessConsul, missingAccess } from '../assess/consul';
-import { mergeSpec } from '../shell';
+import { patchSpecCommand } from '../shell';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
-import { replacePods } from './replacePods';
-import { voteCommands } from './voteCommands';
+import { replacePodsCommand } from './replacePods';
+import { voterCheckCommands } from './voteCommands';
 
 /** Whether Kubernetes replaces pods once this is applied, and makes no more of them. */
 function changesPods({ type, object, body }: PatchPlan): boolean {
@@ -31,7 +31,7 @@ function hasNeverFormed({ context }: AdviceCase): boolean {
  *
  * @internal
  */
-export function replaceInTurn(
+export function rollingRestartCommands(
   subject: AdviceCase,
   patch: PatchPlan,
   commands: string[],
@@ -49,12 +49,13 @@ export function replaceInTurn(
   if (subject.voters === subject.outside.length) return commands;
   const limit = set.maxUnavailable;
   const maxUnavailable = limit?.endsWith('%') ? limit : Number(limit);
-  const update = (updateStrategy: object) => mergeSpec(set, { updateStrategy });
+  const update = (updateStrategy: object) =>
+    patchSpecCommand(set, { updateStrategy });
   return [
-    ...voteCommands(subject, data.path),
+    ...voterCheckCommands(subject, data.path),
     update({ type: 'OnDelete', rollingUpdate: null }),
     ...commands,
-    `${replacePods(subject)} && ${update({
+    `${replacePodsCommand(subject)} && ${update({
       type: 'RollingUpdate',
       ...(limit && { rollingUpdate: { maxUnavailable } }),
     })}`,

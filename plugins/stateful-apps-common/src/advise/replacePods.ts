@@ -1,5 +1,5 @@
 import { AdviceCase } from './AdviceCase';
-import { podWords } from './podWords';
+import { podNameArguments } from './podWords';
 import { shellCommand } from '../shell';
 
 /**
@@ -11,9 +11,9 @@ import { shellCommand } from '../shell';
  *
  * @internal
  */
-export function replacePods(subject: AdviceCase): string {
+export function replacePodsCommand(subject: AdviceCase): string {
   const kubectl = shellCommand`kubectl -n ${subject.set.namespace}`;
-  const pods = podWords(subject);
+  const pods = podNameArguments(subject);
   const inTurn = (isBack: string) =>
     `for pod in ${pods}; do ${kubectl} delete pod $pod || exit; until ${isBack}; do sleep 2; done; done`;
   // The others may know a server at its new address later than it does itself.

@@ -1,6 +1,6 @@
-import { execIn, quote, shellCommand } from '../shell';
+import { execCommand, quote, shellCommand } from '../shell';
 import { AdviceCase } from './AdviceCase';
-import { podWords } from './podWords';
+import { podNameArguments } from './podWords';
 
 const LIST_PEERS = 'consul operator raft list-peers';
 
@@ -17,7 +17,7 @@ function votes({ set, voters }: AdviceCase, directory: string): string {
     `[ "$(echo "$peers" | grep -c " true ")" -eq ${voters} ]`,
   ].join(' && ');
   const address = shellCommand`$(kubectl -n ${set.namespace} get pod $1 -o jsonpath={.status.podIP})`;
-  return execIn(set, '$1', `sh -c ${quote(script)} - "${address}"`);
+  return execCommand(set, '$1', `sh -c ${quote(script)} - "${address}"`);
 }
 
 /**
@@ -28,13 +28,16 @@ function votes({ set, voters }: AdviceCase, directory: string): string {
  * @param directory - where the data lie.
  * @internal
  */
-export function voteCommands(subject: AdviceCase, directory: string): string[] {
+export function voterCheckCommands(
+  subject: AdviceCase,
+  directory: string,
+): string[] {
   if (subject.kind !== 'consul') return [];
   const refuse =
     'echo "No server may go now: $each does not vote, or raft has other voters than these pods." >&2; return 1';
   return [
     `votes() { ${votes(subject, directory)}; }`,
-    `all_vote() { for each in ${podWords(
+    `all_vote() { for each in ${podNameArguments(
       subject,
     )}; do if ! votes $each; then ${refuse}; fi; done; }`,
     'all_vote',

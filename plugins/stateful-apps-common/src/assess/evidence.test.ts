@@ -21,7 +21,7 @@ interface Answers {
 }
 
 /** What the servers of one name have said, with what is remembered of them. */
-function answersOf(inputs: AppInputs, object: string): Answers[] {
+function raftAnswersOf(inputs: AppInputs, object: string): Answers[] {
   const { statefulSet, pods, probes, raft } = inputs;
   const pod = pods.find(({ name }) => object === `Consul/${name}`);
   const probe = probes.get(pod?.uid ?? '');
@@ -41,7 +41,7 @@ describe('evidence', () => {
       const { evidence } = assessApp(inputs, 1).verdict;
       for (const { object, field, value, at } of evidence) {
         if (!object.startsWith('Consul/')) continue;
-        const told = answersOf(inputs, object)
+        const told = raftAnswersOf(inputs, object)
           .filter(answers => wholeSeconds(answers.at) === at)
           .map(answers => answers[KEPT_AS.get(field) ?? 'errors']);
         expect(told).toContainEqual(expect.anything());

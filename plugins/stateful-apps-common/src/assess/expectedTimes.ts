@@ -5,7 +5,7 @@
  *
  * @internal
  */
-export const EXPECTED = {
+export const EXPECTED_DURATIONS = {
   /** From the creation of a pod until its containers run, with the image on the node. */
   podStart: 15_000,
   /** From the end of a container until it is started anew, the first times. */

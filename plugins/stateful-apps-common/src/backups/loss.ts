@@ -1,4 +1,4 @@
-import { answersOf } from '../assess/history/answersOf';
+import { raftAnswersOf } from '../assess/history/answersOf';
 import { isAhead } from '../assess/history/isAhead';
 import { isLossAccepted } from '../assess/history/isLossAccepted';
 import {
@@ -75,7 +75,7 @@ function sharesServer(
 
 /** `consul snapshot restore` installs the same snapshot on every follower. */
 function isRestoredByHand(inputs: AppInputs, since: BackupManifest): boolean {
-  const [end, ...others] = answersOf(inputs)
+  const [end, ...others] = raftAnswersOf(inputs)
     .filter(({ leads }) => !leads)
     .map(({ snapshotIndex }) => snapshotIndex);
   return (
@@ -106,7 +106,7 @@ export function survivingServers(inputs: AppInputs): RaftMark[] {
       ? [{ ...raft.highest, nodeId, ordinal }]
       : [];
   });
-  return answersOf(inputs)
+  return raftAnswersOf(inputs)
     .map(({ mark }) => mark)
     .filter(({ nodeId }) => !raft || known.has(nodeId))
     .sort(

@@ -1,5 +1,5 @@
 import { AutopilotServerFacts, ConsulProbe } from '../model';
-import { asIdentifier, asInstant, asInteger, asList, asRecord } from '../raw';
+import { asIdentifier, asTimestamp, asInteger, asList, asRecord } from '../raw';
 import { parseGoDuration } from './parseGoDuration';
 
 const SERVERS = 1000;
@@ -20,7 +20,7 @@ function parseServer(value: unknown): AutopilotServerFacts | undefined {
   if (lastTerm !== undefined) facts.lastTerm = lastTerm;
   const lastIndex = asInteger(server.LastIndex);
   if (lastIndex !== undefined) facts.lastIndex = lastIndex;
-  const stableSince = asInstant(server.StableSince);
+  const stableSince = asTimestamp(server.StableSince);
   if (stableSince) facts.stableSince = stableSince;
   return facts;
 }

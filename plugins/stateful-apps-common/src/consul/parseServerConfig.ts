@@ -1,7 +1,7 @@
 import { ConsulConfigFacts } from '../model';
 import { asFlag, asInteger, asList, asRecord, asText } from '../raw';
 import { parseGoDuration } from './parseGoDuration';
-import { showJoin } from './showJoin';
+import { redactJoinAddress } from './showJoin';
 
 const ADDRESSES = 64;
 const ADDRESS_LENGTH = 128;
@@ -65,9 +65,9 @@ export function parseServerConfig(
       config.Bootstrap === true
         ? 1
         : within(config.BootstrapExpect, [1, MOST_SERVERS]),
-    retryJoin: showJoin(joins),
+    retryJoin: redactJoinAddress(joins),
     retryJoinAddresses: Array.isArray(config.RetryJoinLAN)
-      ? joins.flatMap(address => showJoin([address]) ?? [])
+      ? joins.flatMap(address => redactJoinAddress([address]) ?? [])
       : undefined,
     devMode: asFlag(config.DevMode),
     isReadReplica: asFlag(config.ReadReplica),

@@ -4,7 +4,9 @@
  *
  * @internal
  */
-export function showJoin(addresses: readonly string[]): string | undefined {
+export function redactJoinAddress(
+  addresses: readonly string[],
+): string | undefined {
   if (addresses.length === 0) return undefined;
   const provider = /provider=["']?([\w-]+)/.exec(addresses[0])?.[1];
   const first =

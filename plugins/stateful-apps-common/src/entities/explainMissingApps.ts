@@ -7,14 +7,14 @@ import { AppRef, ClusterStatusView } from '../model';
 import { asText } from '../raw';
 import { EntityLike } from './EntityLike';
 import { StatefulSetReference } from './parseStatefulSetAnnotation';
-import { readAnnotations, Wanted } from './readAnnotations';
-import { refersTo } from './refersTo';
+import { readAnnotations, EntitySelection } from './readAnnotations';
+import { matchesReference } from './refersTo';
 
 const CLUSTER_LENGTH = 253;
 
 function describeUnknown(
   cluster: string,
-  wanted: Wanted,
+  wanted: EntitySelection,
   known: string[],
 ): string {
   const shown = asText(cluster, CLUSTER_LENGTH) ?? '';
@@ -55,7 +55,7 @@ function describeNotFound(
 }
 
 function searchedClusters(
-  { references = [], requirements, cluster }: Wanted,
+  { references = [], requirements, cluster }: EntitySelection,
   clusters: readonly ClusterStatusView[],
 ): string[] {
   const all = clusters.map(({ name }) => name);
@@ -93,7 +93,7 @@ export function explainMissingApps(
   const notFound = (wanted.references ?? []).filter(
     reference =>
       !(reference.cluster ? unread.has(reference.cluster) : isNoneRead) &&
-      !found.some(app => refersTo(reference, app)),
+      !found.some(app => matchesReference(reference, app)),
   );
   const sentences = [
     ...unknown.map(name => describeUnknown(name, wanted, known)),

@@ -15,7 +15,7 @@ import {
 } from './parseStatefulSetAnnotation';
 
 /** What the annotations of an entity ask for. @internal */
-export interface Wanted {
+export interface EntitySelection {
   annotated: boolean;
   references?: StatefulSetReference[];
   requirements?: LabelRequirement[];
@@ -28,13 +28,13 @@ export interface Wanted {
 export function readAnnotations(
   entity: EntityLike,
   clusters?: Iterable<string>,
-): Wanted {
+): EntitySelection {
   const annotations = entity.metadata.annotations ?? {};
   const errors: string[] = [];
   const own = annotations[ANNOTATION_STATEFULSET];
   const selector = annotations[KUBERNETES_LABEL_SELECTOR_ANNOTATION];
   const id = annotations[KUBERNETES_ID_ANNOTATION]?.trim();
-  const wanted: Wanted = {
+  const wanted: EntitySelection = {
     annotated: [own, selector, id].some(value => value !== undefined),
     namespace:
       annotations[KUBERNETES_NAMESPACE_ANNOTATION]?.trim().toLowerCase() ||

@@ -2,7 +2,7 @@ import { AppRef } from '../model';
 import { StatefulSetReference } from './parseStatefulSetAnnotation';
 
 /** @internal */
-export function refersTo(
+export function matchesReference(
   reference: StatefulSetReference,
   app: AppRef,
 ): boolean {

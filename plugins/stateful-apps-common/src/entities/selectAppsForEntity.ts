@@ -1,8 +1,8 @@
 import { matchesLabels } from '../labels';
 import { AppRef, StatefulSetFacts } from '../model';
 import { EntityLike } from './EntityLike';
-import { readAnnotations, Wanted } from './readAnnotations';
-import { refersTo } from './refersTo';
+import { readAnnotations, EntitySelection } from './readAnnotations';
+import { matchesReference } from './refersTo';
 
 /** A StatefulSet and the cluster in which it is. @public */
 export interface StatefulSetCandidate {
@@ -27,7 +27,10 @@ function* clustersOf(candidates: StatefulSetCandidate[]): Iterable<string> {
   yield* new Set(candidates.map(({ cluster }) => cluster));
 }
 
-function isSelected(wanted: Wanted, candidate: StatefulSetCandidate): boolean {
+function isSelected(
+  wanted: EntitySelection,
+  candidate: StatefulSetCandidate,
+): boolean {
   const { cluster, statefulSet } = candidate;
   const { requirements } = wanted;
   if (!requirements) return false;
@@ -67,7 +70,9 @@ export function selectAppsForEntity(
         namespace: candidate.statefulSet.namespace ?? '',
         name: candidate.statefulSet.name,
       };
-      const isNamed = wanted.references?.some(each => refersTo(each, ref));
+      const isNamed = wanted.references?.some(each =>
+        matchesReference(each, ref),
+      );
       if (isNamed || isSelected(wanted, candidate)) refs.push(ref);
     }
   }

@@ -5,7 +5,7 @@
  *
  * @internal
  */
-export const TYPICAL = {
+export const TYPICAL_DURATIONS = {
   /** `consul leave`: 5 s to drain, up to 5 s until the server is out of raft. */
   leave: [10, 12],
   /** A container that ends when it is told to, or when its grace period is over. */

@@ -1,5 +1,5 @@
 /** The verb that agrees with a number of names. @internal */
-export function agree(
+export function pluralizeVerb(
   names: { length: number },
   one: string,
   several: string,

@@ -1,5 +1,5 @@
 import { Forecast, ForecastQuestion } from '../model';
-import { isLive, whyUnknown } from '../assess/context';
+import { isLive, unknownReason } from '../assess/context';
 import { ForecastCase } from './ForecastCase';
 import { runQuestion } from './runQuestion';
 
@@ -8,7 +8,9 @@ function whyNoForecast({ context }: ForecastCase): string | undefined {
   const unread = (['statefulsets', 'pods'] as const).find(
     resource => !isLive(context, resource),
   );
-  return unread && `Not known how it is now: ${whyUnknown(context, unread)}.`;
+  return (
+    unread && `Not known how it is now: ${unknownReason(context, unread)}.`
+  );
 }
 
 /**

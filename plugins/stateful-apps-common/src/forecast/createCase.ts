@@ -5,7 +5,7 @@ import { createContext } from '../assess/context';
 import { ForecastCase } from './ForecastCase';
 
 /** @internal */
-export function createCase(inputs: AppInputs): ForecastCase {
+export function createForecastCase(inputs: AppInputs): ForecastCase {
   const context = createContext(inputs);
   const view = assessApp(inputs, 0);
   const consul = view.kind === 'consul' ? assessConsul(context) : undefined;

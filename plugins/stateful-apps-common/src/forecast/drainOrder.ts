@@ -6,10 +6,10 @@ import {
   ForecastOutcome,
 } from '../model';
 import { hasData } from '../assess/context';
-import { createCase } from './createCase';
+import { createForecastCase } from './createCase';
 import { ForecastCase } from './ForecastCase';
 import { answerQuestion } from './answerQuestion';
-import { nameAll } from './nameAll';
+import { joinNames } from './nameAll';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];
 
@@ -46,11 +46,11 @@ function compare(a: DrainStep, b: DrainStep): number {
   );
 }
 
-function sentenceOf({ view }: ForecastCase, nodes: DrainStep[]): string {
+function describeOutcome({ view }: ForecastCase, nodes: DrainStep[]): string {
   if (nodes.length === 0) return 'No node has a pod of it.';
   const harmed = nodes.filter(({ forecast }) => HARMFUL.has(forecast.outcome));
   if (harmed.length > 0) {
-    return `Do not drain ${nameAll(
+    return `Do not drain ${joinNames(
       harmed.map(({ node }) => node),
     )} as things are: ${harmed[0].forecast.sentence}`;
   }
@@ -74,14 +74,14 @@ function sentenceOf({ view }: ForecastCase, nodes: DrainStep[]): string {
  * @public
  */
 export function drainOrder(inputs: AppInputs): DrainOrder {
-  const subject = createCase(inputs);
+  const subject = createForecastCase(inputs);
   const { context, identities } = subject;
   const used = new Set(
     [...identities.values()].flatMap(({ place }) => place?.node ?? []),
   );
   const nodes = [...used].map(node => stepOf(subject, node)).sort(compare);
   return {
-    sentence: sentenceOf(subject, nodes),
+    sentence: describeOutcome(subject, nodes),
     nodes,
     ...(hasData(context, 'nodes') && {
       otherNodes: inputs.nodes.filter(({ name }) => !used.has(name)).length,

@@ -16,9 +16,11 @@ const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);
 const remove = (...ordinals: number[]) =>
   ({ type: 'delete-pods', ordinals } as const);
-const scale = (replicas: number) => ({ type: 'scale', replicas } as const);
+const simulateScale = (replicas: number) =>
+  ({ type: 'scale', replicas } as const);
 const drain = (node: string) => ({ type: 'drain-node', node } as const);
-const loseNode = (node: string) => ({ type: 'lose-node', node } as const);
+const simulateNodeLoss = (node: string) =>
+  ({ type: 'lose-node', node } as const);
 const ROLL_OUT = { type: 'roll-out' } as const;
 
 /** Alive and all voters after each step, for example `2/3`. */
@@ -50,11 +52,21 @@ describe('forecast', () => {
       [remove(1), 'continues', '2/2 2/2 3/3', /Can lose 1 more server/],
       [remove(1, 2), 'at-risk', '1/1 1/1 3/3', /may go either way/],
       [remove(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /All data are lost/],
-      [scale(1), 'at-risk', '2/2 1/1', /has 10 s to leave .* up to 12 s/],
-      [scale(0), 'data-lost', '2/2 1/1 0/1 0/1', /All data are lost/],
-      [scale(4), 'reduced', '3/3', /consul-3 stays away/],
+      [
+        simulateScale(1),
+        'at-risk',
+        '2/2 1/1',
+        /has 10 s to leave .* up to 12 s/,
+      ],
+      [simulateScale(0), 'data-lost', '2/2 1/1 0/1 0/1', /All data are lost/],
+      [simulateScale(4), 'reduced', '3/3', /consul-3 stays away/],
       [drain('node-2'), 'reduced', '2/2 2/2', /consul-1 stays away/],
-      [loseNode('node-2'), 'reduced', '2/3 2/3 2/2', /consul-1 stays away/],
+      [
+        simulateNodeLoss('node-2'),
+        'reduced',
+        '2/3 2/3 2/2',
+        /consul-1 stays away/,
+      ],
       [ROLL_OUT, 'at-risk', '2/2 2/2 1/1 1/1 1/1 1/1 3/3', /minReadySeconds/],
     ])('%j: %s, with %s voters', (question, outcome, counts, sentence) => {
       const result = forecast(inputs, question);
@@ -78,7 +90,7 @@ describe('forecast', () => {
       expect(voters(result)).not.toContain('1/1');
     });
 
-    it.each([scale(1), remove(1, 2)])(
+    it.each([simulateScale(1), remove(1, 2)])(
       'lets writes go on at %j when servers have the time to leave',
       question => {
         const unhurried = given('consul-no-volume', 'course-2', {
@@ -137,8 +149,13 @@ describe('forecast', () => {
   describe('three servers without volumes that do not leave', () => {
     const inputs = given('consul-no-volume', 'course-1');
     it.each<Row>([
-      [scale(2), 'reduced', '2/3 2/2', /One more loss/],
-      [scale(1), 'quorum-lost', '2/3 1/3', /does not come back by itself/],
+      [simulateScale(2), 'reduced', '2/3 2/2', /One more loss/],
+      [
+        simulateScale(1),
+        'quorum-lost',
+        '2/3 1/3',
+        /does not come back by itself/,
+      ],
       [
         ROLL_OUT,
         'data-lost',
@@ -160,8 +177,8 @@ describe('forecast', () => {
       [lose(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /go on by themselves/],
       [remove(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /go on by themselves/],
       [remove(1, 2), 'continues', '1/1 1/1 3/3', /Can lose 1 more server/],
-      [scale(1), 'at-risk', '2/2 1/1 1/1', /may go either way/],
-      [scale(0), 'reduced', '2/2 1/1 0/1 0/1', /stay in the claims/],
+      [simulateScale(1), 'at-risk', '2/2 1/1 1/1', /may go either way/],
+      [simulateScale(0), 'reduced', '2/2 1/1 0/1 0/1', /stay in the claims/],
       [drain('node-2'), 'reduced', '2/2 2/2', /persistent-1 stays away/],
     ])('%j: %s, with %s voters', (question, outcome, counts, sentence) => {
       const result = forecast(inputs, question);
@@ -223,7 +240,7 @@ describe('forecast', () => {
   it('loses all that a single server has with its machine', () => {
     const inputs = given('single', 'course-3');
     expect(forecast(inputs, lose(0)).outcome).toBe('interrupted');
-    const result = forecast(inputs, loseNode('node-1'));
+    const result = forecast(inputs, simulateNodeLoss('node-1'));
     expect(result.outcome).toBe('data-lost');
     expect(result.steps.flatMap(({ lost }) => lost)).toHaveLength(1);
   });
@@ -233,13 +250,13 @@ describe('forecast', () => {
       const inputs = given('web-two-identities', 'nginx');
       inputs.statefulSet.replicas = 1;
       inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
-      const [made] = forecast(inputs, scale(2)).steps;
+      const [made] = forecast(inputs, simulateScale(2)).steps;
       expect(made.sentence).toMatch(/on \w+-web-1 is used again/);
     });
 
     it('makes as many as there are nodes for, one after the other', () => {
       const inputs = given('consul-no-volume', 'course-2');
-      const result = forecast(inputs, scale(5));
+      const result = forecast(inputs, simulateScale(5));
       const blockers = result.steps.flatMap(step => step.blockers);
       expect(blockers.map(({ reason }) => reason)).toEqual([
         'AntiAffinity',
@@ -250,12 +267,14 @@ describe('forecast', () => {
         { ...node, name: 'node-4', hostname: 'node-4' },
         { ...node, name: 'node-5', hostname: 'node-5' },
       );
-      const roomy = forecast(inputs, scale(5));
+      const roomy = forecast(inputs, simulateScale(5));
       expect(roomy.outcome).toBe('continues');
       expect(roomy.sentence).toMatch(/Can lose 2 more servers/);
       inputs.nodes.at(-1)!.unschedulable = true;
-      expect(forecast(inputs, scale(5)).outcome).toBe('reduced');
-      expect(forecast(inputs, scale(4)).sentence).toMatch(/lose 1 more server/);
+      expect(forecast(inputs, simulateScale(5)).outcome).toBe('reduced');
+      expect(forecast(inputs, simulateScale(4)).sentence).toMatch(
+        /lose 1 more server/,
+      );
     });
   });
 
@@ -319,9 +338,9 @@ describe('forecast', () => {
 
     it('lose what was on the claims when scaling down deletes them', () => {
       const inputs = given('web-two-identities', 'nginx');
-      expect(forecast(inputs, scale(1)).outcome).toBe('reduced');
+      expect(forecast(inputs, simulateScale(1)).outcome).toBe('reduced');
       inputs.statefulSet.claimRetention.whenScaled = 'Delete';
-      expect(forecast(inputs, scale(1)).outcome).toBe('data-lost');
+      expect(forecast(inputs, simulateScale(1)).outcome).toBe('data-lost');
     });
   });
 

@@ -1,5 +1,5 @@
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
-import { createCase } from './createCase';
+import { createForecastCase } from './createCase';
 import { answerQuestion } from './answerQuestion';
 
 /**
@@ -16,7 +16,7 @@ export function forecast(
   inputs: AppInputs,
   question: ForecastQuestion,
 ): Forecast {
-  const answer = answerQuestion(createCase(inputs), question);
+  const answer = answerQuestion(createForecastCase(inputs), question);
   const { owner } = inputs.statefulSet;
   if (!owner || question.type !== 'scale' || answer.steps.length === 0)
     return answer;

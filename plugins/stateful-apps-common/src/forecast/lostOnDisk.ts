@@ -1,6 +1,6 @@
-import { nameAll } from './nameAll';
+import { joinNames } from './nameAll';
 
 /** The statement that replicas lose their data. @internal */
-export function lostOnDisk(names: readonly string[]): string {
-  return `The data that ${nameAll(names)} had on disk is lost.`;
+export function describeDataLoss(names: readonly string[]): string {
+  return `The data that ${joinNames(names)} had on disk is lost.`;
 }

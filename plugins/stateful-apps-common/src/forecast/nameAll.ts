@@ -2,7 +2,7 @@
 const NAMES = 4;
 
 /** Names as a sentence has them: `a`, `a and b`, `a, b and 7 more`. @internal */
-export function nameAll(names: readonly string[]): string {
+export function joinNames(names: readonly string[]): string {
   const shown =
     names.length > NAMES
       ? [...names.slice(0, NAMES - 1), `${names.length - NAMES + 1} more`]

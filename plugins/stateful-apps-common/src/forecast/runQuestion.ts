@@ -1,28 +1,39 @@
 import { Forecast, ForecastQuestion } from '../model';
-import { outcomeOf, sentenceOf, verdictOf, whyUnaffected } from './conclusion';
-import { Course } from './course';
+import {
+  classifyOutcome,
+  describeOutcome,
+  predictVerdict,
+  describeNoEffect,
+} from './conclusion';
+import { Simulation } from './course';
 import { ForecastCase } from './ForecastCase';
-import { drainNode, loseNode, losePods, rollOut, scale } from './questions';
+import {
+  simulateDrain,
+  simulateNodeLoss,
+  simulatePodLoss,
+  simulateRollout,
+  simulateScale,
+} from './questions';
 
-function follow(course: Course, question: ForecastQuestion): void {
+function follow(course: Simulation, question: ForecastQuestion): void {
   switch (question.type) {
     case 'lose-pods':
-      losePods(course, question.ordinals, 'lost');
+      simulatePodLoss(course, question.ordinals, 'lost');
       break;
     case 'delete-pods':
-      losePods(course, question.ordinals, 'deleted');
+      simulatePodLoss(course, question.ordinals, 'deleted');
       break;
     case 'lose-node':
-      loseNode(course, question.node);
+      simulateNodeLoss(course, question.node);
       break;
     case 'drain-node':
-      drainNode(course, question.node);
+      simulateDrain(course, question.node);
       break;
     case 'scale':
-      scale(course, question.replicas);
+      simulateScale(course, question.replicas);
       break;
     case 'roll-out':
-      rollOut(course);
+      simulateRollout(course);
       break;
     default:
       throw new TypeError(`No such question: ${JSON.stringify(question)}`);
@@ -40,16 +51,16 @@ export function runQuestion(
   question: ForecastQuestion,
   hopes: boolean,
 ): Forecast {
-  const course = new Course(subject, hopes);
+  const course = new Simulation(subject, hopes);
   follow(course, question);
-  const outcome = outcomeOf(course);
-  const verdict = verdictOf(course, outcome);
+  const outcome = classifyOutcome(course);
+  const verdict = predictVerdict(course, outcome);
   return {
     outcome,
     sentence:
       outcome === 'unaffected'
-        ? whyUnaffected(subject, question)
-        : sentenceOf(course, outcome),
+        ? describeNoEffect(subject, question)
+        : describeOutcome(course, outcome),
     ...(verdict && { verdict }),
     steps: course.steps,
     notKnown: [...course.notKnown],

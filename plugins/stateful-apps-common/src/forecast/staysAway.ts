@@ -1,8 +1,8 @@
-import { agree } from './agree';
-import { nameAll } from './nameAll';
+import { pluralizeVerb } from './agree';
+import { joinNames } from './nameAll';
 
 /** Says of pods that nothing brings them back by itself. @internal */
-export function staysAway(names: readonly string[]): string {
-  const verb = agree(names, 'stays', 'stay');
-  return `${nameAll(names)} ${verb} away until somebody acts.`;
+export function reportNoReturn(names: readonly string[]): string {
+  const verb = pluralizeVerb(names, 'stays', 'stay');
+  return `${joinNames(names)} ${verb} away until somebody acts.`;
 }

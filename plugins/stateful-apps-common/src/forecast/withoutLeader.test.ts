@@ -7,9 +7,11 @@ const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);
 const remove = (...ordinals: number[]) =>
   ({ type: 'delete-pods', ordinals } as const);
-const scale = (replicas: number) => ({ type: 'scale', replicas } as const);
+const simulateScale = (replicas: number) =>
+  ({ type: 'scale', replicas } as const);
 const drain = (node: string) => ({ type: 'drain-node', node } as const);
-const loseNode = (node: string) => ({ type: 'lose-node', node } as const);
+const simulateNodeLoss = (node: string) =>
+  ({ type: 'lose-node', node } as const);
 const ROLL_OUT = { type: 'roll-out' } as const;
 
 const QUESTIONS: ForecastQuestion[] = [
@@ -18,12 +20,12 @@ const QUESTIONS: ForecastQuestion[] = [
   lose(0, 1, 2),
   remove(1),
   remove(0, 1, 2),
-  scale(1),
-  scale(5),
+  simulateScale(1),
+  simulateScale(5),
   drain('node-1'),
   drain('node-2'),
-  loseNode('node-1'),
-  loseNode('node-2'),
+  simulateNodeLoss('node-1'),
+  simulateNodeLoss('node-2'),
   ROLL_OUT,
 ];
 
@@ -48,12 +50,12 @@ describe('the forecast for a Consul without a leader', () => {
 
   it.each<[FixtureName, ForecastQuestion, ForecastOutcome, RegExp]>([
     ['consul-electing', lose(1), 'unknown', NO_LEADER],
-    ['consul-electing', scale(5), 'unknown', NO_LEADER],
+    ['consul-electing', simulateScale(5), 'unknown', NO_LEADER],
     ['consul-electing', drain('node-2'), 'unknown', NO_LEADER],
-    ['consul-electing', loseNode('node-2'), 'unknown', NO_LEADER],
+    ['consul-electing', simulateNodeLoss('node-2'), 'unknown', NO_LEADER],
     ['consul-electing', ROLL_OUT, 'unknown', NO_LEADER],
     // Nobody takes those out of raft that leave.
-    ['consul-electing', scale(1), 'quorum-lost', /^The quorum is lost/],
+    ['consul-electing', simulateScale(1), 'quorum-lost', /^The quorum is lost/],
     ['consul-leader-silent', lose(1), 'unknown', NO_LEADER],
     ['consul-no-leader', lose(1), 'unknown', NO_LEADER],
   ])('has no step with writes: %s, %j', (name, question, outcome, sentence) => {
@@ -80,7 +82,7 @@ describe('the forecast for a Consul without a leader', () => {
 
   it('says that writes have yet to come back with the quorum', () => {
     const inputs = loadFixture('consul-quorum-away');
-    const result = forecast(inputs, loseNode('node-1'));
+    const result = forecast(inputs, simulateNodeLoss('node-1'));
     expect(result.outcome).toBe('reduced');
     expect(result.sentence).toMatch(
       /^Writes stop for a while and go on by themselves\. consul-0 stays away/,

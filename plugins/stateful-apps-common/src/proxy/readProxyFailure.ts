@@ -1,10 +1,10 @@
 import { ProbeError, ProbeErrorKind } from '../model';
 import { asRecord, asSentence, cleanText } from '../raw';
 
-const TLS_WORDS =
+const TLS_PATTERN =
   /\btls: |x509: |HTTP request to an HTTPS server|HTTP response to HTTPS client/;
-const TIMEOUT_WORDS = /timeout|deadline exceeded|timed out/i;
-const REFUSED_WORDS = /connection refused/;
+const TIMEOUT_PATTERN = /timeout|deadline exceeded|timed out/i;
+const REFUSED_PATTERN = /connection refused/;
 
 function kubernetesStatus(text: string): string | undefined {
   if (!text.startsWith('{')) return undefined;
@@ -19,10 +19,10 @@ function kubernetesStatus(text: string): string | undefined {
 }
 
 function classify(status: number, message: string): ProbeErrorKind {
-  if (TLS_WORDS.test(message)) return 'tls';
+  if (TLS_PATTERN.test(message)) return 'tls';
   if (status === 403) return 'forbidden';
-  if (status === 504 || TIMEOUT_WORDS.test(message)) return 'timeout';
-  if (REFUSED_WORDS.test(message)) return 'refused';
+  if (status === 504 || TIMEOUT_PATTERN.test(message)) return 'timeout';
+  if (REFUSED_PATTERN.test(message)) return 'refused';
   return 'unreachable';
 }
 
@@ -49,7 +49,7 @@ export function readProxyFailure(
 ): ProbeError | undefined {
   const message =
     kubernetesStatus(text) ??
-    (status >= 400 && TLS_WORDS.test(text) ? text : undefined);
+    (status >= 400 && TLS_PATTERN.test(text) ? text : undefined);
   // A rejected credential is an error of the gateway's, never an answer.
   if (message === undefined || status < 400 || status === 401) return undefined;
   const kind = classify(status, message);

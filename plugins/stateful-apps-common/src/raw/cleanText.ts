@@ -1,4 +1,4 @@
-import { copyOf } from './copyOf';
+import { detachString } from './copyOf';
 
 const UNUSUAL = /[\p{Cc}\p{Bidi_C}\p{Cs}\u2028\u2029]/u;
 const ESCAPE = String.fromCharCode(27);
@@ -22,7 +22,7 @@ function cut(text: string, limit: number): string {
   const head = text.slice(0, Math.max(limit - 1, 0));
   const last = head.charCodeAt(head.length - 1);
   const splitsPair = last >= 0xd800 && last <= 0xdbff;
-  return copyOf(`${splitsPair ? head.slice(0, -1) : head}…`);
+  return detachString(`${splitsPair ? head.slice(0, -1) : head}…`);
 }
 
 /**

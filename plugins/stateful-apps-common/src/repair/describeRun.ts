@@ -2,7 +2,7 @@ import { RepairRun, RepairState } from '../model';
 import { cleanText } from '../raw/cleanText';
 import { escapeMarkdown } from '../raw/escapeMarkdown';
 import { lossOfRun } from './lossOfRun';
-import { begunChanges } from './moves/begunChanges';
+import { startedChanges } from './moves/begunChanges';
 import { nameRepair } from './nameRepair';
 
 const MAX_LENGTH = 2_000;
@@ -18,7 +18,7 @@ const STATES: Record<RepairState, string> = {
 function endOf(run: RepairRun): string {
   const { request, state } = run;
   const isHalfDone =
-    request.repair !== 'quorum' && begunChanges(run).length > 0;
+    request.repair !== 'quorum' && startedChanges(run).length > 0;
   return state === 'stopped' && isHalfDone ? 'It ended early' : STATES[state];
 }
 

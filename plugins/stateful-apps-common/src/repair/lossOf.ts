@@ -2,7 +2,7 @@ import { isAhead } from '../assess/history/isAhead';
 import { listNames } from '../assess/listNames';
 import { LossStatement, RepairStep } from '../model';
 import { RepairFacts } from './facts';
-import { heldServices, openServices } from './steps/heldServices';
+import { blockableServices, openServices } from './steps/heldServices';
 
 /** Nobody can tell any more whether a majority had the end of the log; by the repair it has. */
 function tailOf({ consul, survivors: [best] }: RepairFacts): string {
@@ -21,7 +21,7 @@ function openNames(
   steps: readonly RepairStep[],
 ): string[] | undefined {
   const open = openServices(facts).map(({ name }) => name);
-  const isKeptAway = open.length === 0 && heldServices(facts).length > 0;
+  const isKeptAway = open.length === 0 && blockableServices(facts).length > 0;
   const restores = steps.some(it => it.action?.type === 'restore-snapshot');
   return restores && !isKeptAway ? open : undefined;
 }
@@ -42,7 +42,7 @@ function writesOf(open: string[] | undefined): string {
  *
  * @internal
  */
-export function lossOf(
+export function estimateDataLoss(
   facts: RepairFacts,
   steps: readonly RepairStep[],
 ): LossStatement {

@@ -1,17 +1,17 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
 import {
   awaitNext,
-  begunChanges,
-  checkBasis,
-  endEarly,
-  endHalfway,
-  hasWaited,
+  startedChanges,
+  checkPlanDrift,
+  abortEarly,
+  abortHalfway,
+  hasTimedOut,
   isForwardOnly,
-  isGivingUp,
+  isAborting,
   isUntouched,
-  mayLead,
-  needsPerson,
-  takeBack,
+  mayHaveLeader,
+  requireOperator,
+  undoAndAbort,
   unfinishedWork,
   whoReturned,
 } from './moves';
@@ -62,12 +62,13 @@ export function nextMove(
   const { startedAt, outcome, notes } = run.steps[step];
   const forwardOnly = isForwardOnly(run);
   const isSmall = run.request.repair !== 'quorum';
-  const isHalfDone = isSmall && begunChanges(run).length > 0;
+  const isHalfDone = isSmall && startedChanges(run).length > 0;
 
-  if (isGivingUp(run, step)) return endEarly(run, run.why ?? 'It was stopped.');
+  if (isAborting(run, step))
+    return abortEarly(run, run.why ?? 'It was stopped.');
   if (run.isCancelled && !forwardOnly) {
     const why = 'It was cancelled.';
-    return isHalfDone ? endHalfway(run, why) : endEarly(run, why);
+    return isHalfDone ? abortHalfway(run, why) : abortEarly(run, why);
   }
   const failure =
     outcome === 'failed'
@@ -80,7 +81,7 @@ export function nextMove(
       return { move: 'wait', step, why: 'The app is not seen at the moment.' };
     }
     const why = failure ?? GONE;
-    return canGoBack ? endEarly(run, why) : needsPerson(run, step, why);
+    return canGoBack ? abortEarly(run, why) : requireOperator(run, step, why);
   }
 
   // One who decided on the point of no return may have died before it did anything.
@@ -89,13 +90,13 @@ export function nextMove(
   const triedMs = Math.min(age, workedMs);
   const fail = (why: string) => {
     if (isUndone) {
-      return takeBack(run, step, why, triedMs > 2 * ACTION_MS);
+      return undoAndAbort(run, step, why, triedMs > 2 * ACTION_MS);
     }
     return forwardOnly || isHalfDone
-      ? needsPerson(run, step, why, inputs)
-      : endEarly(run, why);
+      ? requireOperator(run, step, why, inputs)
+      : abortEarly(run, why);
   };
-  const found = forwardOnly && !isUndone && mayLead(run, step, inputs);
+  const found = forwardOnly && !isUndone && mayHaveLeader(run, step, inputs);
   const failStep = (why: string): RepairMove =>
     found ? { move: 'pass', step, found } : fail(why);
 
@@ -104,12 +105,12 @@ export function nextMove(
   if (failure) return failStep(failure);
   if (!action) return fail('Only a person can do the next step.');
   if (!forwardOnly || isUndone || isSmall) {
-    const { stop, wait } = checkBasis(run, step, inputs);
+    const { stop, wait } = checkPlanDrift(run, step, inputs);
     if (stop) return fail(stop);
     // What a small repair has just replaced may take its time to be well.
     const limitMs = isHalfDone ? ACTION_MS : BASIS_MS;
     if (wait) {
-      return hasWaited(run, step, inputs, limitMs, workedMs)
+      return hasTimedOut(run, step, inputs, limitMs, workedMs)
         ? fail(wait)
         : { move: 'wait', step, why: wait };
     }

@@ -1,9 +1,9 @@
 import { AppInputs, RepairPlan, RepairStrategy } from '../model';
 import { gatherRepairFacts } from './facts';
 import { checkGuards } from './guards';
-import { lossOf } from './lossOf';
+import { estimateDataLoss } from './lossOf';
 import { planWithoutSteps } from './planWithoutSteps';
-import { restartInPlace, saveAndRebuild } from './steps';
+import { restartInPlaceSteps, saveAndRebuildSteps } from './steps';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':
@@ -27,7 +27,7 @@ const UNTOUCHED: Record<RepairStrategy, string[]> = {
  * @returns `undefined` for an app that is not Consul.
  * @internal
  */
-export function planQuorum(inputs: AppInputs): RepairPlan | undefined {
+export function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const facts = gatherRepairFacts(inputs);
   if (!facts) return undefined;
   const { survivors } = facts;
@@ -47,13 +47,13 @@ export function planQuorum(inputs: AppInputs): RepairPlan | undefined {
     : 'save-and-rebuild';
   const steps =
     strategy === 'restart-in-place'
-      ? restartInPlace(facts)
-      : saveAndRebuild(facts);
+      ? restartInPlaceSteps(facts)
+      : saveAndRebuildSteps(facts);
   return {
     ...plan,
     strategy,
     why: WHY[strategy],
-    loss: lossOf(facts, steps),
+    loss: estimateDataLoss(facts, steps),
     steps,
     untouched: UNTOUCHED[strategy],
     leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),

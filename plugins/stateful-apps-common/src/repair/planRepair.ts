@@ -1,6 +1,6 @@
 import { AppInputs, RepairPlan, RepairRequest } from '../model';
-import { planQuorum } from './planQuorum';
-import { planSmall } from './small';
+import { planQuorumRecovery } from './planQuorum';
+import { planOperation } from './small';
 
 /**
  * How an app is repaired, or changed with the same care: the guards, and the
@@ -18,6 +18,6 @@ export function planRepair(
 ): RepairPlan | undefined {
   if (request.repair === 'restore') return undefined;
   return request.repair === 'quorum'
-    ? planQuorum(inputs)
-    : planSmall(inputs, request);
+    ? planQuorumRecovery(inputs)
+    : planOperation(inputs, request);
 }

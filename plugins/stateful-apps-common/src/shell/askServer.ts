@@ -8,7 +8,7 @@ import { quote } from './quote';
  * @param path - below `/v1/`.
  * @internal
  */
-export function askServer(
+export function serverRequestCommand(
   set: StatefulSetFacts,
   pod: string,
   path: string,

@@ -3,7 +3,7 @@ import { adviceOn } from '../advise/__testUtils__/adviceOn';
 import { AppObjects } from '../advise/__testUtils__/AppObjects';
 import { change } from '../advise/__testUtils__/change';
 import { advise } from '../advise/advise';
-import { freeVolume } from '../repair/guards/freeVolume';
+import { releaseVolumeCommand } from '../repair/guards/freeVolume';
 import { shellCommand } from './quote';
 
 const NAMES = ['a; echo b', '$(echo b)', '`echo b`', "a' 'b", 'a b', '*'];
@@ -21,7 +21,7 @@ describe.each(NAMES)('a pasted command with the name %s', name => {
   });
 
   it('quotes the name of a PersistentVolume', () => {
-    expect(argumentsOf(freeVolume(name))).toContain(name);
+    expect(argumentsOf(releaseVolumeCommand(name))).toContain(name);
   });
 
   it('quotes the container in NoBackup', () => {

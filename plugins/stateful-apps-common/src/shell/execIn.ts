@@ -9,7 +9,7 @@ import { quote } from './quote';
  * @param input - whether it reads standard input.
  * @internal
  */
-export function execIn(
+export function execCommand(
   { namespace = '', app }: StatefulSetFacts,
   pod: string,
   command: string,

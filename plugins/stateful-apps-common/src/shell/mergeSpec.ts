@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '../model';
 import { shellCommand } from './quote';
 
 /** The line that changes fields in the spec of a StatefulSet and leaves the others as they are. @internal */
-export function mergeSpec(
+export function patchSpecCommand(
   { namespace, name }: StatefulSetFacts,
   spec: object,
 ): string {

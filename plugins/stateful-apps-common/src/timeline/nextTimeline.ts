@@ -58,7 +58,7 @@ function follow(
     if (to === undefined) marks.delete(mark);
     else marks.set(mark, to);
     if (isFirst && !track.tellsFirst) continue;
-    const told = track.tell({ subject, from, to }, now, seen);
+    const told = track.describe({ subject, from, to }, now, seen);
     if (!told) continue;
     const entry = { at: now.inputs.now, ...told };
     changes.push({ mark, ...(to !== undefined && { value: to }), entry });

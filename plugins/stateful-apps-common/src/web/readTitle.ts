@@ -1,4 +1,4 @@
-import { asText, copyOf } from '../raw';
+import { asText, detachString } from '../raw';
 
 /** A title that starts later is not looked for. */
 const SEARCHED_LENGTH = 64 * 1024;
@@ -41,5 +41,5 @@ export function readTitle(html: string): string | undefined {
     .replace(REFERENCE, decodeReference)
     .replace(/\s+/g, ' ')
     .trim();
-  return asText(copyOf(text), TITLE_LENGTH);
+  return asText(detachString(text), TITLE_LENGTH);
 }

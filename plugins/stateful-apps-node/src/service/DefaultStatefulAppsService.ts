@@ -38,7 +38,7 @@ interface WriteOptions extends CallOptions {
 }
 
 /** Speaks HTTP to the backend plugin. @internal */
-export class DefaultStatefulAppsService implements StatefulAppsService {
+export class StatefulAppsHttpClient implements StatefulAppsService {
   readonly #discovery: DiscoveryService;
   readonly #auth: AuthService;
 
@@ -67,7 +67,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     discovery: DiscoveryService;
     auth: AuthService;
   }): StatefulAppsService {
-    return new DefaultStatefulAppsService(options.discovery, options.auth);
+    return new StatefulAppsHttpClient(options.discovery, options.auth);
   }
 
   async listApps(

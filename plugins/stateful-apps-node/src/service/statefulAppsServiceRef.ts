@@ -3,7 +3,7 @@ import {
   createServiceFactory,
   createServiceRef,
 } from '@backstage/backend-plugin-api';
-import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
+import { StatefulAppsHttpClient } from './DefaultStatefulAppsService';
 import { StatefulAppsService } from './StatefulAppsService';
 
 /** Reads stateful apps from another backend plugin. @public */
@@ -13,6 +13,6 @@ export const statefulAppsServiceRef = createServiceRef<StatefulAppsService>({
     createServiceFactory({
       service,
       deps: { auth: coreServices.auth, discovery: coreServices.discovery },
-      factory: deps => DefaultStatefulAppsService.create(deps),
+      factory: deps => StatefulAppsHttpClient.create(deps),
     }),
 });

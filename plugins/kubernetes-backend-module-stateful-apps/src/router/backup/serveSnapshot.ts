@@ -2,11 +2,11 @@ import { gatewayErrorBody, sealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { once } from 'node:events';
 import { z } from 'zod';
-import { accessTo } from '../../clusters/accessTo';
+import { consulAccessFor } from '../../clusters/accessTo';
 import { ConsulApi } from '../../upstream/consul/ConsulApi';
 import { streamSnapshot } from '../../upstream/consul/streamSnapshot';
 import { requirePod } from '../../upstream/requirePod';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { parameterSchemas } from '../parameterSchemas';
 import { parseRequest } from '../parseRequest';
@@ -62,7 +62,7 @@ export async function serveSnapshot(
   const keepAlive = setInterval(() => response.write(' '), KEEP_ALIVE_MS);
   let hasHead = false;
   try {
-    await audited(context, request, event, async () => {
+    await withAudit(context, request, event, async () => {
       const consul = await connect(context, server, signal);
       await streamSnapshot(consul, server, async (head, bytes) => {
         clearInterval(keepAlive);
@@ -99,7 +99,7 @@ async function connect(
     target,
     server,
   );
-  const access = accessTo(settings, server);
+  const access = consulAccessFor(settings, server);
   const within =
     (timeoutMs: number): ConsulApi =>
     (consulRequest, take) => {

@@ -2,10 +2,10 @@ import { InputError } from '@backstage/errors';
 import { Request, Response } from 'express';
 import { IncomingMessage } from 'node:http';
 import { z } from 'zod';
-import { cutWords } from '../../upstream/cutWords';
+import { truncateMessage } from '../../upstream/cutWords';
 import { parseJson } from '../../upstream/parseJson';
 import { readBody } from '../../upstream/readBody';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { parameterSchemas } from '../parameterSchemas';
 import { parseRequest } from '../parseRequest';
@@ -50,7 +50,7 @@ export async function serveAdmission(
     eventId: 'stateful-apps-admission-check',
     meta: { ...where, resource: what.resource.name },
   };
-  const answer = await audited(context, request, event, async () => {
+  const answer = await withAudit(context, request, event, async () => {
     const upstream = await objectRequest(
       context,
       { ...where, ...what, use: 'create' },
@@ -82,6 +82,6 @@ export async function serveAdmission(
 function warningsOf({ headersDistinct }: IncomingMessage): string[] {
   return (headersDistinct.warning ?? []).slice(0, MAX_WARNINGS).flatMap(it => {
     const quoted = it.slice(it.indexOf('"') + 1, it.lastIndexOf('"'));
-    return cutWords(quoted.replace(/\\(.)/g, '$1')) ?? [];
+    return truncateMessage(quoted.replace(/\\(.)/g, '$1')) ?? [];
   });
 }

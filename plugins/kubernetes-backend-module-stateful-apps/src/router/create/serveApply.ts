@@ -1,6 +1,6 @@
 import { Request, Response } from 'express';
 import { sendWrite } from '../../upstream/sendWrite';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { requestSignal } from '../requestSignal';
 import { checkObject } from '../write/checkObject';
@@ -20,7 +20,7 @@ export async function serveApply(
   const body = await readJsonBody(request, response);
   checkObject(body, what);
   const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
-  const object = await audited(
+  const object = await withAudit(
     context,
     request,
     objectEvent('apply', what),

@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { accessTo } from '../../clusters/accessTo';
+import { consulAccessFor } from '../../clusters/accessTo';
 import { usesAppSecrets } from '../../upstream/consul/AppSecrets';
 import { reviewAccess } from '../../upstream/reviewAccess';
 import { GatewayContext } from '../GatewayContext';
@@ -48,7 +48,7 @@ async function findProblem(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const target = await writeTarget(context, { ...app, use: 'backup' });
-  const configured = accessTo(target.settings, app);
+  const configured = consulAccessFor(target.settings, app);
   const hasSecrets =
     !configured && usesAppSecrets(target.settings, app.namespace);
   if (app.acls && !hasSecrets && !configured?.snapshotToken) {

@@ -3,7 +3,7 @@ import { Request, Response } from 'express';
 import { z } from 'zod';
 import { containerCommands } from '../../upstream/containerCommands';
 import { runInContainer } from '../../upstream/runInContainer';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { parameterSchemas } from '../parameterSchemas';
 import { parseRequest } from '../parseRequest';
@@ -41,7 +41,7 @@ export async function serveContainer(
     severityLevel: 'medium' as const,
     meta: { cluster, namespace, pod, uid, container, operation },
   };
-  const result = await audited(context, request, event, async () => {
+  const result = await withAudit(context, request, event, async () => {
     const target = await writeTarget(context, {
       use: 'create',
       cluster,

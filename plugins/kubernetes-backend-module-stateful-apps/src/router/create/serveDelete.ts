@@ -1,6 +1,6 @@
 import { Request, Response } from 'express';
 import { sendWrite } from '../../upstream/sendWrite';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { requestSignal } from '../requestSignal';
 import { objectEvent } from './objectEvent';
@@ -16,7 +16,7 @@ export async function serveDelete(
 ): Promise<void> {
   const what = parseObjectParameters.remove(request);
   const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
-  await audited(context, request, objectEvent('delete', what), async () => {
+  await withAudit(context, request, objectEvent('delete', what), async () => {
     const upstream = await objectRequest(
       context,
       { ...what, use: 'create' },

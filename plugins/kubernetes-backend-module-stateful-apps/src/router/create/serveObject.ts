@@ -1,6 +1,6 @@
 import { Request, Response } from 'express';
 import { getObject } from '../../upstream/getObject';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { requestSignal } from '../requestSignal';
 import { objectEvent } from './objectEvent';
@@ -15,7 +15,7 @@ export async function serveObject(
 ): Promise<void> {
   const what = parseObjectParameters.get(request);
   const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
-  const object = await audited(
+  const object = await withAudit(
     context,
     request,
     objectEvent('get', what),

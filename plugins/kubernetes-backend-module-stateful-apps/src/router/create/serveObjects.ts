@@ -1,6 +1,6 @@
 import { Request, Response } from 'express';
 import { listObjects } from '../../upstream/listObjects';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { requestSignal } from '../requestSignal';
 import { objectEvent } from './objectEvent';
@@ -15,7 +15,7 @@ export async function serveObjects(
 ): Promise<void> {
   const what = parseObjectParameters.list(request);
   const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
-  const objects = await audited(
+  const objects = await withAudit(
     context,
     request,
     objectEvent('list', what),

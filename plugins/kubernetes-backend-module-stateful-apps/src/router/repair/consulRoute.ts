@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { accessTo } from '../../clusters/accessTo';
+import { consulAccessFor } from '../../clusters/accessTo';
 import { ConsulAccess } from '../../clusters/ConsulAccess';
 import { TextSetting } from '../../clusters/TextSetting';
 import { UpstreamRequest } from '../../upstream/ApiServerClient';
-import { TunnelEnd } from '../../upstream/tunnel/MemberTunnels';
+import { TunnelTarget } from '../../upstream/tunnel/MemberTunnels';
 import { GatewayContext } from '../GatewayContext';
 import { WriteTarget, writeTarget } from '../write/writeTarget';
 import { repairSchemas } from './repairSchemas';
@@ -16,7 +16,7 @@ export type Upstream = Omit<UpstreamRequest, 'segments' | 'headers'>;
 
 /** A port-forward to Consul's API, and the token to send through it. */
 export interface Tunnel {
-  end: TunnelEnd;
+  end: TunnelTarget;
   access: ConsulAccess;
   token?: TextSetting;
 }
@@ -41,7 +41,7 @@ export function commandTunnel(
   upstream: Upstream,
   target: Target,
 ): Tunnel | undefined {
-  const access = accessTo(upstream.settings, target);
+  const access = consulAccessFor(upstream.settings, target);
   if (!access) return undefined;
   const token =
     (target.credential === 'snapshot' && access.snapshotToken) ||
@@ -55,7 +55,7 @@ export function snapshotTunnel(
   upstream: Upstream,
   target: Target,
 ): Tunnel | undefined {
-  const access = accessTo(upstream.settings, target);
+  const access = consulAccessFor(upstream.settings, target);
   if (!access) return undefined;
   const { snapshotToken: token } = access;
   if (!token && (access.token || access.repairToken)) return undefined;
@@ -63,10 +63,13 @@ export function snapshotTunnel(
 }
 
 /** The config entry that has, or would have, the target's tokens. */
-export function settingOf({ settings }: Upstream, target: Target): string {
+export function accessConfigKey(
+  { settings }: Upstream,
+  target: Target,
+): string {
   const { cluster, namespace, app } = target;
   return (
-    accessTo(settings, target)?.at ??
+    consulAccessFor(settings, target)?.at ??
     `statefulApps.clusters['${cluster}'].consul['${namespace}/${app}']`
   );
 }
@@ -74,7 +77,7 @@ export function settingOf({ settings }: Upstream, target: Target): string {
 function endOf(
   { cluster, settings, signal, headTimeoutMs }: Upstream,
   target: Target,
-): TunnelEnd {
+): TunnelTarget {
   return {
     ...target,
     ...{ cluster, settings, signal },

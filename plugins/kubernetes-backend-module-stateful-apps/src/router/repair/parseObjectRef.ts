@@ -10,7 +10,7 @@ import { parseRequest } from '../parseRequest';
 
 const { cluster, namespace, objectName, uid, whole } = parameterSchemas;
 
-const object = z.object({
+const namedObject = z.object({
   cluster,
   namespace,
   resource: z
@@ -25,7 +25,7 @@ const object = z.object({
 
 /** Which object is meant; throws `InputError` where this is not done to objects of its resource. */
 export function parseObjectRef(request: Request, verb: RepairResourceVerb) {
-  const ref = parseRequest(request, object);
+  const ref = parseRequest(request, namedObject);
   if (!ref.resource.verbs.includes(verb)) {
     throw new InputError(`There is no ${verb} of ${ref.resource.name} here.`);
   }

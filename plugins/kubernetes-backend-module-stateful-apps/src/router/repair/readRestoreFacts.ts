@@ -9,16 +9,16 @@ import {
   initialManagementIn,
   readAgentConfig,
 } from '../../upstream/agentConfig';
-import { checkRights } from '../../upstream/consul/checkRights';
+import { checkAclPermissions } from '../../upstream/consul/checkRights';
 import { ConsulApi } from '../../upstream/consul/ConsulApi';
 import { readJson } from '../../upstream/consul/readJson';
-import { cutWords } from '../../upstream/cutWords';
+import { truncateMessage } from '../../upstream/cutWords';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
 import { GatewayContext } from '../GatewayContext';
 import {
   commandTunnel,
-  settingOf,
+  accessConfigKey,
   snapshotTunnel,
   Target,
   Upstream,
@@ -73,7 +73,7 @@ export async function readRestoreFacts(
     const facts: RestoreFacts = { tempFreeBytes, token };
     return { exitCode: 0, stdout: JSON.stringify(facts), stderr: '' };
   };
-  const setting = settingOf(upstream, target);
+  const setting = accessConfigKey(upstream, target);
 
   const check = async (api: ConsulApi, snapshotToken?: string) => {
     const hasAcls = await readHasAcls(api);
@@ -141,14 +141,14 @@ async function readHasAcls(api: ConsulApi): Promise<boolean | ContainerResult> {
 async function readManagementToken(
   api: ConsulApi,
 ): Promise<z.infer<typeof tokenSchema> | ContainerResult> {
-  const rights = await checkRights(api, RIGHTS);
+  const rights = await checkAclPermissions(api, RIGHTS);
   if (rights.exitCode !== 0) return rights;
   const request = { path: ['acl', 'token', 'self'], query: { stale: '' } };
   return readJson(api, request, tokenSchema);
 }
 
 function reasonOf({ stderr, exitCode }: ContainerResult): string {
-  return cutWords(stderr) ?? `exit code ${exitCode}`;
+  return truncateMessage(stderr) ?? `exit code ${exitCode}`;
 }
 
 function failed(stderr: string): ContainerResult {

@@ -6,12 +6,15 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { askConsul, isConsulCommand } from '../../upstream/consul/askConsul';
-import { LACKS } from '../../upstream/consul/checkRights';
+import {
+  runConsulCommand,
+  isConsulCommand,
+} from '../../upstream/consul/askConsul';
+import { MISSING_ACL_PREFIX } from '../../upstream/consul/checkRights';
 import { requirePod } from '../../upstream/requirePod';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { parseRequest } from '../parseRequest';
 import { requestSignal } from '../requestSignal';
@@ -19,7 +22,7 @@ import { readJsonBody } from '../write/readJsonBody';
 import {
   commandTunnel,
   repairTarget,
-  settingOf,
+  accessConfigKey,
   Target,
   Upstream,
 } from './consulRoute';
@@ -55,7 +58,7 @@ export async function serveCommand(
     severityLevel: 'medium' as const,
     meta: { ...target, ...auditedFields(command) },
   };
-  const result = await audited(context, request, event, async () => {
+  const result = await withAudit(context, request, event, async () => {
     const upstream = {
       ...(await repairTarget(context, target)),
       headTimeoutMs: TIMEOUT_MS,
@@ -92,13 +95,13 @@ async function run(
   if (tunnel && isConsulCommand(command)) {
     const { end, access, token } = tunnel;
     const result = await tunnels.run(end, access, token, api =>
-      askConsul(api, command),
+      runConsulCommand(api, command),
     );
     // Without a token, "lacks" means that ACLs are on and no token is
     // configured, which is not the same as a token that is too weak.
     return command.command === 'check-rights' &&
       !token &&
-      result.stderr.startsWith(LACKS)
+      result.stderr.startsWith(MISSING_ACL_PREFIX)
       ? noToken(upstream, target, command.rights)
       : result;
   }
@@ -112,7 +115,7 @@ async function run(
     case 'join-agents':
     case 'read-agents': {
       await requirePod(client, upstream, pod);
-      return askConsul(members.consul(upstream, pod), command);
+      return runConsulCommand(members.consul(upstream, pod), command);
     }
     case 'check-rights':
       return noToken(upstream, target, command.rights);
@@ -135,7 +138,7 @@ function noToken(
   target: Target,
   rights: readonly string[],
 ): ContainerResult {
-  const at = settingOf(upstream, target);
+  const at = accessConfigKey(upstream, target);
   return {
     exitCode: NO_TOKEN,
     stdout: '',

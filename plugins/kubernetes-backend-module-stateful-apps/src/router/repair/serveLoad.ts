@@ -1,11 +1,11 @@
 import { unsealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
-import { refusalOf } from '../../upstream/consul/refusalOf';
-import { makeChange } from '../../upstream/makeChange';
+import { toFailedResult } from '../../upstream/consul/refusalOf';
+import { changeOnce } from '../../upstream/makeChange';
 import { requireSuccess } from '../../upstream/requireSuccess';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { snapshotTunnel } from './consulRoute';
 import { contentRequest } from './contentRequest';
@@ -28,7 +28,7 @@ export async function serveLoad(
     meta,
   };
   try {
-    await audited(context, request, event, async () => {
+    await withAudit(context, request, event, async () => {
       const { client, tunnels } = context;
       const route = await upstream();
       const body = unsealed(request.iterator({ destroyOnReturn: false }));
@@ -37,11 +37,11 @@ export async function serveLoad(
       if (tunnel) {
         const { end, access, token } = tunnel;
         const restored = await tunnels.run(end, access, token, api =>
-          makeChange(() =>
+          changeOnce(() =>
             api({ method: 'PUT', path: ['snapshot'], body }, async answer =>
               answer.statusCode === 200
                 ? { exitCode: 0, stdout: '', stderr: '' }
-                : refusalOf(answer),
+                : toFailedResult(answer),
             ),
           ),
         );

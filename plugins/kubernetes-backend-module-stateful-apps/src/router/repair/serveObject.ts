@@ -2,7 +2,7 @@ import { RepairResourceVerb } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { getObject } from '../../upstream/getObject';
 import { sendWrite } from '../../upstream/sendWrite';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { requestSignal } from '../requestSignal';
 import { OBJECT_TIMEOUT_MS, objectRequest } from '../write/objectRequest';
@@ -29,7 +29,7 @@ export function serveObject(verb: RepairResourceVerb) {
       severityLevel: write ? ('medium' as const) : ('low' as const),
       meta: { ...meta, resource: resource.name },
     };
-    const object = await audited(context, request, event, async () => {
+    const object = await withAudit(context, request, event, async () => {
       const upstream = await objectRequest(
         context,
         // What does not exist yet is sent to its collection.

@@ -2,12 +2,12 @@ import { sealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { once } from 'node:events';
 import { licensePathIn, readAgentConfig } from '../../upstream/agentConfig';
-import { refusalOf } from '../../upstream/consul/refusalOf';
+import { toFailedResult } from '../../upstream/consul/refusalOf';
 import { readFromContainer } from '../../upstream/readFromContainer';
 import { requireSuccess } from '../../upstream/requireSuccess';
 import { runInContainer } from '../../upstream/runInContainer';
 import { serverCommands } from '../../upstream/serverCommands';
-import { audited } from '../audited';
+import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
 import { snapshotTunnel } from './consulRoute';
 import { contentRequest } from './contentRequest';
@@ -38,7 +38,7 @@ export async function serveSave(
       if (!response.write(chunk)) await once(response, 'drain', { signal });
     }
   };
-  await audited(context, request, event, async () => {
+  await withAudit(context, request, event, async () => {
     const { client, tunnels } = context;
     const route = await upstream();
     const sendOutput = (command: readonly string[]) =>
@@ -58,7 +58,8 @@ export async function serveSave(
     const query = content === 'stale-snapshot' ? { stale: '' } : undefined;
     return tunnels.use(tunnel.end, tunnel.access, tunnel.token, api =>
       api({ path: ['snapshot'], query }, async answer => {
-        if (answer.statusCode !== 200) requireSuccess(await refusalOf(answer));
+        if (answer.statusCode !== 200)
+          requireSuccess(await toFailedResult(answer));
         await send(answer);
       }),
     );

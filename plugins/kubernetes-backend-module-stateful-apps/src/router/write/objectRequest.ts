@@ -1,7 +1,7 @@
 import { UpstreamRequest } from '../../upstream/ApiServerClient';
 import { resourcePath } from '../../upstream/resourcePath';
 import { GatewayContext } from '../GatewayContext';
-import { WritePlace, writeTarget } from './writeTarget';
+import { WriteScope, writeTarget } from './writeTarget';
 
 /** Time that the API server has for a request; its own limit is about as long. */
 export const OBJECT_TIMEOUT_MS = 40_000;
@@ -9,7 +9,7 @@ export const OBJECT_TIMEOUT_MS = 40_000;
 /** A request for a collection or one object of it, if the configuration allows it there. */
 export async function objectRequest(
   context: GatewayContext,
-  what: WritePlace & {
+  what: WriteScope & {
     resource: { group: string; version: string; name: string };
     name?: string;
   },

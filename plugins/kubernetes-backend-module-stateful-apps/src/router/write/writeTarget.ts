@@ -3,7 +3,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf } from '../../clusters/authProviderOf';
 import { ClusterSettings } from '../../clusters/readClusterSettings';
 import { WRITE_USES, WriteUse } from '../../clusters/readWriteSettings';
-import { isVerified } from '../../upstream/isVerified';
+import { isTlsVerified } from '../../upstream/isVerified';
 import { GatewayContext } from '../GatewayContext';
 
 /** The cluster in which apps are created or repaired, with the credential for it. */
@@ -14,7 +14,7 @@ export interface WriteTarget {
 }
 
 /** Where something is to be written. */
-export interface WritePlace {
+export interface WriteScope {
   use: WriteUse;
   cluster: string;
   /** Left out for what is in none. */
@@ -28,7 +28,7 @@ export interface WritePlace {
  */
 export async function writeTarget(
   { client, directory, off }: GatewayContext,
-  { use, cluster: name, namespace }: WritePlace,
+  { use, cluster: name, namespace }: WriteScope,
 ): Promise<WriteTarget> {
   const why = off[use];
   if (why) throw new GatewayError('forbidden', why);
@@ -58,7 +58,7 @@ export async function writeTarget(
     );
   }
   const target = { cluster, settings, use };
-  if (isVerified(await client.connect(target))) return target;
+  if (isTlsVerified(await client.connect(target))) return target;
   throw new GatewayError(
     'untrusted',
     `The certificate of this cluster's API server is not checked, so that neither the token of ${path} nor a Secret is sent there. Set its caData and an https:// address, and not skipTLSVerify.`,

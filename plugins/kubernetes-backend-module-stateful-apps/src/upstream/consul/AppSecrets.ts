@@ -2,14 +2,14 @@ import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { isOurs } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { accessTo } from '../../clusters/accessTo';
+import { consulAccessFor } from '../../clusters/accessTo';
 import { authProviderOf } from '../../clusters/authProviderOf';
 import { ConsulAccess } from '../../clusters/ConsulAccess';
 import { ClusterSettings } from '../../clusters/readClusterSettings';
 import { TextSetting } from '../../clusters/TextSetting';
 import { ApiServerClient } from '../ApiServerClient';
 import { getObject } from '../getObject';
-import { isVerified } from '../isVerified';
+import { isTlsVerified } from '../isVerified';
 
 /** Cache lifetime: a changed Secret takes effect within this time. */
 const TTL_MS = 60_000;
@@ -98,7 +98,7 @@ export class AppSecrets {
   ): Promise<{ settings: ClusterSettings; problem?: GatewayError }> {
     const { settings } = target;
     const { namespace, app } = server;
-    if (!app || accessTo(settings, server)) return { settings };
+    if (!app || consulAccessFor(settings, server)) return { settings };
     if (!usesAppSecrets(settings, namespace)) return { settings };
     const { access, problem } = await this.#cached(target, { ...server, app });
     return access
@@ -150,7 +150,7 @@ export class AppSecrets {
     const target = { cluster, settings, use: 'create' as const };
     if (
       authProviderOf(cluster) === 'localKubectlProxy' ||
-      !isVerified(await this.client.connect(target))
+      !isTlsVerified(await this.client.connect(target))
     ) {
       throw new Error(
         "The API server's certificate is not verified. Set the cluster's https:// address and caData, without skipTLSVerify.",

@@ -1,6 +1,6 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
-import { askConsul } from './askConsul';
+import { runConsulCommand } from './askConsul';
 import { ConsulRequest } from './ConsulApi';
 
 /** Answers as a server does that says the same to everything. */
@@ -10,7 +10,7 @@ function serverThatSays(
   headers: Record<string, string> = {},
 ) {
   const asked: ConsulRequest[] = [];
-  const ask: Parameters<typeof askConsul>[0] = async (request, take) => {
+  const ask: Parameters<typeof runConsulCommand>[0] = async (request, take) => {
     asked.push(request);
     const response = Readable.from([Buffer.from(body)]);
     return take(Object.assign(response, { statusCode, headers }) as never);
@@ -22,12 +22,14 @@ async function breakOff(): Promise<never> {
   throw new GatewayError('unreachable', 'It broke off.');
 }
 
-describe('askConsul', () => {
+describe('runConsulCommand', () => {
   it('names the rights that the token lacks', async () => {
     const rights = ['operator:write', 'key:write', 'node:write'] as const;
     const answers = [{ Allow: false }, { Allow: true }, { Allow: false }];
     const { ask, asked } = serverThatSays(JSON.stringify(answers));
-    expect(await askConsul(ask, { command: 'check-rights', rights })).toEqual({
+    expect(
+      await runConsulCommand(ask, { command: 'check-rights', rights }),
+    ).toEqual({
       exitCode: 1,
       stdout: '',
       stderr: 'lacks operator:write, node:write',
@@ -41,20 +43,20 @@ describe('askConsul', () => {
 
   it('counts no keys where ours is among them', async () => {
     const { ask, asked } = serverThatSays('[{"Value":"mine"}]');
-    const counted = await askConsul(ask, { command: 'count-keys' });
+    const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toEqual({ exitCode: 0, stdout: 'marked', stderr: '' });
     expect(asked).toHaveLength(1);
   });
 
   it('tells that there are none', async () => {
     const { ask } = serverThatSays('', 404, { 'x-consul-index': '7' });
-    const counted = await askConsul(ask, { command: 'count-keys' });
+    const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toEqual({ exitCode: 0, stdout: '0', stderr: '' });
   });
 
   it('takes a failure for no cluster without keys', async () => {
     const { ask } = serverThatSays('No cluster leader', 500);
-    const counted = await askConsul(ask, { command: 'count-keys' });
+    const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toMatchObject({ exitCode: 1, stdout: '' });
   });
 
@@ -62,14 +64,14 @@ describe('askConsul', () => {
     'passes on why Consul refuses %s',
     async command => {
       const { ask, asked } = serverThatSays('Permission denied', 403);
-      expect(await askConsul(ask, { command, nodeId: 'a-b' })).toEqual({
+      expect(await runConsulCommand(ask, { command, nodeId: 'a-b' })).toEqual({
         ...{ exitCode: 1, stdout: '', stderr: 'Permission denied' },
       });
       expect(asked[0].query).toEqual({ id: 'a-b' });
     },
   );
 
-  it.each<Parameters<typeof askConsul>[1]>([
+  it.each<Parameters<typeof runConsulCommand>[1]>([
     { command: 'write-marker', value: 'mine' },
     { command: 'delete-marker' },
     { command: 'remove-peer', nodeId: 'a-b' },
@@ -83,7 +85,7 @@ describe('askConsul', () => {
       const { ask } = serverThatSays(JSON.stringify([node]));
       const api: typeof ask = (request, take) =>
         request.method ? breakOff() : ask(request, take);
-      await expect(askConsul(api, command)).rejects.toThrow(
+      await expect(runConsulCommand(api, command)).rejects.toThrow(
         /broke off\. Whether it was done .* is not known/,
       );
     },
@@ -91,14 +93,14 @@ describe('askConsul', () => {
 
   it('says so of no question', async () => {
     await expect(
-      askConsul(breakOff, { command: 'read-marker', value: 'mine' }),
+      runConsulCommand(breakOff, { command: 'read-marker', value: 'mine' }),
     ).rejects.toThrow(/^It broke off\.$/);
   });
 
   it('reads its key from the leader and from the server itself', async () => {
     const { ask, asked } = serverThatSays('mine');
     const read = (value: string) =>
-      askConsul(ask, { command: 'read-marker', value });
+      runConsulCommand(ask, { command: 'read-marker', value });
     expect((await read('mine')).exitCode).toBe(0);
     expect(asked.map(({ query }) => Object.keys(query!))).toEqual([
       ['raw', 'consistent'],
@@ -111,10 +113,10 @@ describe('askConsul', () => {
     const { ask, asked } = serverThatSays('mine');
     const marker = 'restored';
     for (const command of ['write-marker', 'read-marker'] as const) {
-      await askConsul(ask, { command, marker, value: 'mine' });
+      await runConsulCommand(ask, { command, marker, value: 'mine' });
     }
-    await askConsul(ask, { command: 'count-keys' });
-    await askConsul(ask, { command: 'delete-marker', marker });
+    await runConsulCommand(ask, { command: 'count-keys' });
+    await runConsulCommand(ask, { command: 'delete-marker', marker });
     const keys = asked.map(({ path }) => path.join('/'));
     expect(new Set(keys)).toEqual(new Set(['kv/stateful-apps/restored']));
   });

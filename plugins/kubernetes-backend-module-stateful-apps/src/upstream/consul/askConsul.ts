@@ -2,16 +2,16 @@ import {
   ContainerResult,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
-import { makeChange } from '../makeChange';
+import { changeOnce } from '../makeChange';
 import { readBody } from '../readBody';
 import { markerOf } from '../serverCommands';
-import { checkRights } from './checkRights';
+import { checkAclPermissions } from './checkRights';
 import { joinAgents, readAgents } from './clientAgents';
 import { ConsulApi, ConsulRequest } from './ConsulApi';
 import { countKeys } from './countKeys';
 import { deleteCatalogNode } from './deleteCatalogNode';
 import { digestRecords } from './digestRecords';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 import { writeKeys } from './writeKeys';
 
 const MAX_BYTES = 64 * 1024;
@@ -46,12 +46,12 @@ const READ_BY: ReadonlyArray<Record<string, string>> = [
 ];
 
 /** Does by Consul's HTTP API what its program does in the containers of servers that want no token. */
-export async function askConsul(
+export async function runConsulCommand(
   api: ConsulApi,
   command: ConsulCommand,
 ): Promise<ContainerResult> {
   const change = (request: ConsulRequest) =>
-    makeChange(() => api(request, resultOf));
+    changeOnce(() => api(request, resultOf));
   switch (command.command) {
     case 'write-marker':
       return change({
@@ -101,7 +101,7 @@ export async function askConsul(
     case 'read-agents':
       return readAgents(api);
     case 'check-rights':
-      return checkRights(api, command.rights);
+      return checkAclPermissions(api, command.rights);
     default:
       throw new Error(`Unknown command ${command satisfies never}`);
   }
@@ -112,9 +112,9 @@ function keyOf(command: Parameters<typeof markerOf>[0]): string[] {
 }
 
 async function resultOf(
-  response: Parameters<typeof refusalOf>[0],
+  response: Parameters<typeof toFailedResult>[0],
 ): Promise<ContainerResult> {
-  if (response.statusCode !== 200) return refusalOf(response);
+  if (response.statusCode !== 200) return toFailedResult(response);
   const stdout = (await readBody(response, MAX_BYTES)).toString('utf8');
   return { exitCode: 0, stdout, stderr: '' };
 }

@@ -7,17 +7,17 @@ import { parseJson } from '../parseJson';
 import { readBody } from '../readBody';
 import { MARKER } from '../serverCommands';
 import { ConsulApi } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 const MAX_BYTES = 64 * 1024;
 
 /** Starts the result for a token without the permissions. It is part of the gateway's protocol, so never reword it. */
-export const LACKS = 'lacks ';
+export const MISSING_ACL_PREFIX = 'lacks ';
 
 const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 
 /** Asks Consul which of these rights the token lacks. A server tells it without a leader, too. */
-export async function checkRights(
+export async function checkAclPermissions(
   api: ConsulApi,
   rights: readonly string[],
 ): Promise<ContainerResult> {
@@ -37,7 +37,7 @@ export async function checkRights(
         ? answersSchema.safeParse(
             parseJson(await readBody(response, MAX_BYTES)),
           )
-        : refusalOf(response),
+        : toFailedResult(response),
   );
   if ('exitCode' in answers) return answers;
   const { data } = answers;
@@ -50,5 +50,9 @@ export async function checkRights(
   const missing = rights.filter((_, index) => !data[index].Allow);
   return missing.length === 0
     ? { exitCode: 0, stdout: '', stderr: '' }
-    : { exitCode: 1, stdout: '', stderr: `${LACKS}${missing.join(', ')}` };
+    : {
+        exitCode: 1,
+        stdout: '',
+        stderr: `${MISSING_ACL_PREFIX}${missing.join(', ')}`,
+      };
 }

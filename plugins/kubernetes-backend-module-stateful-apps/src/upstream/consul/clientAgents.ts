@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { ConsulApi } from './ConsulApi';
 import { readJson } from './readJson';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 /** Serf's status of a live member. */
 const ALIVE = 1;
@@ -40,7 +40,7 @@ export async function joinAgents(
       api(
         { method: 'PUT', path: ['agent', 'join', encodeURIComponent(address)] },
         async response => {
-          if (response.statusCode !== 200) return refusalOf(response);
+          if (response.statusCode !== 200) return toFailedResult(response);
           response.resume();
           return undefined;
         },

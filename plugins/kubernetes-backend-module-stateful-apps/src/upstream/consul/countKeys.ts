@@ -7,7 +7,7 @@ import { parseJson } from '../parseJson';
 import { readBody } from '../readBody';
 import { RESTORED_MARKER } from '../serverCommands';
 import { ConsulApi } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 
@@ -32,7 +32,7 @@ export async function countKeys(api: ConsulApi): Promise<ContainerResult> {
         response.resume();
         return namesSchema.safeParse([]);
       }
-      if (statusCode !== 200) return refusalOf(response);
+      if (statusCode !== 200) return toFailedResult(response);
       return namesSchema.safeParse(
         parseJson(await readBody(response, MAX_BYTES)),
       );

@@ -3,11 +3,11 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { makeChange } from '../makeChange';
+import { changeOnce } from '../makeChange';
 import { parseJson } from '../parseJson';
 import { readBody } from '../readBody';
 import { ConsulApi } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 
@@ -25,7 +25,7 @@ export async function deleteCatalogNode(
   nodeId: string,
 ): Promise<ContainerResult> {
   const nodes = await api({ path: ['catalog', 'nodes'] }, async response => {
-    if (response.statusCode !== 200) return refusalOf(response);
+    if (response.statusCode !== 200) return toFailedResult(response);
     const body = await readBody(response, MAX_BYTES);
     return nodesSchema.safeParse(parseJson(body));
   });
@@ -39,9 +39,9 @@ export async function deleteCatalogNode(
   const found = nodes.data.find(({ ID }) => ID === nodeId);
   if (!found) return { exitCode: 0, stdout: 'There is none.', stderr: '' };
   const body = JSON.stringify([{ Node: { Verb: 'delete-cas', Node: found } }]);
-  return makeChange(() =>
+  return changeOnce(() =>
     api({ method: 'PUT', path: ['txn'], body }, async response => {
-      if (response.statusCode !== 200) return refusalOf(response);
+      if (response.statusCode !== 200) return toFailedResult(response);
       response.resume();
       return { exitCode: 0, stdout: `Deleted ${found.Node}.`, stderr: '' };
     }),

@@ -1,7 +1,7 @@
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'node:crypto';
 import { ConsulApi, ConsulResponse } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 /** For how long each change is followed, so that servers that are asked together meet at one index. */
 const FOLLOW_MS = 2_000;
@@ -48,7 +48,7 @@ async function read(
   // Without any key it is a 404, which the API server's own has no index with.
   const isAnswer = statusCode === 200 || (statusCode === 404 && index);
   if (!isAnswer) {
-    const refusal = await refusalOf(response);
+    const refusal = await toFailedResult(response);
     // With `enable_key_list_policy`, a token that can read keys may be unable to list them.
     return statusCode === 403 && refusal.stderr.includes('key:list')
       ? ''

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { parseJson } from '../parseJson';
 import { readBody } from '../readBody';
 import { ConsulApi, ConsulResponse } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 
@@ -27,7 +27,7 @@ export function digestList(
   return api({ path, query: { stale: '' } }, async response => {
     const { statusCode, headers } = response;
     if (statusCode !== 200) {
-      const refusal = await refusalOf(response);
+      const refusal = await toFailedResult(response);
       if (statusCode === 401 || statusCode === 404) return undefined;
       return statusCode === 403 ? UNTOLD : refusal;
     }

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { ApiServerClient, UpstreamRequest } from '../ApiServerClient';
-import { failureFrom } from '../failureFrom';
+import { errorFromStatus } from '../failureFrom';
 import { isKubernetesStatus } from '../isKubernetesStatus';
 import { podProxyPath } from '../podProxyPath';
 import { readBody } from '../readBody';
@@ -33,7 +33,7 @@ export function proxiedConsul(
         if (statusCode < 400) return take(response);
         const words = await readBody(response, MAX_FAILURE);
         if (isKubernetesStatus(words)) {
-          throw failureFrom(response, words, upstream);
+          throw errorFromStatus(response, words, upstream);
         }
         return take(
           Object.assign(Readable.from([words]), { statusCode, headers }),

@@ -6,9 +6,9 @@ import { z } from 'zod';
 import { parseJson } from '../parseJson';
 import { readBody } from '../readBody';
 import { ConsulApi, ConsulRequest } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
-const MAX_BYTES = 32 * 1024 * 1024;
+const MAX_JSON_BYTES = 32 * 1024 * 1024;
 
 /** Consul's parsed answer, or its refusal. Throws `malformed` if the answer does not fit the schema. */
 export function readJson<T>(
@@ -17,8 +17,8 @@ export function readJson<T>(
   schema: z.ZodType<T>,
 ): Promise<T | ContainerResult> {
   return api(request, async response => {
-    if (response.statusCode !== 200) return refusalOf(response);
-    const body = await readBody(response, MAX_BYTES);
+    if (response.statusCode !== 200) return toFailedResult(response);
+    const body = await readBody(response, MAX_JSON_BYTES);
     const parsed = schema.safeParse(parseJson(body));
     if (parsed.success) return parsed.data;
     const path = request.path.join('/');

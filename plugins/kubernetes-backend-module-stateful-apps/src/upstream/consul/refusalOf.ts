@@ -1,15 +1,17 @@
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
-import { cutWords } from '../cutWords';
+import { truncateMessage } from '../cutWords';
 import { readBody } from '../readBody';
 import { ConsulResponse } from './ConsulApi';
 
-const MAX_BYTES = 64 * 1024;
+const MAX_ERROR_BYTES = 64 * 1024;
 
 /** An answer that is no success, as a command that has failed would say it. */
-export async function refusalOf(
+export async function toFailedResult(
   response: ConsulResponse,
 ): Promise<ContainerResult> {
-  const words = cutWords((await readBody(response, MAX_BYTES)).toString());
+  const words = truncateMessage(
+    (await readBody(response, MAX_ERROR_BYTES)).toString(),
+  );
   return {
     exitCode: 1,
     stdout: '',

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { ConsulAccess } from '../../clusters/ConsulAccess';
-import { cutWords } from '../cutWords';
+import { truncateMessage } from '../cutWords';
 import { readBody } from '../readBody';
 import { ConsulApi, ConsulResponse } from './ConsulApi';
 
@@ -84,7 +84,8 @@ async function explainRefusal(
   access: ConsulAccess | undefined,
 ): Promise<GatewayError> {
   const body = await readBody(response, MAX_FAILURE_BYTES);
-  const reason = cutWords(body.toString()) ?? `status ${response.statusCode}`;
+  const reason =
+    truncateMessage(body.toString()) ?? `status ${response.statusCode}`;
   if (response.statusCode === 401 || response.statusCode === 403) {
     const setting = `snapshotToken of ${
       access?.at ?? `${namespace}/${app} in statefulApps.clusters[].consul`

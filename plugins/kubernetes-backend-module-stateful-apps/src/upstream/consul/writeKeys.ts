@@ -2,9 +2,9 @@ import {
   ContainerResult,
   KeyWrite,
 } from '@stateful-apps/backstage-plugin-node';
-import { makeChange } from '../makeChange';
+import { changeOnce } from '../makeChange';
 import { ConsulApi, ConsulRequest } from './ConsulApi';
-import { refusalOf } from './refusalOf';
+import { toFailedResult } from './refusalOf';
 
 /** Consul's default `txn_max_req_len`. It counts the JSON, in which base64 makes a value a third larger. */
 const MAX_TRANSACTION_BYTES = 512 * 1024;
@@ -66,9 +66,9 @@ function send(
   api: ConsulApi,
   request: ConsulRequest,
 ): Promise<ContainerResult> {
-  return makeChange(() =>
+  return changeOnce(() =>
     api(request, async response => {
-      if (response.statusCode !== 200) return refusalOf(response);
+      if (response.statusCode !== 200) return toFailedResult(response);
       response.resume();
       return DONE;
     }),

@@ -8,19 +8,19 @@ import { Duplex } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
 import { ConsulAccess } from '../../clusters/ConsulAccess';
 import { CredentialUse } from '../../clusters/CredentialSource';
-import { textOf } from '../../clusters/textOf';
+import { resolveTextSetting } from '../../clusters/textOf';
 import { TextSetting } from '../../clusters/TextSetting';
 import { ApiServerClient } from '../ApiServerClient';
-import { MemberAnswer, MemberQuestion } from '../askMember';
+import { MemberProxyResponse, MemberProxyRequest } from '../askMember';
 import { buildUrl } from '../buildUrl';
 import { ConsulApi, ConsulRequest } from '../consul/ConsulApi';
 import { exchange } from '../exchange';
 import { memberPaths } from '../memberPaths';
 import { readBody } from '../readBody';
 import { requirePod } from '../requirePod';
-import { explainFailure, TunnelEnds } from './explainFailure';
+import { explainFailure, TunnelEndpoints } from './explainFailure';
 import { openPodStream } from './openPodStream';
-import { requireSafe } from './requireSafe';
+import { requireSecureTransport } from './requireSafe';
 import { secureStream, TlsIdentity } from './secureStream';
 import { TunnelAgent, TunnelRequestOptions } from './TunnelAgent';
 
@@ -34,13 +34,13 @@ const HIDDEN = '<hidden>';
 const SERVER_NAME = 'server.dc1.consul';
 
 /** A server, by its API. */
-export interface TunnelEnd
-  extends Omit<MemberQuestion, 'app' | 'operation' | 'maxBytes'> {
+export interface TunnelTarget
+  extends Omit<MemberProxyRequest, 'app' | 'operation' | 'maxBytes'> {
   /** The Kubernetes credential that opens the port-forward. Default: `probe`. */
   use?: CredentialUse;
 }
 
-interface Way extends TunnelEnds {
+interface Route extends TunnelEndpoints {
   /** Left out where the server has no TLS. */
   identity?: TlsIdentity;
   /** The connection carries no token or client certificate. */
@@ -64,22 +64,26 @@ export class MemberTunnels {
    * Throws nothing but {@link GatewayError}.
    */
   async ask(
-    question: MemberQuestion,
+    question: MemberProxyRequest,
     access: ConsulAccess,
-  ): Promise<MemberAnswer> {
+  ): Promise<MemberProxyResponse> {
     const { token, snapshotToken } = access;
-    const answer = await this.#ask(question, access, token ?? snapshotToken);
+    const answer = await this.#request(
+      question,
+      access,
+      token ?? snapshotToken,
+    );
     if (!token || !snapshotToken || !isUnknownToken(answer)) return answer;
-    const retried = await this.#ask(question, access, snapshotToken);
+    const retried = await this.#request(question, access, snapshotToken);
     return isUnknownToken(retried) ? answer : retried;
   }
 
-  async #ask(
-    question: MemberQuestion,
+  async #request(
+    question: MemberProxyRequest,
     access: ConsulAccess,
     tokenSetting: TextSetting | undefined,
-  ): Promise<MemberAnswer> {
-    const token = tokenSetting && (await textOf(tokenSetting));
+  ): Promise<MemberProxyResponse> {
+    const token = tokenSetting && (await resolveTextSetting(tokenSetting));
     const { segments: path, query } = memberPaths[question.operation];
     const as = { access, token, agent: this.#agent };
     return this.#exchange(question, as, { path, query }, async response => {
@@ -98,12 +102,12 @@ export class MemberTunnels {
    * outcome of a write unknown. The token is masked in errors.
    */
   async use<T>(
-    end: TunnelEnd,
+    end: TunnelTarget,
     access: ConsulAccess,
     tokenSetting: TextSetting | undefined,
     use: (api: ConsulApi, token: string | undefined) => Promise<T>,
   ): Promise<T> {
-    const token = tokenSetting && (await textOf(tokenSetting));
+    const token = tokenSetting && (await resolveTextSetting(tokenSetting));
     const agent = new TunnelAgent();
     const as = { access, token, agent };
     try {
@@ -127,7 +131,7 @@ export class MemberTunnels {
 
   /** Like `use`, for a command: the token is masked in its output too. */
   run(
-    end: TunnelEnd,
+    end: TunnelTarget,
     access: ConsulAccess,
     tokenSetting: TextSetting | undefined,
     command: (api: ConsulApi, token?: string) => Promise<ContainerResult>,
@@ -145,7 +149,7 @@ export class MemberTunnels {
    * A write gets its own connection, as in `use`.
    */
   async forward<T>(
-    end: TunnelEnd,
+    end: TunnelTarget,
     request: ConsulRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
@@ -159,7 +163,7 @@ export class MemberTunnels {
   }
 
   async #exchange<T>(
-    end: TunnelEnd,
+    end: TunnelTarget,
     as: { agent: TunnelAgent } & (
       | { access: ConsulAccess; token?: string }
       | { access?: undefined; token?: undefined }
@@ -167,7 +171,7 @@ export class MemberTunnels {
     { method = 'GET', path, query, body }: ConsulRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
-    const way = as.access ? await wayTo(end, as.access) : anonymousWay(end);
+    const way = as.access ? await routeTo(end, as.access) : anonymousWay(end);
     const options: TunnelRequestOptions = {
       method,
       agent: as.agent,
@@ -207,11 +211,12 @@ export class MemberTunnels {
     this.#agent.destroy();
   }
 
-  #open(question: TunnelEnd, way: Way): Promise<Duplex> {
+  #open(question: TunnelTarget, way: Route): Promise<Duplex> {
     const { cluster, settings, namespace, pod, use = 'probe' } = question;
     const target = { cluster, settings, use };
     return this.client.connected(target, async connection => {
-      if (!way.identity && !way.isAnonymous) requireSafe(connection, way);
+      if (!way.identity && !way.isAnonymous)
+        requireSecureTransport(connection, way);
       const stream = await openPodStream(
         connection,
         { cluster, namespace, pod, port: way.port, use },
@@ -248,7 +253,10 @@ export class MemberTunnels {
   }
 }
 
-async function wayTo(question: TunnelEnd, access: ConsulAccess): Promise<Way> {
+async function routeTo(
+  question: TunnelTarget,
+  access: ConsulAccess,
+): Promise<Route> {
   const { pod, scheme, tlsPort } = question;
   const { at, ca, clientCertificate } = access;
   const serverName = access.serverName ?? question.serverName ?? SERVER_NAME;
@@ -270,14 +278,16 @@ async function wayTo(question: TunnelEnd, access: ConsulAccess): Promise<Way> {
     serverName,
     identity: {
       serverName,
-      ca: ca && (await textOf(ca)),
-      cert: clientCertificate && (await textOf(clientCertificate.cert)),
-      key: clientCertificate && (await textOf(clientCertificate.key)),
+      ca: ca && (await resolveTextSetting(ca)),
+      cert:
+        clientCertificate && (await resolveTextSetting(clientCertificate.cert)),
+      key:
+        clientCertificate && (await resolveTextSetting(clientCertificate.key)),
     },
   };
 }
 
-function anonymousWay({ pod, port, scheme }: TunnelEnd): Way {
+function anonymousWay({ pod, port, scheme }: TunnelTarget): Route {
   return {
     pod,
     port,
@@ -290,7 +300,7 @@ function anonymousWay({ pod, port, scheme }: TunnelEnd): Way {
   };
 }
 
-function isUnknownToken({ status, body }: MemberAnswer): boolean {
+function isUnknownToken({ status, body }: MemberProxyResponse): boolean {
   return (
     status >= 400 && /ACL not found|token does not exist/.test(body.toString())
   );
@@ -298,8 +308,8 @@ function isUnknownToken({ status, body }: MemberAnswer): boolean {
 
 /** Connections that were opened with different checks or credentials are never shared. */
 function keyOf(
-  { cluster, namespace, uid, use = 'probe' }: TunnelEnd,
-  way: Way,
+  { cluster, namespace, uid, use = 'probe' }: TunnelTarget,
+  way: Route,
 ): string {
   const identity = createHash('sha256')
     .update(JSON.stringify([way.identity, way.isAnonymous, use]))

@@ -1,8 +1,8 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Duplex } from 'node:stream';
 import { WebSocket } from 'ws';
-import { cutWords } from '../cutWords';
-import { frameOf } from '../frameOf';
+import { truncateMessage } from '../cutWords';
+import { frameToBuffer } from '../frameOf';
 
 /** Kubernetes' channels of the first forwarded port; each begins with the port's number. */
 const DATA = 0;
@@ -24,7 +24,7 @@ export class PodStream extends Duplex {
 
   constructor(private readonly socket: WebSocket) {
     super({ allowHalfOpen: false });
-    socket.on('message', data => this.#receive(frameOf(data)));
+    socket.on('message', data => this.#receive(frameToBuffer(data)));
     socket.on('error', error => this.destroy(error));
     socket.on('close', () => this.push(null));
     // It may break while nobody reads yet; `errored` tells.
@@ -85,7 +85,7 @@ export class PodStream extends Duplex {
     this.#head.set(channel, Math.max(0, head - (frame.length - 1)));
     if (data.length === 0) return;
     if (channel === ERROR) {
-      const words = cutWords(data.toString('utf8'));
+      const words = truncateMessage(data.toString('utf8'));
       this.destroy(new GatewayError('unreachable', `${words}`));
     } else if (!this.push(data)) {
       this.socket.pause();

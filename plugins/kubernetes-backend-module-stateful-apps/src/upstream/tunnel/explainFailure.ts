@@ -13,7 +13,7 @@ const UNREADABLE = /OSSL|PEM|ERR_CRYPTO|KEY_VALUES_MISMATCH/;
 /** What a request through a tunnel failed of, and what to change; never what was sent. */
 export function explainFailure(
   error: unknown,
-  { pod, port, at, serverName }: TunnelEnds,
+  { pod, port, at, serverName }: TunnelEndpoints,
 ): GatewayError {
   if (error instanceof GatewayError) return error;
   // An aborted request fails with the signal's reason as its cause.
@@ -67,7 +67,7 @@ export function explainFailure(
 }
 
 /** Both ends of a tunnel, as a person would look for them. */
-export interface TunnelEnds {
+export interface TunnelEndpoints {
   pod: string;
   port: number;
   serverName: string;

@@ -2,8 +2,8 @@ import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { WebSocket } from 'ws';
 import { CredentialUse } from '../../clusters/CredentialSource';
 import { Connection } from '../connectionTo';
-import { failureOf } from '../failureOf';
-import { unreachable } from '../unreachable';
+import { errorFromResponse } from '../failureOf';
+import { unreachableError } from '../unreachable';
 import { webSocketUrl } from '../webSocketUrl';
 import { PodStream } from './PodStream';
 
@@ -44,11 +44,11 @@ export function openPodStream(
       perMessageDeflate: false,
     });
     const fail = (error: unknown) => {
-      reject(unreachable(error, cluster));
+      reject(unreachableError(error, cluster));
       socket.terminate();
     };
     socket.on('unexpected-response', (_request, response) => {
-      failureOf(response, { cluster, use }).then(fail, fail);
+      errorFromResponse(response, { cluster, use }).then(fail, fail);
     });
     socket.on('error', fail);
     socket.once('open', () => {

@@ -1,17 +1,17 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Connection } from '../connectionTo';
-import { isVerified } from '../isVerified';
-import { TunnelEnds } from './explainFailure';
+import { isTlsVerified } from '../isVerified';
+import { TunnelEndpoints } from './explainFailure';
 
 /**
  * Without TLS to the server itself, a token is as safe as the way to the API
  * server. Throws `untrusted` where that one may be listened to.
  */
-export function requireSafe(
+export function requireSecureTransport(
   connection: Connection,
-  { pod, at }: TunnelEnds,
+  { pod, at }: TunnelEndpoints,
 ): void {
-  if (isVerified(connection)) return;
+  if (isTlsVerified(connection)) return;
   throw new GatewayError(
     'untrusted',
     `${pod} has no TLS, and neither is the API server's certificate checked, so that the token of ${at} is not sent. Set caData of this cluster, and not skipTLSVerify.`,

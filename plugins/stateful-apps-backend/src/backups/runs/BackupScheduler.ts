@@ -107,7 +107,7 @@ export class BackupScheduler {
       this.#isWanted = false;
       try {
         await this.#tick();
-        this.#outage.worked();
+        this.#outage.succeeded();
       } catch (error) {
         this.#outage.failed(error);
       }
@@ -139,7 +139,7 @@ export class BackupScheduler {
         const state = stateOf(setKeyOf(record));
         await monitor.observe(
           record,
-          await this.#look(record, state, activity),
+          await this.#poll(record, state, activity),
         );
       } catch (error) {
         errors.push(error);
@@ -154,7 +154,7 @@ export class BackupScheduler {
   }
 
   /** Starts what is due for one app, and returns its state afterwards. */
-  async #look(
+  async #poll(
     record: AppRecord,
     known: BackupState,
     repairs: Repairs,

@@ -15,7 +15,7 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppPermission, AppRights } from '../../service/AppRights';
+import { AppPermission, AppAuthorizer } from '../../service/AppRights';
 import { AppStore } from '../../state';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupCall, BackupService, Upload } from './BackupService';
@@ -41,7 +41,7 @@ export class AuthorizedBackupService implements BackupService {
       /** Restores and rehearsals use the repair credential. */
       whyNoRepairs: (ref: AppRef) => string | undefined;
       store: AppStore;
-      rights: AppRights;
+      authorizer: AppAuthorizer;
       auth: AuthService;
     },
   ) {}
@@ -51,11 +51,11 @@ export class AuthorizedBackupService implements BackupService {
     const denied: BackupsView['denied'] = {};
     await Promise.all(
       (Object.keys(PERMISSIONS) as BackupOperation[]).map(async operation => {
-        const reason = await this.#whyDenied(operation, ref, call);
+        const reason = await this.#denialReason(operation, ref, call);
         if (reason !== undefined) denied[operation] = reason;
       }),
     );
-    const disabled = this.#whyDisabled(ref);
+    const disabled = this.#disabledReason(ref);
     if (disabled === undefined) {
       return { ...(await this.#inner(ref).list(ref, call)), denied };
     }
@@ -103,8 +103,8 @@ export class AuthorizedBackupService implements BackupService {
     if (options.values) await this.#require('download', ref, call);
     // Comparing an upload shows whether its values are the live ones, so it confirms guesses.
     const isUploadDenied =
-      (await this.#whyDenied('download', ref, call)) !== undefined &&
-      (await this.#whyDenied('restore', ref, call)) !== undefined;
+      (await this.#denialReason('download', ref, call)) !== undefined &&
+      (await this.#denialReason('restore', ref, call)) !== undefined;
     return this.#inner(ref).diff(ref, id, { ...options, isUploadDenied }, call);
   }
 
@@ -119,19 +119,19 @@ export class AuthorizedBackupService implements BackupService {
 
   #inner(ref: AppRef): BackupService {
     const { inner } = this.options;
-    const disabled = this.#whyDisabled(ref);
+    const disabled = this.#disabledReason(ref);
     if (inner && disabled === undefined) return inner;
     throw new NotAllowedError(disabled);
   }
 
-  #whyDisabled(ref: AppRef): string | undefined {
+  #disabledReason(ref: AppRef): string | undefined {
     const { settings, store } = this.options;
     return whyDisabled(settings, ref, store.get(ref)?.statefulSet);
   }
 
   #requireRead(ref: AppRef, { credentials }: BackupCall): Promise<void> {
     const permission = statefulAppsAppReadPermission;
-    return this.options.rights.require(permission, ref, credentials);
+    return this.options.authorizer.require(permission, ref, credentials);
   }
 
   async #require(
@@ -139,16 +139,16 @@ export class AuthorizedBackupService implements BackupService {
     ref: AppRef,
     call: BackupCall,
   ): Promise<void> {
-    const reason = await this.#whyDenied(operation, ref, call);
+    const reason = await this.#denialReason(operation, ref, call);
     if (reason !== undefined) throw new NotAllowedError(reason);
   }
 
-  async #whyDenied(
+  async #denialReason(
     operation: BackupOperation,
     ref: AppRef,
     { credentials }: BackupCall,
   ): Promise<string | undefined> {
-    const { settings, rights, auth, whyNoRepairs } = this.options;
+    const { settings, authorizer, auth, whyNoRepairs } = this.options;
     // Without the StatefulSet, so that the reason does not reveal whether the app exists.
     const disabled = whyDisabled(settings, ref);
     if (disabled !== undefined) return disabled;
@@ -157,13 +157,13 @@ export class AuthorizedBackupService implements BackupService {
       return "This operation requires a user's credentials.";
     }
     for (const permission of PERMISSIONS[operation]) {
-      const refusal = await rights.refusalOf(permission, ref, credentials);
+      const refusal = await authorizer.refusalOf(permission, ref, credentials);
       if (refusal !== undefined) return refusal;
     }
     const needsRepairs = operation === 'restore' || operation === 'rehearse';
     const noRepairs = needsRepairs ? whyNoRepairs(ref) : undefined;
     return (
-      this.#whyDisabled(ref) ??
+      this.#disabledReason(ref) ??
       (noRepairs && `Restores and rehearsals require repairs. ${noRepairs}`)
     );
   }

@@ -12,7 +12,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppOwners } from '../../service/AppOwners';
-import { AppRights } from '../../service/AppRights';
+import { AppAuthorizer } from '../../service/AppRights';
 import { AppRecord, AppStore } from '../../state';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
@@ -31,7 +31,7 @@ export class BackupAccess {
       repository: BackupRepository;
       store: AppStore;
       owners: AppOwners;
-      rights: AppRights;
+      authorizer: AppAuthorizer;
       auth: AuthService;
     },
   ) {}
@@ -79,7 +79,7 @@ export class BackupAccess {
     backups: BackupManifest[],
     credentials: BackstageCredentials,
   ): Promise<BackupView[]> {
-    const { store, rights, auth } = this.options;
+    const { store, authorizer, auth } = this.options;
     const record = store.get(ref);
     const setUid = record?.statefulSet.uid;
     const needsOwners = backups.some(backup => backup.setUid !== setUid);
@@ -92,7 +92,7 @@ export class BackupAccess {
     if (!views.some(view => view.isForeign)) return views;
     // Policies are never asked about services, so a service would pass.
     const mayDownload = auth.isPrincipal(credentials, 'user')
-      ? await rights.matcher(DOWNLOAD, credentials)
+      ? await authorizer.matcher(DOWNLOAD, credentials)
       : () => false;
     return views.filter(
       view =>

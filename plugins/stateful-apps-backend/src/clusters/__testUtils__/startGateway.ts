@@ -14,9 +14,9 @@ import {
 } from '@backstage/plugin-kubernetes-node';
 import gatewayModule from '@stateful-apps/backstage-plugin-kubernetes-backend-module';
 import { JsonObject } from '@backstage/types';
-import { DefaultCreateGateway } from '../DefaultCreateGateway';
-import { DefaultGateway } from '../DefaultGateway';
-import { DefaultRepairGateway } from '../DefaultRepairGateway';
+import { CreateGatewayClient } from '../DefaultCreateGateway';
+import { GatewayClient } from '../DefaultGateway';
+import { RepairGatewayClient } from '../DefaultRepairGateway';
 
 /** plugin-kubernetes with the gateway's module, and the client of stateful-apps. */
 export async function startGateway(options: {
@@ -29,14 +29,14 @@ export async function startGateway(options: {
   /** Backstage's own services, with tokens and compression, in place of mocks. */
   real?: boolean;
 }): Promise<{
-  gateway: DefaultGateway;
-  createGateway: DefaultCreateGateway;
-  repairGateway: DefaultRepairGateway;
+  gateway: GatewayClient;
+  createGateway: CreateGatewayClient;
+  repairGateway: RepairGatewayClient;
   stop: () => Promise<void>;
 }> {
-  let gateway: DefaultGateway | undefined;
-  let createGateway: DefaultCreateGateway | undefined;
-  let repairGateway: DefaultRepairGateway | undefined;
+  let gateway: GatewayClient | undefined;
+  let createGateway: CreateGatewayClient | undefined;
+  let repairGateway: RepairGatewayClient | undefined;
   const features = [
     kubernetesPlugin,
     ...(options.features ?? [gatewayModule]),
@@ -83,9 +83,9 @@ export async function startGateway(options: {
             discovery: coreServices.discovery,
           },
           async init(deps) {
-            gateway = DefaultGateway.create(deps);
-            createGateway = DefaultCreateGateway.create(deps);
-            repairGateway = DefaultRepairGateway.create(deps);
+            gateway = GatewayClient.create(deps);
+            createGateway = CreateGatewayClient.create(deps);
+            repairGateway = RepairGatewayClient.create(deps);
           },
         });
       },

@@ -5,7 +5,7 @@ import tls from 'tls';
 import { CertificatePair } from './CertificatePair';
 import { createAuthority } from './createAuthority';
 import { issueServerCertificate } from './issueServerCertificate';
-import { reasonToRenew } from './reasonToRenew';
+import { renewalReason } from './reasonToRenew';
 
 const NOW = Date.now();
 const DAY_MS = 86_400_000;
@@ -150,20 +150,20 @@ describe('certificates', () => {
       crypto,
       now: NOW,
     };
-    expect(await reasonToRenew(asked)).toBeUndefined();
+    expect(await renewalReason(asked)).toBeUndefined();
     const turned = { ...names, dnsNames: [...names.dnsNames].reverse() };
-    expect(await reasonToRenew({ ...asked, names: turned })).toBeUndefined();
+    expect(await renewalReason({ ...asked, names: turned })).toBeUndefined();
     expect(
-      await reasonToRenew({ ...asked, now: NOW + 334 * DAY_MS }),
+      await renewalReason({ ...asked, now: NOW + 334 * DAY_MS }),
     ).toBeUndefined();
-    expect(await reasonToRenew({ ...asked, now: NOW + 336 * DAY_MS })).toMatch(
+    expect(await renewalReason({ ...asked, now: NOW + 336 * DAY_MS })).toMatch(
       /^it ends at 20/,
     );
     const more = { ...names, dnsNames: [...names.dnsNames, 'consul.example'] };
-    expect(await reasonToRenew({ ...asked, names: more })).toMatch(/names/);
+    expect(await renewalReason({ ...asked, names: more })).toMatch(/names/);
     const other = await createAuthority({ ...app, now: NOW });
     expect(
-      await reasonToRenew({ ...asked, authority: other.certificate }),
+      await renewalReason({ ...asked, authority: other.certificate }),
     ).toMatch(/another authority/);
   });
 });

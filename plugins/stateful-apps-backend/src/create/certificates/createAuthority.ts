@@ -6,7 +6,7 @@ import {
   X509CertificateGenerator,
 } from '@peculiar/x509';
 import { CertificatePair } from './CertificatePair';
-import { makeKeys, SIGNATURE, writeKey } from './keys';
+import { generateKeyPair, SIGNATURE, writeKey } from './keys';
 import { subjectOf } from './subjectOf';
 import { validity } from './validity';
 
@@ -25,7 +25,7 @@ export async function createAuthority(options: {
   now: number;
 }): Promise<CertificatePair> {
   const { commonName, namespace, crypto, now } = options;
-  const keys = await makeKeys(crypto);
+  const keys = await generateKeyPair(crypto);
   const certificate = await X509CertificateGenerator.createSelfSigned(
     {
       name: subjectOf(commonName, namespace),

@@ -11,7 +11,7 @@ import {
   X509CertificateGenerator,
 } from '@peculiar/x509';
 import { CertificatePair } from './CertificatePair';
-import { makeKeys, readKey, SIGNATURE, writeKey } from './keys';
+import { generateKeyPair, readKey, SIGNATURE, writeKey } from './keys';
 import { ServerNames } from './ServerNames';
 import { subjectOf } from './subjectOf';
 import { validity } from './validity';
@@ -36,7 +36,7 @@ export async function issueServerCertificate(options: {
   const { commonName, namespace, names, crypto, now } = options;
   const authority = new X509Certificate(options.authority.certificate);
   const signingKey = await readKey(crypto, options.authority.privateKey);
-  const keys = await makeKeys(crypto);
+  const keys = await generateKeyPair(crypto);
   const { notBefore, notAfter } = validity(now, DAYS);
   const certificate = await X509CertificateGenerator.create(
     {

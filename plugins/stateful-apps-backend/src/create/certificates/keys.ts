@@ -6,7 +6,7 @@ const KEY = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 export const SIGNATURE = { name: 'ECDSA', hash: 'SHA-256' } as const;
 
 /** A new pair of keys on the curve P-256, which every TLS library in use takes. */
-export function makeKeys(crypto: Crypto): Promise<CryptoKeyPair> {
+export function generateKeyPair(crypto: Crypto): Promise<CryptoKeyPair> {
   return crypto.subtle.generateKey(KEY, true, ['sign', 'verify']);
 }
 

@@ -13,7 +13,7 @@ const RENEW_DAYS = 30;
  *
  * @throws where one of the two is no certificate.
  */
-export async function reasonToRenew(options: {
+export async function renewalReason(options: {
   /** PEM. */
   certificate: string;
   /** PEM of the authority's certificate. */

@@ -13,7 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 
 import { explainFailure } from '../write/explainFailure';
-import { requireOurs } from '../write/requireOurs';
+import { requireManaged } from '../write/requireOurs';
 import { requireWanted } from '../write/requireWanted';
 import { WriteProblem } from '../write/WriteProblem';
 import { findObjects, FoundObject } from './findObjects';
@@ -45,7 +45,7 @@ export async function deleteApp(options: {
     try {
       requireWanted(object, signal);
       requireDeletable(each, request);
-      const kept = isKept(each, request);
+      const kept = isRelevant(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
       changes.push({ object, change: kept ? 'kept' : 'deleted', diff: [] });
     } catch (error) {
@@ -75,7 +75,10 @@ async function deleteObject(
   }
 }
 
-function isKept({ resource }: FoundObject, request: DeleteAppRequest): boolean {
+function isRelevant(
+  { resource }: FoundObject,
+  request: DeleteAppRequest,
+): boolean {
   switch (resource) {
     case 'persistentvolumeclaims':
       return !request.deleteClaims;
@@ -90,7 +93,7 @@ function requireDeletable(
   { ref, resource, object }: FoundObject,
   { ref: app, deleteClaims }: DeleteAppRequest,
 ): void {
-  requireOurs(ref, object, app.name);
+  requireManaged(ref, object, app.name);
   if (resource !== 'statefulsets' || deleteClaims) return;
   const { persistentVolumeClaimRetentionPolicy: policy } = object.spec as {
     persistentVolumeClaimRetentionPolicy?: { whenDeleted?: string };

@@ -1,6 +1,6 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { consulRequest } from '../../__testUtils__/createRequests';
-import { startCreator } from '../../__testUtils__/startCreator';
+import { startCreationService } from '../../__testUtils__/startCreator';
 
 const OURS = {
   'app.kubernetes.io/managed-by': 'stateful-apps',
@@ -13,10 +13,10 @@ const ALL = { deleteClaims: true, deleteSecrets: true };
 jest.setTimeout(60_000);
 
 describe('deleting apps', () => {
-  let creator: Awaited<ReturnType<typeof startCreator>>;
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeEach(async () => {
-    creator = await startCreator();
+    creator = await startCreationService();
     await creator.create(consulRequest());
     for (const ordinal of [0, 1]) {
       creator.cluster.put('persistentvolumeclaims', {

@@ -16,7 +16,7 @@ import { findObjects } from './findObjects';
  *
  * @throws ServiceUnavailableError where the cluster does not answer.
  */
-export async function findLeftOwnership(
+export async function findLeftoverOwnership(
   gateway: CreateGateway,
   ref: AppRef,
 ): Promise<Ownership | undefined> {

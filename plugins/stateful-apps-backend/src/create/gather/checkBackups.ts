@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { CronTime } from 'cron';
-import { messageOf } from './messageOf';
+import { clusterErrorMessage } from './messageOf';
 
 /** Whether the requested backup schedule could run; `undefined` if none is requested. */
 export async function checkBackups(
@@ -29,7 +29,7 @@ export async function checkBackups(
       ? { state: 'blocked', message: problem }
       : { state: 'ready' };
   } catch (error) {
-    return { state: 'unknown', message: messageOf(error) };
+    return { state: 'unknown', message: clusterErrorMessage(error) };
   }
 }
 

@@ -20,12 +20,12 @@ import { CreateSettings } from '../settings';
 import { gatewayRef } from '../write/objectRefs';
 import { checkBackups } from './checkBackups';
 import { knownObjects } from './knownObjects';
-import { messageOf } from './messageOf';
+import { clusterErrorMessage } from './messageOf';
 import { readComponent } from './readComponent';
 import { readNamespace } from './readNamespace';
 import { readPods } from './readPods';
 import { tryAdmission } from './tryAdmission';
-import { tryChange } from './tryChange';
+import { dryRunChange } from './tryChange';
 
 /** What a preflight draws on. */
 export interface PreflightSources {
@@ -138,7 +138,7 @@ async function review(
     });
     return { right, allowed, ...(reason && { message: reason }) };
   } catch (error) {
-    return { right, message: messageOf(error) };
+    return { right, message: clusterErrorMessage(error) };
   }
 }
 
@@ -158,9 +158,9 @@ async function read(
       ({ kind, metadata }) =>
         kind === object.kind && metadata.name === object.name,
     );
-    const tried = await tryChange(gateway, app, wanted, found);
+    const tried = await dryRunChange(gateway, app, wanted, found);
     return { object, state: 'present', found, ...(tried && { tried }) };
   } catch (error) {
-    return { object, state: 'unknown', message: messageOf(error) };
+    return { object, state: 'unknown', message: clusterErrorMessage(error) };
   }
 }

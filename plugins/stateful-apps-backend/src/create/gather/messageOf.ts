@@ -5,7 +5,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
  *
  * @throws what did not come from the cluster.
  */
-export function messageOf(error: unknown): string {
+export function clusterErrorMessage(error: unknown): string {
   if (error instanceof GatewayError) return error.message;
   throw error;
 }

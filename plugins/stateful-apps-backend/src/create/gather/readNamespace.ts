@@ -5,7 +5,7 @@ import {
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
 import { KubeObject, readKubeObject } from '../write/KubeObject';
-import { messageOf } from './messageOf';
+import { clusterErrorMessage } from './messageOf';
 
 /** With these nothing else will be answered either. */
 const UNREACHABLE: ReadonlySet<GatewayErrorReason> = new Set([
@@ -41,7 +41,7 @@ export async function readNamespace(
       metadata,
     };
   } catch (error) {
-    const message = messageOf(error);
+    const message = clusterErrorMessage(error);
     const down = error instanceof GatewayError && UNREACHABLE.has(error.reason);
     return { state: 'unknown', message, ...(down && { unreachable: message }) };
   }

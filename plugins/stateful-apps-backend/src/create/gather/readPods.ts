@@ -5,7 +5,7 @@ import {
   projectObject,
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { messageOf } from './messageOf';
+import { clusterErrorMessage } from './messageOf';
 
 /**
  * The pods that carry the label by which the app will find its own. They are
@@ -26,6 +26,6 @@ export async function readPods(
       items: found.flatMap(raw => projectObject('pods', raw) ?? []),
     };
   } catch (error) {
-    return { known: false, message: messageOf(error) };
+    return { known: false, message: clusterErrorMessage(error) };
   }
 }

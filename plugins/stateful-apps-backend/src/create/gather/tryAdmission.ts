@@ -12,8 +12,8 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { KubeObject, readKubeObject } from '../write/KubeObject';
-import { wantedObject } from '../write/wantedObject';
-import { messageOf } from './messageOf';
+import { desiredObject } from '../write/wantedObject';
+import { clusterErrorMessage } from './messageOf';
 
 type StatefulSet = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
 
@@ -67,12 +67,12 @@ export async function tryAdmission(
       return { outcome: 'admitted', warnings, hasUid: hasUid(object) };
     } catch (error) {
       const outcome = isRejection(error) ? 'rejected' : 'unknown';
-      return { outcome, message: messageOf(error) };
+      return { outcome, message: clusterErrorMessage(error) };
     }
   };
   const found = existing('StatefulSet');
   const [statefulSet, pod] = await Promise.all([
-    dryRun(() => wantedObject(set, found ? readKubeObject(found) : undefined)),
+    dryRun(() => desiredObject(set, found ? readKubeObject(found) : undefined)),
     dryRun(() => podOf(set, existing('ServiceAccount') !== undefined)),
   ]);
   const { labels = {}, annotations = {} } = options.namespace;

@@ -9,10 +9,10 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { readKubeObject } from '../write/KubeObject';
 import { gatewayRef, objectRef } from '../write/objectRefs';
-import { wantedObject } from '../write/wantedObject';
+import { desiredObject } from '../write/wantedObject';
 
 /** Asks the API server what it would make of an object of ours that stands; `undefined` for others. */
-export async function tryChange(
+export async function dryRunChange(
   gateway: CreateGateway,
   { cluster, name: app }: { cluster: string; name: string },
   object: KubernetesObject | undefined,
@@ -23,7 +23,7 @@ export async function tryChange(
     const standing = readKubeObject(found);
     const after = await gateway.applyObject(
       gatewayRef(cluster, objectRef(object)),
-      wantedObject(object, standing),
+      desiredObject(object, standing),
       { dryRun: true },
     );
     return { after };

@@ -1,12 +1,12 @@
 import { ConsulMembersView } from '@stateful-apps/backstage-plugin-common';
-import { askServers, ServerQuestion } from './askServers';
+import { runOnServer, ServerCommandRequest } from './askServers';
 import { cleanLines } from './cleanLines';
 
-/** What `consul members` prints; see {@link askServers}. */
-export async function askConsulMembers(
-  question: ServerQuestion,
+/** What `consul members` prints; see {@link runOnServer}. */
+export async function fetchConsulMembers(
+  question: ServerCommandRequest,
 ): Promise<ConsulMembersView> {
-  const { answer: text, pod } = await askServers(
+  const { answer: text, pod } = await runOnServer(
     question,
     'consul-members',
     cleanLines,

@@ -1,12 +1,12 @@
 import { ConsulVotersView } from '@stateful-apps/backstage-plugin-common';
-import { askServers, ServerQuestion } from './askServers';
+import { runOnServer, ServerCommandRequest } from './askServers';
 import { parseVoters } from './parseVoters';
 
-/** Who votes, by `consul operator raft list-peers`; see {@link askServers}. */
-export async function askConsulVoters(
-  question: ServerQuestion,
+/** Who votes, by `consul operator raft list-peers`; see {@link runOnServer}. */
+export async function fetchConsulVoters(
+  question: ServerCommandRequest,
 ): Promise<ConsulVotersView> {
-  const { answer: voters, pod } = await askServers(
+  const { answer: voters, pod } = await runOnServer(
     question,
     'consul-raft-peers',
     parseVoters,

@@ -22,7 +22,7 @@ const MAX_PODS = 3;
 const MAX_BYTES = 64 * 1024;
 
 /** Whose servers are asked, and by which way. */
-export interface ServerQuestion {
+export interface ServerCommandRequest {
   gateway: CreateGateway;
   watched: WatchedCluster | undefined;
   ref: AppRef;
@@ -37,8 +37,8 @@ export interface ServerQuestion {
  * @param read - makes the answer of what is printed; `undefined` where that is none.
  * @throws NotFoundError, or ServiceUnavailableError where no pod answers.
  */
-export async function askServers<T>(
-  { gateway, watched, ref, signal }: ServerQuestion,
+export async function runOnServer<T>(
+  { gateway, watched, ref, signal }: ServerCommandRequest,
   operation: ContainerOperation,
   read: (stdout: string) => T | undefined,
 ): Promise<{ answer: T; pod: string }> {

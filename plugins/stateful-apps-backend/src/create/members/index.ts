@@ -1,3 +1,3 @@
 export * from './askConsulMembers';
 export * from './askConsulVoters';
-export type { ServerQuestion } from './askServers';
+export type { ServerCommandRequest } from './askServers';

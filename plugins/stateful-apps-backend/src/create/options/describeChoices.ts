@@ -10,7 +10,7 @@ import { WatchedCluster } from '../../watch/types';
 import { knownObjects, readNamespace } from '../gather';
 
 /** A cluster that does not answer holds up no form; whether its namespaces exist is then not known. */
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 /** One cluster as a choice, with what is known of it. */
 export async function describeChoices(options: {
@@ -27,7 +27,7 @@ export async function describeChoices(options: {
   signal?: AbortSignal;
 }): Promise<ClusterChoice> {
   const { gateway, watched, cluster, createNamespaces } = options;
-  const patience = AbortSignal.timeout(PATIENCE_MS);
+  const patience = AbortSignal.timeout(TIMEOUT_MS);
   const signal = options.signal
     ? AbortSignal.any([options.signal, patience])
     : patience;

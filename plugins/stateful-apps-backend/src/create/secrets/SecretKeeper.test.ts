@@ -7,7 +7,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { X509Certificate } from 'crypto';
 import { consulRequest } from '../../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
-import { SecretKeeper } from './SecretKeeper';
+import { SecretProvisioner } from './SecretKeeper';
 
 const NOW = Date.parse('2026-11-22T10:00:00Z');
 const DAY_MS = 86_400_000;
@@ -18,15 +18,15 @@ function needOf(purpose: SecretNeed['purpose']): SecretNeed {
   return needs.find(need => need.purpose === purpose)!;
 }
 
-describe('SecretKeeper', () => {
+describe('SecretProvisioner', () => {
   let cluster: FakeCreateGateway;
 
   beforeEach(() => {
     cluster = new FakeCreateGateway('course');
   });
 
-  function keeper(options: { now?: number; running?: boolean } = {}) {
-    return new SecretKeeper({
+  function provisioner(options: { now?: number; running?: boolean } = {}) {
+    return new SecretProvisioner({
       gateway: cluster,
       crypto,
       clock: { now: () => options.now ?? NOW },
@@ -39,11 +39,11 @@ describe('SecretKeeper', () => {
 
   /** Sees to all Secrets, and tells what was done and said. */
   async function keepAll(options: { now?: number; running?: boolean } = {}) {
-    const each = keeper(options);
+    const each = provisioner(options);
     const changes: string[] = [];
     const notes: string[] = [];
     for (const need of needs) {
-      const kept = await each.keep(need);
+      const kept = await each.ensure(need);
       changes.push(`${kept.change.change} ${kept.change.object.name}`);
       notes.push(...kept.notes);
     }
@@ -100,8 +100,8 @@ describe('SecretKeeper', () => {
   function overtake(...purposes: Array<SecretNeed['purpose']>) {
     cluster.onWrite = async () => {
       cluster.onWrite = async () => {};
-      const fast = keeper();
-      for (const purpose of purposes) await fast.keep(needOf(purpose));
+      const fast = provisioner();
+      for (const purpose of purposes) await fast.ensure(needOf(purpose));
     };
   }
 
@@ -116,7 +116,7 @@ describe('SecretKeeper', () => {
         return after;
       };
       overtake(purpose);
-      const { change } = await keeper().keep(needOf(purpose));
+      const { change } = await provisioner().ensure(needOf(purpose));
       expect(change.change).toBe('unchanged');
       const { name } = needOf(purpose);
       expect(seen).toEqual([cluster.find('secrets', name, 'course').data]);
@@ -124,10 +124,10 @@ describe('SecretKeeper', () => {
   );
 
   it('signs by the authority that stands, also where another replica made it', async () => {
-    const slow = keeper();
+    const slow = provisioner();
     overtake('certificate-authority', 'server-certificate');
-    await slow.keep(needOf('certificate-authority'));
-    await slow.keep(needOf('server-certificate'));
+    await slow.ensure(needOf('certificate-authority'));
+    await slow.ensure(needOf('server-certificate'));
     overtake('certificate-authority', 'server-certificate');
     await keepAll();
     const authority = new X509Certificate(valueOf('consul-ca', 'tls.crt'));
@@ -159,7 +159,7 @@ describe('SecretKeeper', () => {
     const need = needOf('gossip-key');
     const metadata = { name: need.name, namespace: 'course' };
     cluster.put('secrets', { kind: 'Secret', metadata });
-    await expect(keeper().keep(need)).rejects.toMatchObject({
+    await expect(provisioner().ensure(need)).rejects.toMatchObject({
       message: expect.stringMatching(/is not of the app consul/),
     });
     cluster.put('secrets', {
@@ -167,7 +167,7 @@ describe('SecretKeeper', () => {
       metadata: { ...metadata, labels: need.labels },
       data: { other: 'eA==' },
     });
-    await expect(keeper().keep(need)).rejects.toMatchObject({
+    await expect(provisioner().ensure(need)).rejects.toMatchObject({
       message: expect.stringMatching(/it has no key gossip\.json/),
     });
     expect(cluster.writes).toEqual([]);
@@ -197,8 +197,8 @@ describe('SecretKeeper', () => {
         `not allowed: ${value}, ${text}, ${encrypt}`,
       );
     };
-    const error = await keeper()
-      .keep(needOf('gossip-key'))
+    const error = await provisioner()
+      .ensure(needOf('gossip-key'))
       .catch(it => it);
     expect(error.message).toBe('not allowed: <hidden>, <hidden>, <hidden>');
     expect(error.cause).toBeUndefined();

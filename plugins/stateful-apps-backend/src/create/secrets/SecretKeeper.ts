@@ -14,19 +14,19 @@ import { Clock } from '../../clock';
 import {
   CertificatePair,
   checkAuthority,
-  reasonToRenew,
+  renewalReason,
 } from '../certificates';
 import { KubeObject, readKubeObject } from '../write/KubeObject';
 import { gatewayRef } from '../write/objectRefs';
-import { requireOurs } from '../write/requireOurs';
-import { onlyNew } from '../write/wantedObject';
+import { requireManaged } from '../write/requireOurs';
+import { createOnly } from '../write/wantedObject';
 import { WriteProblem } from '../write/WriteProblem';
-import { makeSecretValues } from './makeSecretValues';
+import { generateSecretValues } from './makeSecretValues';
 import { readSecretValues } from './readSecretValues';
 import { secretObject } from './secretObject';
 import { secretRef } from './secretRef';
 import { SecretValues } from './SecretValues';
-import { withoutValues } from './withoutValues';
+import { redactSecretValues } from './withoutValues';
 
 interface Kept {
   change: ObjectChange;
@@ -52,7 +52,7 @@ interface Standing {
  * stands. The servers' certificate is not immutable, as it is renewed; of it
  * any will do, as all are signed by the one authority that stands.
  */
-export class SecretKeeper {
+export class SecretProvisioner {
   readonly #gateway: CreateGateway;
   readonly #crypto: Crypto;
   readonly #clock: Pick<Clock, 'now'>;
@@ -87,12 +87,12 @@ export class SecretKeeper {
    *
    * @throws WriteProblem, or GatewayError without any value in its words.
    */
-  async keep(need: SecretNeed): Promise<Kept> {
+  async ensure(need: SecretNeed): Promise<Kept> {
     const standing = await this.#read(need);
-    return standing ? this.#renew(need, standing) : this.#make(need);
+    return standing ? this.#renew(need, standing) : this.#create(need);
   }
 
-  async #make(need: SecretNeed): Promise<Kept> {
+  async #create(need: SecretNeed): Promise<Kept> {
     this.#requireUnused(need);
     const values = await this.#newValues(need);
     try {
@@ -110,10 +110,13 @@ export class SecretKeeper {
     }
     const reason =
       need.purpose === 'server-certificate'
-        ? await this.#reasonToRenew(need, standing)
+        ? await this.#renewalReason(need, standing)
         : undefined;
     if (!reason) {
-      return { ...unchanged(need), notes: tellEnd(need, standing.values) };
+      return {
+        ...unchanged(need),
+        notes: describeExpiry(need, standing.values),
+      };
     }
     const values = await this.#newValues(need);
     const { change, notes } = await this.#apply(need, values, standing.object);
@@ -125,12 +128,12 @@ export class SecretKeeper {
     return { change, notes: [note, ...notes] };
   }
 
-  #reasonToRenew(
+  #renewalReason(
     need: SecretNeed & { purpose: 'server-certificate' },
     { values }: Standing,
   ): Promise<string | undefined> {
     const authority = this.#authorities.get(need.authority)!.certificate;
-    return reasonToRenew({
+    return renewalReason({
       certificate: values['tls.crt'],
       authority,
       names: need,
@@ -155,7 +158,7 @@ export class SecretKeeper {
 
   #newValues(need: SecretNeed): Promise<SecretValues> {
     const made = (authority?: CertificatePair) =>
-      makeSecretValues({
+      generateSecretValues({
         need,
         authority,
         crypto: this.#crypto,
@@ -176,7 +179,7 @@ export class SecretKeeper {
     const built = secretObject(need, values);
     const secret = before
       ? { ...built, metadata: { ...built.metadata, uid: before.metadata.uid } }
-      : onlyNew(built);
+      : createOnly(built);
     const ref = gatewayRef(this.#cluster, secretRef(need));
     const after = await this.#gateway
       .applyObject(ref, secret, { dryRun: this.#dryRun })
@@ -188,7 +191,7 @@ export class SecretKeeper {
     const diff = diffObject(before, after);
     return {
       change: { object: secretRef(need), change, diff },
-      notes: this.#dryRun ? [] : tellEnd(need, values),
+      notes: this.#dryRun ? [] : describeExpiry(need, values),
     };
   }
 
@@ -197,7 +200,7 @@ export class SecretKeeper {
     const raw = await this.#gateway.getObject(gatewayRef(this.#cluster, ref));
     if (raw === undefined) return undefined;
     const object = readKubeObject(raw);
-    requireOurs(ref, object, this.#app);
+    requireManaged(ref, object, this.#app);
     const read = readSecretValues(need.purpose, object);
     if ('missing' in read) {
       throw this.#unusable(need, `it has no key ${read.missing}`);
@@ -251,14 +254,21 @@ function isRefused(error: unknown): boolean {
 function hideValues(error: unknown, values: SecretValues): unknown {
   if (!(error instanceof GatewayError)) return error;
   // Without its cause, whose words may have them, too.
-  return new GatewayError(error.reason, withoutValues(error.message, values), {
-    status: error.status,
-    retryAfterMs: error.retryAfterMs,
-  });
+  return new GatewayError(
+    error.reason,
+    redactSecretValues(error.message, values),
+    {
+      status: error.status,
+      retryAfterMs: error.retryAfterMs,
+    },
+  );
 }
 
 /** Nobody else is told before servers refuse each other. */
-function tellEnd({ purpose }: SecretNeed, values: SecretValues): string[] {
+function describeExpiry(
+  { purpose }: SecretNeed,
+  values: SecretValues,
+): string[] {
   if (purpose !== 'server-certificate') return [];
   const end = new X509Certificate(values['tls.crt']).notAfter.toISOString();
   return [

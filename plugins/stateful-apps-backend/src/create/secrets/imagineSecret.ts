@@ -6,7 +6,7 @@ import { SECRET_KEYS } from './readSecretValues';
 import { secretObject } from './secretObject';
 
 /** A Secret that is only shown: no key is made for it. */
-export function imagineSecret(need: SecretNeed): SecretObject {
+export function placeholderSecret(need: SecretNeed): SecretObject {
   const values = SECRET_KEYS[need.purpose].map(key => [key, 'not made yet']);
   return secretObject(need, Object.fromEntries(values));
 }

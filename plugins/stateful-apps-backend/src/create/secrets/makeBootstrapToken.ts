@@ -5,7 +5,7 @@ import { SecretValues } from './SecretValues';
  * of Consul's configuration, which every server begins with, and by itself for
  * the `consul` command.
  */
-export function makeBootstrapToken(crypto: Crypto): SecretValues {
+export function generateBootstrapToken(crypto: Crypto): SecretValues {
   const token = crypto.randomUUID();
   const tokens = { initial_management: token, agent: token };
   return { 'acl.json': JSON.stringify({ acl: { tokens } }), token };

@@ -4,7 +4,7 @@ import { SecretValues } from './SecretValues';
 const BYTES = 32;
 
 /** A new key with which servers encrypt their gossip, as a file of Consul's configuration. */
-export function makeGossipKey(crypto: Crypto): SecretValues {
+export function generateGossipKey(crypto: Crypto): SecretValues {
   const key = crypto.getRandomValues(new Uint8Array(BYTES));
   const encrypt = Buffer.from(key).toString('base64');
   return { 'gossip.json': JSON.stringify({ encrypt }) };

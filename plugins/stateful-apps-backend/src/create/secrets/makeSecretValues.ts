@@ -5,12 +5,12 @@ import {
   issueServerCertificate,
   ServerNames,
 } from '../certificates';
-import { makeBootstrapToken } from './makeBootstrapToken';
-import { makeGossipKey } from './makeGossipKey';
+import { generateBootstrapToken } from './makeBootstrapToken';
+import { generateGossipKey } from './makeGossipKey';
 import { SecretValues } from './SecretValues';
 
 /** New values for a Secret; those of a server's certificate are made by the authority. */
-export async function makeSecretValues(options: {
+export async function generateSecretValues(options: {
   need: SecretNeed;
   /** Only for a server's certificate. */
   authority: CertificatePair | undefined;
@@ -21,9 +21,9 @@ export async function makeSecretValues(options: {
   const { need, authority, crypto, now } = options;
   switch (need.purpose) {
     case 'gossip-key':
-      return makeGossipKey(crypto);
+      return generateGossipKey(crypto);
     case 'bootstrap-token':
-      return makeBootstrapToken(crypto);
+      return generateBootstrapToken(crypto);
     case 'certificate-authority': {
       const pair = await createAuthority({ ...need, crypto, now });
       return { 'tls.crt': pair.certificate, 'tls.key': pair.privateKey };

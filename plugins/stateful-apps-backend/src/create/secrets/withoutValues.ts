@@ -4,7 +4,7 @@ import { SecretValues } from './SecretValues';
 const PIECES = /[A-Za-z0-9+/=-]{16,}/g;
 
 /** Admission webhooks may quote what they refuse; keys and tokens are never part of what we tell. */
-export function withoutValues(text: string, values: SecretValues): string {
+export function redactSecretValues(text: string, values: SecretValues): string {
   return Object.values(values)
     .flatMap(value => [
       value,

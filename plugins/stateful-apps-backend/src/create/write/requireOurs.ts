@@ -8,7 +8,7 @@ import { KubeObject } from './KubeObject';
 import { WriteProblem } from './WriteProblem';
 
 /** Looked at again right before each write: between the preflight and now somebody else may have come. */
-export function requireOurs(
+export function requireManaged(
   object: ObjectRef,
   standing: KubeObject,
   app: string,

@@ -5,7 +5,7 @@ import {
   parseNginxInput,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
-import { imagineSecret } from '../secrets';
+import { placeholderSecret } from '../secrets';
 import { objectRef } from './objectRefs';
 import { requireValid } from './requireValid';
 
@@ -16,7 +16,7 @@ const apps = [
   parseConsulInput({ ...place, tls: true, acls: true }),
 ].map(buildApp);
 const objects = apps.flatMap(app => app.objects);
-const secrets = apps.flatMap(app => app.secrets.map(imagineSecret));
+const secrets = apps.flatMap(app => app.secrets.map(placeholderSecret));
 
 function check(object: KubernetesObject | SecretObject) {
   requireValid(object, objectRef(object));

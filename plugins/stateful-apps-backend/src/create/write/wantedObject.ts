@@ -17,12 +17,12 @@ const OF_NONE = '1';
  *
  * @param resourceVersion - the only version that may be changed; left out: any.
  */
-export function wantedObject(
+export function desiredObject(
   object: KubernetesObject,
   standing: KubeObject | undefined,
   resourceVersion?: string,
 ): object {
-  if (!standing) return onlyNew(object);
+  if (!standing) return createOnly(object);
   const { uid } = standing.metadata;
   const fitting = keepClaimTemplates(object, standing);
   return {
@@ -36,7 +36,7 @@ export function wantedObject(
 }
 
 /** An object that is made, and never changes one that stands. */
-export function onlyNew<T extends { metadata: object }>(object: T): T {
+export function createOnly<T extends { metadata: object }>(object: T): T {
   return {
     ...object,
     metadata: { ...object.metadata, resourceVersion: OF_NONE },

@@ -11,7 +11,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock';
-import { imagineSecret, SecretKeeper, secretRef } from '../secrets';
+import { placeholderSecret, SecretProvisioner, secretRef } from '../secrets';
 import { explainFailure } from './explainFailure';
 import { objectRef } from './objectRefs';
 import { requireValid } from './requireValid';
@@ -81,7 +81,7 @@ function stepsOf(options: WriteAppOptions): Step[] {
   // The API server refuses objects of a namespace that does not exist, also to try.
   const note = `Namespace ${ref.namespace} does not exist yet, so the API server can try no object in it: those were only held against Kubernetes’ schema.`;
   const objects = [
-    ...manifests.secrets.map(imagineSecret),
+    ...manifests.secrets.map(placeholderSecret),
     ...manifests.objects,
   ];
   return [
@@ -111,10 +111,10 @@ function namespaceStep(options: WriteAppOptions): Step {
 function objectSteps(options: WriteAppOptions): Step[] {
   const { gateway, manifests, judgedVersion, dryRun } = options;
   const { cluster, name: app } = options.ref;
-  const keeper = new SecretKeeper({ ...options, cluster, app });
+  const provisioner = new SecretProvisioner({ ...options, cluster, app });
   const secrets = manifests.secrets.map(need => ({
     object: secretRef(need),
-    write: () => keeper.keep(need),
+    write: () => provisioner.ensure(need),
   }));
   const objects = manifests.objects.map(object => ({
     object: objectRef(object),

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { gatewayRef, objectRef } from './objectRefs';
-import { onlyNew } from './wantedObject';
+import { createOnly } from './wantedObject';
 
 /** Makes a namespace that does not exist; one that does is never written. */
 export async function writeNamespace(options: {
@@ -24,7 +24,7 @@ export async function writeNamespace(options: {
   const object = objectRef(namespace);
   const after = await gateway.applyObject(
     gatewayRef(cluster, object),
-    onlyNew(namespace),
+    createOnly(namespace),
     { dryRun },
   );
   return { object, change: 'created', diff: diffObject(undefined, after) };

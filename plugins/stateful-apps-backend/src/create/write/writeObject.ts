@@ -10,8 +10,8 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { KubeObject, readKubeObject } from './KubeObject';
 import { gatewayRef, objectRef } from './objectRefs';
-import { requireOurs } from './requireOurs';
-import { wantedObject } from './wantedObject';
+import { requireManaged } from './requireOurs';
+import { desiredObject } from './wantedObject';
 import { WriteProblem } from './WriteProblem';
 
 interface WriteObjectOptions {
@@ -57,7 +57,7 @@ async function read({
   const raw = await gateway.getObject(gatewayRef(cluster, ref));
   if (raw === undefined) return undefined;
   const standing = readKubeObject(raw);
-  requireOurs(ref, standing, app);
+  requireManaged(ref, standing, app);
   return standing;
 }
 
@@ -68,7 +68,7 @@ async function apply(
   const ref = objectRef(object);
   const after = await gateway.applyObject(
     gatewayRef(cluster, ref),
-    wantedObject(object, before, resourceVersion),
+    desiredObject(object, before, resourceVersion),
     { dryRun },
   );
   if (!before) {

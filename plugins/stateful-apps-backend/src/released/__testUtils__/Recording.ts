@@ -5,7 +5,7 @@ import { Knex } from 'knex';
 import { BACKUP_KEY } from '../../__testUtils__/startChain';
 import { openDatabase } from '../../database';
 import { DatabaseRepairBackups } from '../../repair';
-import { ReleasedStage, Strategy } from './ReleasedStage';
+import { ReleasedDriver, Strategy } from './ReleasedStage';
 
 const MIGRATIONS = join(__dirname, '../../../migrations');
 
@@ -74,7 +74,7 @@ export class Recording {
   }
 
   /** Repeats what the released code did to the cluster before a checkpoint. */
-  async replay(stage: ReleasedStage, knex: Knex, checkpoint: string) {
+  async replay(stage: ReleasedDriver, knex: Knex, checkpoint: string) {
     await stage.startBackend();
     for (const line of this.#upTo(checkpoint).filter(it => it.call)) {
       await stage.pass(Date.parse(line.at) - stage.now());
@@ -93,7 +93,7 @@ export class Recording {
     await stage.pass(this.timeOf(checkpoint) - stage.now());
   }
 
-  async #call(stage: ReleasedStage, knex: Knex, line): Promise<void> {
+  async #call(stage: ReleasedDriver, knex: Knex, line): Promise<void> {
     const { gateway, world } = stage;
     const { call, what } = line;
     const name = line.target.pod ?? line.target.name;

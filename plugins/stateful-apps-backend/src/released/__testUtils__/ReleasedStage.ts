@@ -6,9 +6,9 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { PracticeClusterStage, startPracticeCluster } from 'practice-cluster';
 import { startChain } from '../../__testUtils__/startChain';
-import { Told } from '../../__testUtils__/Told';
+import { OutputRecorder } from '../../__testUtils__/Told';
 import { clockServiceRef } from '../../clock';
-import { DefaultRepairGateway, repairGatewayServiceRef } from '../../clusters';
+import { RepairGatewayClient, repairGatewayServiceRef } from '../../clusters';
 import { notificationServiceRef } from '../../notices';
 
 const TURN_MS = 50;
@@ -25,15 +25,15 @@ export type Strategy = keyof typeof DATA;
  * A practice cluster and a whole backend on one clock. The recorder runs this
  * class on the released code, and the tests run it on the current code.
  */
-export class ReleasedStage extends PracticeClusterStage {
+export class ReleasedDriver extends PracticeClusterStage {
   /** The backend's own client of the gateway. */
   gateway;
   #cluster;
   #backend;
   #knex?: Knex;
 
-  static async start(strategy: Strategy): Promise<ReleasedStage> {
-    const stage = await new ReleasedStage(1, DATA[strategy]).prepare();
+  static async start(strategy: Strategy): Promise<ReleasedDriver> {
+    const stage = await new ReleasedDriver(1, DATA[strategy]).prepare();
     const { world } = stage;
     stage.#cluster = await startPracticeCluster({ world, manualClock: true });
     return stage;
@@ -52,12 +52,12 @@ export class ReleasedStage extends PracticeClusterStage {
     this.#backend = await startChain(this.#cluster, {
       features: [
         ...(database ? [mockServices.database.factory(database)] : []),
-        ...new Told().services(),
+        ...new OutputRecorder().services(),
         createServiceFactory({
           service: repairGatewayServiceRef,
           deps: { auth: coreServices.auth, discovery: coreServices.discovery },
           factory: deps => {
-            this.gateway = DefaultRepairGateway.create(deps);
+            this.gateway = RepairGatewayClient.create(deps);
             return wrap(this.gateway);
           },
         }),

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
-import { ReleasedStage } from './ReleasedStage';
+import { ReleasedDriver } from './ReleasedStage';
 
 /** Each checkpoint is the database just before the first call that matches. */
 const CHECKPOINTS = {
@@ -36,7 +36,7 @@ const PRIMARY_KEYS = {
   verdict_notices: ['cluster', 'namespace', 'name'],
 };
 
-const READS = /^(read|digest|count|check)-/;
+const READ_ONLY_ATTRIBUTES = /^(read|digest|count|check)-/;
 
 jest.setTimeout(600_000);
 
@@ -72,7 +72,7 @@ function trackChanges(knex) {
 }
 
 it.each(['rebuild', 'restart'])('records a %s', async strategy => {
-  const stage = await ReleasedStage.start(strategy);
+  const stage = await ReleasedDriver.start(strategy);
   const { knex, close } = await openFileDatabase();
   const changes = trackChanges(knex);
   const open = new Map(Object.entries(CHECKPOINTS[strategy]));
@@ -101,7 +101,7 @@ it.each(['rebuild', 'restart'])('records a %s', async strategy => {
     }
     const result = await gateway[call](target, what, ...rest);
     const isSkipped =
-      READS.test(command ?? '') ||
+      READ_ONLY_ATTRIBUTES.test(command ?? '') ||
       // Only the existence of the rescue pod and of the Lease matters later.
       target.pod?.endsWith('-rescue') ||
       (target.resource === 'leases' && call !== 'createObject') ||

@@ -42,7 +42,7 @@ export interface ActionContext {
  * @returns what was done, in one sentence.
  * @throws TakenBackError where all is as it was before.
  */
-export type Act<T extends RepairAction['type']> = (
+export type ActionHandler<T extends RepairAction['type']> = (
   action: RepairAction & { type: T },
   context: ActionContext,
 ) => Promise<string>;

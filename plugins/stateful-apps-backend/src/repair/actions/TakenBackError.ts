@@ -1,6 +1,6 @@
 import { CustomErrorBase } from '@backstage/errors';
 
 /** An action failed, and left nothing changed. */
-export class TakenBackError extends CustomErrorBase {
-  name = 'TakenBackError' as const;
+export class ActionUndoneError extends CustomErrorBase {
+  name = 'ActionUndoneError' as const;
 }

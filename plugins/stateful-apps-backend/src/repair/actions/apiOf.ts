@@ -6,7 +6,7 @@ import {
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 
 /** Where the servers of an app have their HTTP API, and by which name the configuration knows them. */
-export function apiOf(
+export function consulApiOf(
   { name: app }: AppRef,
   inputs: AppInputs | undefined,
 ): Pick<RepairTarget, 'app' | 'scheme' | 'port' | 'tlsPort' | 'serverName'> {

@@ -1,10 +1,10 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
-import { Act, ActionContext } from './ActionContext';
-import { apiOf } from './apiOf';
-import { runIn } from './runIn';
+import { ActionHandler, ActionContext } from './ActionContext';
+import { consulApiOf } from './apiOf';
+import { runInServer } from './runIn';
 import { targetOf } from './targetOf';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 
 /** A server that is busy answers the next question. */
 const ANSWER_MS = 15_000;
@@ -18,15 +18,18 @@ async function ask(
   command: ServerCommand,
 ): Promise<void> {
   const { ref } = context.run;
-  const target = { ...targetOf(ref, server), ...apiOf(ref, context.inputs()) };
+  const target = {
+    ...targetOf(ref, server),
+    ...consulApiOf(ref, context.inputs()),
+  };
   try {
-    await runIn(context, target, command);
+    await runInServer(context, target, command);
   } catch (error) {
     if (!IS_SO.test((error as Error).message)) throw error;
   }
 }
 
-export const removePeer: Act<'remove-peer'> = async (
+export const removePeer: ActionHandler<'remove-peer'> = async (
   { server, nodeId },
   context,
 ) => {
@@ -34,7 +37,7 @@ export const removePeer: Act<'remove-peer'> = async (
   return `Server ${nodeId} is out of raft.`;
 };
 
-export const forceLeave: Act<'force-leave'> = async (
+export const forceLeave: ActionHandler<'force-leave'> = async (
   { server, member },
   context,
 ) => {
@@ -42,11 +45,11 @@ export const forceLeave: Act<'force-leave'> = async (
   return `Member ${member} was told to leave.`;
 };
 
-export const transferLeader: Act<'transfer-leader'> = async (
+export const transferLeader: ActionHandler<'transfer-leader'> = async (
   { server, toPod },
   context,
 ) => {
-  const nodeId = await tryFor(context, ANSWER_MS, async () =>
+  const nodeId = await retryFor(context, ANSWER_MS, async () =>
     nodeIdIn(context, toPod),
   );
   await ask(context, server, { command: 'transfer-leader', nodeId });

@@ -1,8 +1,8 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Act, ActionContext } from './ActionContext';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { mergePatchOf } from './mergePatchOf';
 import { objectRef } from './objectRef';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
@@ -11,7 +11,7 @@ const AGAIN_MS = 15_000;
 type Template = Record<string, unknown>;
 
 /** What kubectl does for `scale`, `rollout restart` and `rollout undo`. */
-export const changeSet: Act<'change-set'> = async (
+export const changeSet: ActionHandler<'change-set'> = async (
   { setUid: uid, change },
   context,
 ) => {
@@ -38,7 +38,7 @@ export const changeSet: Act<'change-set'> = async (
     (await read(context, 'controllerrevisions', revision)).data,
   );
   // What changes all the time is its status; what is patched has to be what was read.
-  await tryFor(context, AGAIN_MS, async () => {
+  await retryFor(context, AGAIN_MS, async () => {
     const set = await read(context, 'statefulsets', name);
     const template = mergePatchOf(templateOf(set), wanted);
     await patch({ template }, set.metadata.resourceVersion);

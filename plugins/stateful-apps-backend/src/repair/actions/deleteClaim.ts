@@ -1,11 +1,11 @@
-import { Act } from './ActionContext';
-import { deleteIfThere } from './deleteIfThere';
+import { ActionHandler } from './ActionContext';
+import { deleteIfExists } from './deleteIfThere';
 
-export const deleteClaim: Act<'delete-claim'> = async (
+export const deleteClaim: ActionHandler<'delete-claim'> = async (
   { claim, claimUid },
   context,
 ) => {
   const ref = { resource: 'persistentvolumeclaims', name: claim } as const;
-  await deleteIfThere(context, ref, { uid: claimUid });
+  await deleteIfExists(context, ref, { uid: claimUid });
   return `Claim ${claim} goes with the pod that uses it.`;
 };

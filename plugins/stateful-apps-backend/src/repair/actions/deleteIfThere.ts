@@ -6,7 +6,7 @@ import { ActionContext } from './ActionContext';
 import { objectRef } from './objectRef';
 
 /** Deletes the object with this uid; one that is gone, or another of its name, is left as it is. */
-export async function deleteIfThere(
+export async function deleteIfExists(
   context: ActionContext,
   { resource, name }: Pick<RepairObjectRef, 'resource' | 'name'>,
   options: { uid: string; gracePeriodSeconds?: number },

@@ -1,16 +1,16 @@
-import { Act } from './ActionContext';
-import { deleteIfThere } from './deleteIfThere';
+import { ActionHandler } from './ActionContext';
+import { deleteIfExists } from './deleteIfThere';
 import { isOutcomeUnknown } from './isOutcomeUnknown';
-import { TakenBackError } from './TakenBackError';
+import { ActionUndoneError } from './TakenBackError';
 
 /** In the order of the plan; where the first one is refused, all stand. */
-export const deletePods: Act<'delete-pods'> = async (
+export const deletePods: ActionHandler<'delete-pods'> = async (
   { pods, gracePeriodSeconds },
   context,
 ) => {
   for (const [index, { pod: name, podUid: uid }] of pods.entries()) {
     try {
-      await deleteIfThere(
+      await deleteIfExists(
         context,
         { resource: 'pods', name },
         { uid, gracePeriodSeconds },
@@ -19,7 +19,7 @@ export const deletePods: Act<'delete-pods'> = async (
       context.signal.throwIfAborted();
       const isFirst = index === 0 && !context.isRepeated;
       if (!isFirst || isOutcomeUnknown(error)) throw error;
-      throw new TakenBackError(
+      throw new ActionUndoneError(
         `${(error as Error).message} No pod was deleted.`,
       );
     }

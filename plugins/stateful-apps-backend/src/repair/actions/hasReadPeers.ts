@@ -1,6 +1,6 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { ActionContext } from './ActionContext';
-import { runIn } from './runIn';
+import { runInServer } from './runIn';
 import { targetOf } from './targetOf';
 
 /**
@@ -14,5 +14,7 @@ export async function hasReadPeers(
 ): Promise<boolean> {
   const { run, hold } = context;
   const command = { command: 'read-peers', fence: hold.fence } as const;
-  return (await runIn(context, targetOf(run.ref, server), command)) === '';
+  return (
+    (await runInServer(context, targetOf(run.ref, server), command)) === ''
+  );
 }

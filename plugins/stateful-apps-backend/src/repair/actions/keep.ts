@@ -12,7 +12,7 @@ import { ActionContext } from './ActionContext';
  *
  * @throws Error if the copy cannot be read back or is not what was expected.
  */
-export async function keep(
+export async function saveVerified(
   { gateway, backups, hold, signal, note }: ActionContext,
   from: { target: RepairTarget; content: ServerContent },
   as: { name: string; expected: Parameters<typeof checkArchive>[1] },

@@ -1,19 +1,19 @@
-import { Act } from './ActionContext';
+import { ActionHandler } from './ActionContext';
 import { lacksToken } from './lacksToken';
-import { runIn } from './runIn';
-import { serverNow } from './serverNow';
-import { tryFor } from './tryFor';
+import { runInServer } from './runIn';
+import { currentServer } from './serverNow';
+import { retryFor } from './tryFor';
 import { UnfinishedError } from './UnfinishedError';
 
 const DELETE_MS = 60_000;
 
 /** By id: a server that runs has the name of the one before it. */
-export const mendCatalog: Act<'mend-catalog'> = async (
+export const cleanCatalog: ActionHandler<'mend-catalog'> = async (
   { pod, nodeIds },
   context,
 ) => {
-  const isLeft = await tryFor(context, DELETE_MS, () =>
-    lacksToken(context, serverNow(context, pod)),
+  const isLeft = await retryFor(context, DELETE_MS, () =>
+    lacksToken(context, currentServer(context, pod)),
   );
   if (isLeft) {
     throw new UnfinishedError(
@@ -24,8 +24,8 @@ export const mendCatalog: Act<'mend-catalog'> = async (
   }
   for (const nodeId of nodeIds) {
     const command = 'delete-node';
-    await tryFor(context, DELETE_MS, () =>
-      runIn(context, serverNow(context, pod), { command, nodeId }),
+    await retryFor(context, DELETE_MS, () =>
+      runInServer(context, currentServer(context, pod), { command, nodeId }),
     );
   }
   return 'The servers of before are not in the catalog any more.';

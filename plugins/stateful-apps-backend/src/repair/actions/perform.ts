@@ -4,32 +4,32 @@ import { reconcileNodes } from '../restore/reconcileNodes';
 import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
-import { Act, ActionContext } from './ActionContext';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { forceLeave, removePeer, transferLeader } from './askOperator';
 import { changeSet } from './changeSet';
 import { deleteClaim } from './deleteClaim';
 import { deletePods } from './deletePods';
-import { mendCatalog } from './mendCatalog';
-import { proveCopy } from './proveCopy';
+import { cleanCatalog } from './mendCatalog';
+import { verifyCopy } from './proveCopy';
 import { reconnectClients } from './reconnectClients';
 import { recoverPeers } from './recoverPeers';
 import { removeRescue } from './removeRescue';
 import { restoreSnapshot } from './restoreSnapshot';
 import { saveData } from './saveData';
 import { saveSnapshot } from './saveSnapshot';
-import { holdClients, releaseClients } from './selectClients';
+import { blockClients, unblockClients } from './selectClients';
 import { verify } from './verify';
 
-const ACTIONS: { [T in RepairAction['type']]: Act<T> } = {
+const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'save-data': saveData,
   'save-snapshot': saveSnapshot,
   'recover-peers': recoverPeers,
-  'prove-copy': proveCopy,
-  'hold-clients': holdClients,
-  'release-clients': releaseClients,
+  'prove-copy': verifyCopy,
+  'hold-clients': blockClients,
+  'release-clients': unblockClients,
   'delete-pods': deletePods,
   'restore-snapshot': restoreSnapshot,
-  'mend-catalog': mendCatalog,
+  'mend-catalog': cleanCatalog,
   'reconnect-clients': reconnectClients,
   'remove-rescue': removeRescue,
   'remove-peer': removePeer,
@@ -49,10 +49,10 @@ const ACTIONS: { [T in RepairAction['type']]: Act<T> } = {
 };
 
 /** Does what a step says. */
-export function perform(
+export function performAction(
   action: RepairAction,
   context: ActionContext,
 ): Promise<string> {
-  const act = ACTIONS[action.type] as Act<RepairAction['type']>;
+  const act = ACTIONS[action.type] as ActionHandler<RepairAction['type']>;
   return act(action, context);
 }

@@ -1,31 +1,34 @@
 import { cleanText, ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { readArchive } from '../backup/readArchive';
-import { Act, ActionContext } from './ActionContext';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { backupNames } from './backupNames';
-import { keep } from './keep';
+import { saveVerified } from './keep';
 import { objectRef } from './objectRef';
 import { PodObject, readPod } from './readPod';
 import { removeRescue } from './removeRescue';
 import { RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
 import { checkRestorePath } from './restorePath';
-import { diskOf, requireRoom } from './room';
-import { runIn } from './runIn';
-import { serversNow } from './serverNow';
+import { readDiskSpace, requireDiskSpace } from './room';
+import { runInServer } from './runIn';
+import { currentServers } from './serverNow';
 import { targetOf } from './targetOf';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 
 const START_MS = 120_000;
 const LEAD_MS = 60_000;
-const MAX_TOLD = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
 /** What the copy is worth is known once a server has led on it. */
-export const proveCopy: Act<'prove-copy'> = async (action, context) => {
+export const verifyCopy: ActionHandler<'prove-copy'> = async (
+  action,
+  context,
+) => {
   const { server, rescuePod: name } = action;
   const { run, backups, hold, signal, gateway } = context;
   // One that was begun before may have anything in it.
   await removeRescue({ type: 'remove-rescue', rescuePod: name }, context);
-  await tryFor(context, START_MS, async () => {
+  await retryFor(context, START_MS, async () => {
     if (await readPod(context, name))
       throw new Error(`${name} is still there.`);
   });
@@ -42,13 +45,13 @@ export const proveCopy: Act<'prove-copy'> = async (action, context) => {
   };
   const data = await backups.read(hold.id, backupNames.data(server));
   if (!data) throw new Error(`There is no copy of the data of ${server.pod}.`);
-  const disk = await diskOf(context, targetOf(run.ref, server));
+  const disk = await readDiskSpace(context, targetOf(run.ref, server));
   // Of a node whose disk is full Kubernetes evicts pods, the survivor perhaps.
-  requireRoom({
+  requireDiskSpace({
     what: `The data of ${server.pod} take`,
     wanted: disk.used,
     where: `where ${name} runs`,
-    free: (await diskOf(context, target)).free,
+    free: (await readDiskSpace(context, target)).free,
   });
   await gateway.load(target, 'data', data, { signal });
   if (isEnterprise(action, context)) {
@@ -56,20 +59,20 @@ export const proveCopy: Act<'prove-copy'> = async (action, context) => {
     const license = gateway.save(from, 'license', { signal });
     await gateway.load(target, 'license', license, { signal });
   }
-  await runIn(context, target, {
+  await runInServer(context, target, {
     command: 'stage-peers',
     peers: [{ id: nodeId, address: RESCUE_RAFT_ADDRESS, non_voter: false }],
     fence: hold.fence,
   });
   await context.note(`${name} starts on the copy of ${server.pod}.`);
-  const { bytes } = await tryFor(context, LEAD_MS, async () => {
+  const { bytes } = await retryFor(context, LEAD_MS, async () => {
     // By this key a cluster is known that the snapshot was restored into.
-    await runIn(context, target, {
+    await runInServer(context, target, {
       command: 'write-marker',
       marker: 'restored',
       value: run.id,
     });
-    return keep(
+    return saveVerified(
       context,
       { target, content: 'snapshot' },
       { name: backupNames.snapshot(server), expected: 'snapshot' },
@@ -109,14 +112,14 @@ function requireLastIndex(
 
 /** Also checks the empty servers, because they run with the configuration that the new cluster gets. */
 export async function checkRebuildPath(
-  context: Parameters<typeof serversNow>[0] &
+  context: Parameters<typeof currentServers>[0] &
     Parameters<typeof checkRestorePath>[0] & {
       run: Pick<ActionContext['run'], 'plan'>;
     },
   pod: string,
   snapshotBytes?: number,
 ): Promise<void> {
-  const servers = serversNow(context);
+  const servers = currentServers(context);
   const target = servers.find(it => it.pod === pod);
   if (!target) throw new Error(`${pod} does not run at the moment.`);
   const survivors = new Set(context.run.plan.survivors.map(it => it.name));
@@ -127,7 +130,7 @@ export async function checkRebuildPath(
 }
 
 function isEnterprise(
-  { server, image }: Parameters<typeof proveCopy>[0],
+  { server, image }: Parameters<typeof verifyCopy>[0],
   { inputs }: ActionContext,
 ): boolean {
   const probe = inputs()?.probes.get(server.podUid);
@@ -136,7 +139,7 @@ function isEnterprise(
 }
 
 async function startPod(
-  { server, image, rescuePod: name }: Parameters<typeof proveCopy>[0],
+  { server, image, rescuePod: name }: Parameters<typeof verifyCopy>[0],
   context: ActionContext,
 ): Promise<{ uid: string }> {
   const { run, gateway, signal } = context;
@@ -150,11 +153,14 @@ async function startPod(
     ...{ name, repairId: run.id, image, server, like, nodeName, datacenter },
   });
   await gateway.createObject(objectRef(context, 'pods', name), pod, { signal });
-  return tryFor(context, START_MS, async () => {
+  return retryFor(context, START_MS, async () => {
     const now = await readPod(context, name);
     if (now && isRunning(now)) return { uid: now.metadata.uid };
     const [container] = now?.status?.containerStatuses ?? [];
-    const why = cleanText(container?.state?.waiting?.message ?? '', MAX_TOLD);
+    const why = cleanText(
+      container?.state?.waiting?.message ?? '',
+      MAX_MESSAGE_LENGTH,
+    );
     throw new Error(
       `Pod ${name} does not start${
         why && ` (${why})`

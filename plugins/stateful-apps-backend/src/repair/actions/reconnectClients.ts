@@ -1,10 +1,10 @@
 import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
 import { RegisteredAgent } from '@stateful-apps/backstage-plugin-node';
-import { OvertakenError } from '../journal';
-import { Act, ActionContext } from './ActionContext';
+import { LockLostError } from '../journal';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { restoreTarget } from './restorePath';
-import { runIn } from './runIn';
-import { tryFor } from './tryFor';
+import { runInServer } from './runIn';
+import { retryFor } from './tryFor';
 import { UnfinishedError } from './UnfinishedError';
 
 /**
@@ -21,7 +21,7 @@ const BATCH = 16;
 
 const MAX_NAMED = 10;
 
-export const reconnectClients: Act<'reconnect-clients'> = (
+export const reconnectClients: ActionHandler<'reconnect-clients'> = (
   { pod, agents },
   context,
 ) => reconnectAgents(context, pod, agents);
@@ -53,7 +53,7 @@ export async function reconnectAgents(
   const attempt = async () => {
     const target = restoreTarget(context, pod);
     const listed: RegisteredAgent[] = JSON.parse(
-      await runIn(context, target, { command: 'read-agents' }),
+      await runInServer(context, target, { command: 'read-agents' }),
     );
     restored ??= new Map(listed.map(agent => [agent.name, agent]));
     const connected = new Set(listed.filter(isConnected).map(it => it.name));
@@ -63,11 +63,11 @@ export async function reconnectAgents(
     const batch = missing.slice(0, BATCH);
     missing = [...missing.slice(BATCH), ...batch];
     const addresses = batch.map(({ address }) => address);
-    await runIn(context, target, { command: 'join-agents', addresses });
+    await runInServer(context, target, { command: 'join-agents', addresses });
     return false;
   };
   try {
-    await tryFor(context, RECONNECT_MS, async () => {
+    await retryFor(context, RECONNECT_MS, async () => {
       const isDone = await attempt().catch((error: Error) => {
         problem = ` Last error: ${error.message}`;
         throw error;
@@ -78,7 +78,7 @@ export async function reconnectAgents(
     });
   } catch (error) {
     context.signal.throwIfAborted();
-    if (error instanceof OvertakenError) throw error;
+    if (error instanceof LockLostError) throw error;
   }
   const count = `Client agents reconnected: ${
     agents.length - missing.length

@@ -4,17 +4,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
 import { sleep } from '../../watch/sleep';
-import { OvertakenError, UnconfirmedError } from '../journal';
-import { Act, ActionContext } from './ActionContext';
+import { LockLostError, UnconfirmedError } from '../journal';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { arePeersStaged } from './arePeersStaged';
-import { atOnce } from './atOnce';
+import { runAll } from './atOnce';
 import { hasReadPeers } from './hasReadPeers';
-import { runIn } from './runIn';
-import { settle } from './settle';
+import { runInServer } from './runIn';
+import { runAllSettled } from './settle';
 import { stillRunning } from './stillRunning';
-import { TakenBackError } from './TakenBackError';
+import { ActionUndoneError } from './TakenBackError';
 import { targetOf } from './targetOf';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 import { unstagePeers } from './unstagePeers';
 
 /** A kubelet looks once a second whether a container has ended. */
@@ -33,7 +33,10 @@ const END_MS = 45_000;
  * as they are: it may have taken in more servers by then, and whoever read the
  * file so late would not know them.
  */
-export const recoverPeers: Act<'recover-peers'> = async (action, context) => {
+export const recoverPeers: ActionHandler<'recover-peers'> = async (
+  action,
+  context,
+) => {
   const { servers } = action;
   const isStaged = arePeersStaged(context.run);
   const left = isStaged
@@ -42,7 +45,7 @@ export const recoverPeers: Act<'recover-peers'> = async (action, context) => {
   const other = servers.find(server => !left.includes(server));
   // Nobody was told anything yet, and it would go on as before.
   if (other && !context.isRepeated) {
-    throw new TakenBackError(
+    throw new ActionUndoneError(
       `${other.pod} was replaced or has started again. Nothing was changed.`,
     );
   }
@@ -66,7 +69,7 @@ async function stage(
   const { fence } = context.hold;
   const isBegun = left.length < servers.length;
   try {
-    await atOnce(left, server =>
+    await runAll(left, server =>
       tell(context, server, { command: 'stage-peers', peers, fence }),
     );
   } catch (error) {
@@ -79,7 +82,7 @@ async function stage(
         `${message} peers.json was taken away again; whether a server was restarted before is not known.`,
       );
     }
-    throw new TakenBackError(
+    throw new ActionUndoneError(
       `${message} No server was restarted, and peers.json was taken away again.`,
     );
   }
@@ -97,7 +100,7 @@ async function unstageFollowers(
     await unstagePeers(context, servers);
   } catch (error) {
     context.signal.throwIfAborted();
-    if (error instanceof OvertakenError) throw error;
+    if (error instanceof LockLostError) throw error;
     const names = namesOf(servers);
     const { message } = error as Error;
     await context.note(
@@ -113,14 +116,14 @@ async function restart(
   isBegun: boolean,
 ): Promise<void> {
   const { fence } = context.hold;
-  const failures = await settle(servers, server =>
+  const failures = await runAllSettled(servers, server =>
     tell(context, server, { command: 'restart-server', fence }),
   );
   // To look takes a command in the container, and containerd tells of no end
   // while one starts there: Consul would start again later.
   await sleep(context.clock, NOTICE_MS, context.signal);
   // The command may end with its container: what counts is whether that did.
-  await tryFor(context, END_MS, async () => {
+  await retryFor(context, END_MS, async () => {
     const running = await yetToRead(context, servers);
     if (running.length === 0) return;
     const [first] = running;
@@ -137,7 +140,7 @@ async function yetToRead(
   servers: readonly ServerPin[],
 ): Promise<ServerPin[]> {
   const left = new Set(await stillRunning(context, servers));
-  await settle([...left], async server => {
+  await runAllSettled([...left], async server => {
     if (await hasReadPeers(context, server)) left.delete(server);
   });
   return [...left];
@@ -153,7 +156,7 @@ function tell(
   server: ServerPin,
   command: ServerCommand,
 ): Promise<string> {
-  return runIn(context, targetOf(context.run.ref, server), command);
+  return runInServer(context, targetOf(context.run.ref, server), command);
 }
 
 function namesOf(servers: readonly ServerPin[]): string {

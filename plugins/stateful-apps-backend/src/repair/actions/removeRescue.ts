@@ -1,11 +1,11 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Act } from './ActionContext';
+import { ActionHandler } from './ActionContext';
 import { objectRef } from './objectRef';
 import { readPod } from './readPod';
 import { LABEL_RESCUE } from './rescuePod';
 
 /** Only a pod that a rescue made. */
-export const removeRescue: Act<'remove-rescue'> = async (
+export const removeRescue: ActionHandler<'remove-rescue'> = async (
   { rescuePod: name },
   context,
 ) => {

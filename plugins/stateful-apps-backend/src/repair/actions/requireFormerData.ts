@@ -4,8 +4,8 @@ import {
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { atOnce } from './atOnce';
-import { runIn } from './runIn';
+import { runAll } from './atOnce';
+import { runInServer } from './runIn';
 
 /**
  * That all servers have the same does not tell that it is what was there before
@@ -34,7 +34,7 @@ export async function deleteRestoredMarker(
       code: 'restore-verified',
     });
   }
-  await runIn(context, server, {
+  await runInServer(context, server, {
     command: 'delete-marker',
     marker: 'restored',
   }).catch((error: Error) => note(`Our own key stays: ${error.message}`));
@@ -74,7 +74,7 @@ async function requireRestored(
     marker: 'restored',
     value: run.id,
   };
-  await atOnce(servers, async server => {
+  await runAll(servers, async server => {
     const { exitCode } = await gateway.run(server, command, { signal });
     if (exitCode === 0) return;
     throw new Error(

@@ -4,8 +4,8 @@ import {
   RestoreFacts,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { requireRoom } from './room';
-import { serverNow } from './serverNow';
+import { requireDiskSpace } from './room';
+import { currentServer } from './serverNow';
 
 const MAX_MESSAGE_LENGTH = 600;
 
@@ -24,7 +24,7 @@ export function restoreTarget(
   context: ActionContext,
   pod: string,
 ): RepairTarget {
-  return { ...serverNow(context, pod), credential: 'snapshot' };
+  return { ...currentServer(context, pod), credential: 'snapshot' };
 }
 
 /**
@@ -51,7 +51,7 @@ export async function checkRestorePath(
     servers.map(server => readFacts(context, server, server !== target)),
   );
   for (const [index, { tempFreeBytes }] of facts.entries()) {
-    requireRoom({
+    requireDiskSpace({
       what: 'Restoring the snapshot takes',
       wanted: snapshotBytes,
       where: `in the temp directory of ${servers[index].pod}`,

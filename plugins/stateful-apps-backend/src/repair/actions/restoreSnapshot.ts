@@ -1,21 +1,21 @@
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
-import { Act, ActionContext } from './ActionContext';
+import { ActionHandler, ActionContext } from './ActionContext';
 import { backupNames } from './backupNames';
 import { restoreTarget, restoreThrough } from './restorePath';
-import { runIn } from './runIn';
-import { tryFor } from './tryFor';
+import { runInServer } from './runIn';
+import { retryFor } from './tryFor';
 
 /** The cluster is empty until then: a new one may change its leader or restart a server meanwhile. */
 const RESTORE_MS = 180_000;
 
 /** Once only: not every client can be kept away, and what they have written since would be lost. */
-export const restoreSnapshot: Act<'restore-snapshot'> = async (
+export const restoreSnapshot: ActionHandler<'restore-snapshot'> = async (
   { pod },
   context,
 ) => {
   const { backups, hold } = context;
   const name = provenSnapshot(context);
-  await tryFor(context, RESTORE_MS, async () => {
+  await retryFor(context, RESTORE_MS, async () => {
     const target = restoreTarget(context, pod);
     if (await isRestored(context, target)) return;
     const snapshot = await backups.read(hold.id, name);
@@ -30,7 +30,7 @@ async function isRestored(
   context: ActionContext,
   target: RepairTarget,
 ): Promise<boolean> {
-  const keys = await runIn(context, target, { command: 'count-keys' });
+  const keys = await runInServer(context, target, { command: 'count-keys' });
   if (keys === 'marked') return true;
   if (keys !== '0') {
     const [were, are] =

@@ -1,7 +1,7 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import { DatabaseRepairBackups } from '../backup';
 
 const inputs = quorumLostInputs();
@@ -21,10 +21,10 @@ const disk = (free: number, used: number) =>
 jest.setTimeout(60_000);
 
 describe('a repair', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(async () => {

@@ -11,7 +11,7 @@ interface Disk {
 }
 
 /** Asks a server for its disk. */
-export async function diskOf(
+export async function readDiskSpace(
   { gateway, signal }: ActionContext,
   target: RepairTarget,
 ): Promise<Disk> {
@@ -30,7 +30,7 @@ export async function diskOf(
  *
  * @throws Error with both numbers where there is too little room.
  */
-export function requireRoom({
+export function requireDiskSpace({
   what,
   wanted,
   where,
@@ -50,12 +50,12 @@ export function requireRoom({
 }
 
 /** Before anything is written: a full disk would stop all else that Backstage keeps there. */
-export async function requireRoomToSave(
+export async function requireSpaceForBackup(
   { backups }: ActionContext,
   pods: string,
   { used: wanted }: Disk,
 ): Promise<void> {
-  requireRoom({
+  requireDiskSpace({
     what: `The data of ${pods} take`,
     wanted,
     where: "where Backstage's database lies",

@@ -5,14 +5,14 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 
-const MAX_TOLD = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
 /**
  * Runs a command that has to succeed.
  *
  * @returns what it printed.
  */
-export async function runIn(
+export async function runInServer(
   { gateway, signal }: ActionContext,
   target: RepairTarget,
   command: ServerCommand,
@@ -21,7 +21,7 @@ export async function runIn(
     signal,
   });
   if (exitCode === 0) return stdout;
-  const told = cleanText(stderr.trim(), MAX_TOLD);
+  const told = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
   throw new Error(
     `${command.command} failed in ${target.pod} with exit code ${exitCode}${
       told && `: ${told}`

@@ -2,38 +2,41 @@ import {
   RepairBackup,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
-import { Act, ActionContext } from './ActionContext';
-import { apiOf } from './apiOf';
-import { atOnce } from './atOnce';
+import { ActionHandler, ActionContext } from './ActionContext';
+import { consulApiOf } from './apiOf';
+import { runAll } from './atOnce';
 import { backupNames } from './backupNames';
-import { keep } from './keep';
-import { diskOf, requireRoom, requireRoomToSave } from './room';
-import { runIn } from './runIn';
+import { saveVerified } from './keep';
+import { readDiskSpace, requireDiskSpace, requireSpaceForBackup } from './room';
+import { runInServer } from './runIn';
 import { targetOf } from './targetOf';
 
 /** Copies of the data, and what each server has applied, as far as it gives it. */
-export const saveData: Act<'save-data'> = async ({ servers }, context) => {
+export const saveData: ActionHandler<'save-data'> = async (
+  { servers },
+  context,
+) => {
   const names = servers.map(({ pod }) => pod).join(' and ');
   const found = await Promise.all(
     servers.map(async server => ({
       server,
-      disk: await diskOf(context, targetOf(context.run.ref, server)),
+      disk: await readDiskSpace(context, targetOf(context.run.ref, server)),
     })),
   );
   // All of them are written at the same time, into the same room.
   const used = found.reduce((sum, { disk }) => sum + (disk.used ?? 0), 0);
-  await requireRoomToSave(context, names, { used });
+  await requireSpaceForBackup(context, names, { used });
   const isRestarted = context.run.plan.steps.some(
     ({ action }) => action?.type === 'recover-peers',
   );
-  await atOnce(found, async ({ server, disk }) => {
+  await runAll(found, async ({ server, disk }) => {
     if (isRestarted) {
       // Fails now, instead of after `peers.json` is in place.
       const target = targetOf(context.run.ref, server);
-      await runIn(context, target, { command: 'read-pid' });
+      await runInServer(context, target, { command: 'read-pid' });
     }
     const { bytes } = await saveCopy(server, context);
-    requireRoom({
+    requireDiskSpace({
       what: `A snapshot of ${server.pod} may take`,
       // As it starts by its peers.json, Consul writes one that is not compressed.
       wanted: isRestarted ? disk.used ?? bytes : bytes,
@@ -52,7 +55,7 @@ export function saveCopy(
 ): Promise<RepairBackup> {
   const { nodeId } = server;
   const target = { ...targetOf(context.run.ref, server), nodeId };
-  return keep(
+  return saveVerified(
     context,
     { target, content: 'data' },
     {
@@ -67,9 +70,12 @@ async function saveApplied(
   context: ActionContext,
 ): Promise<void> {
   const { ref } = context.run;
-  const target = { ...targetOf(ref, server), ...apiOf(ref, context.inputs()) };
+  const target = {
+    ...targetOf(ref, server),
+    ...consulApiOf(ref, context.inputs()),
+  };
   try {
-    await keep(
+    await saveVerified(
       context,
       { target, content: 'stale-snapshot' },
       { name: backupNames.staleSnapshot(server), expected: 'snapshot' },

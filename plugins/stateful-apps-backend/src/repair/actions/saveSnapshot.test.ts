@@ -2,7 +2,7 @@ import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { pinOf } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 
 const inputs = quorumLostInputs();
 const server = pinOf(inputs, 0);
@@ -14,10 +14,10 @@ const ACTIONS: RepairAction[] = [
 jest.setTimeout(60_000);
 
 describe('a server that gives up its data', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
     const { namespace: at } = inputs.ref;
     rig.gateway.objects.set(`persistentvolumeclaims ${at}/data-consul-1`, {
       metadata: { name: 'data-consul-1', uid: 'claim' },

@@ -1,23 +1,30 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Act } from './ActionContext';
-import { apiOf } from './apiOf';
+import { ActionHandler } from './ActionContext';
+import { consulApiOf } from './apiOf';
 import { backupNames } from './backupNames';
-import { keep } from './keep';
-import { diskOf, requireRoomToSave } from './room';
+import { saveVerified } from './keep';
+import { readDiskSpace, requireSpaceForBackup } from './room';
 import { saveCopy } from './saveData';
 import { targetOf } from './targetOf';
 
 /** Where access control is on, Consul wants a token for it that the configuration does not have; the files need none. */
-export const saveSnapshot: Act<'save-snapshot'> = async (
+export const saveSnapshot: ActionHandler<'save-snapshot'> = async (
   { server },
   context,
 ) => {
   const { ref } = context.run;
-  const target = { ...targetOf(ref, server), ...apiOf(ref, context.inputs()) };
+  const target = {
+    ...targetOf(ref, server),
+    ...consulApiOf(ref, context.inputs()),
+  };
   const name = backupNames.snapshot(server);
-  await requireRoomToSave(context, server.pod, await diskOf(context, target));
+  await requireSpaceForBackup(
+    context,
+    server.pod,
+    await readDiskSpace(context, target),
+  );
   try {
-    await keep(
+    await saveVerified(
       context,
       { target, content: 'snapshot' },
       { name, expected: 'snapshot' },

@@ -1,5 +1,5 @@
 import { LABEL_HELD } from '@stateful-apps/backstage-plugin-common';
-import { Act } from './ActionContext';
+import { ActionHandler } from './ActionContext';
 import { objectRef } from './objectRef';
 
 /** No pod has the label that is asked for besides while clients are held. */
@@ -7,7 +7,7 @@ const select =
   <T extends 'hold-clients' | 'release-clients'>(
     value: 'true' | null,
     done: string,
-  ): Act<T> =>
+  ): ActionHandler<T> =>
   async ({ services }, context) => {
     const { gateway, signal } = context;
     for (const name of services) {
@@ -20,9 +20,9 @@ const select =
     return `Service ${services.join(' and ')} ${done}.`;
   };
 
-export const holdClients = select<'hold-clients'>('true', 'selects no pods');
+export const blockClients = select<'hold-clients'>('true', 'selects no pods');
 
-export const releaseClients = select<'release-clients'>(
+export const unblockClients = select<'release-clients'>(
   null,
   'selects its pods again',
 );

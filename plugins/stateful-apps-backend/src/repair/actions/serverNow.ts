@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { apiOf } from './apiOf';
+import { consulApiOf } from './apiOf';
 
 /** A plan with one of these actions uses the `snapshotToken` for all of its commands. */
 const RESTORING_ACTIONS: ReadonlyArray<RepairAction['type'] | undefined> = [
@@ -22,7 +22,7 @@ export function isRestoring({ steps }: Pick<RepairPlan, 'steps'>): boolean {
 }
 
 /** The servers that run now, whichever pods they are in; after a rebuild no pin means them. */
-export function serversNow({
+export function currentServers({
   inputs,
   run,
 }: Pick<ActionContext, 'inputs'> & {
@@ -39,14 +39,17 @@ export function serversNow({
     container: endpoint?.container ?? pod.containers[0].name,
     dataPath:
       reportedPath(now?.probes.get(pod.uid)) ?? data?.path ?? '/consul/data',
-    ...apiOf(run.ref, now),
+    ...consulApiOf(run.ref, now),
     ...(run.plan && isRestoring(run.plan) && { credential: 'snapshot' }),
   }));
 }
 
 /** @throws Error where no pod of this name runs. */
-export function serverNow(context: ActionContext, pod: string): RepairTarget {
-  const found = serversNow(context).find(it => it.pod === pod);
+export function currentServer(
+  context: ActionContext,
+  pod: string,
+): RepairTarget {
+  const found = currentServers(context).find(it => it.pod === pod);
   if (found) return found;
   throw new Error(`${pod} does not run at the moment.`);
 }

@@ -1,5 +1,5 @@
 /** Does a task for all at once, and waits for each, also where one fails. */
-export async function settle<T>(
+export async function runAllSettled<T>(
   all: readonly T[],
   task: (one: T) => Promise<unknown>,
 ): Promise<Map<T, Error>> {

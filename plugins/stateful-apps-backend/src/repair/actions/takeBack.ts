@@ -4,13 +4,13 @@ import {
   ServerPin,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
-import { OvertakenError } from '../journal';
+import { LockLostError } from '../journal';
 import { ActionContext } from './ActionContext';
 import { arePeersStaged } from './arePeersStaged';
 import { hasReadPeers } from './hasReadPeers';
 import { readPod } from './readPod';
 import { runsAsPinned } from './runsAsPinned';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 import { unstagePeers } from './unstagePeers';
 
 const TAKE_BACK_MS = 60_000;
@@ -22,7 +22,7 @@ const TAKE_BACK_MS = 60_000;
  * @returns whether all is as it was before; in words, what is left for a person
  * to take away.
  */
-export async function takeBack(
+export async function undoAction(
   action: RepairAction,
   context: ActionContext,
 ): Promise<boolean | string> {
@@ -31,7 +31,7 @@ export async function takeBack(
   const { servers } = action;
   if (!(await areThere(context, servers))) return false;
   if (arePeersStaged(context.run)) {
-    const read = await tryFor(context, TAKE_BACK_MS, () =>
+    const read = await retryFor(context, TAKE_BACK_MS, () =>
       Promise.all(servers.map(it => hasReadPeers(context, it))),
     );
     if (read.includes(true)) return false;
@@ -65,11 +65,13 @@ async function unstage(
 ): Promise<string | undefined> {
   const { run } = context;
   try {
-    await tryFor(context, TAKE_BACK_MS, () => unstagePeers(context, [server]));
+    await retryFor(context, TAKE_BACK_MS, () =>
+      unstagePeers(context, [server]),
+    );
     return undefined;
   } catch (error) {
     context.signal.throwIfAborted();
-    if (error instanceof OvertakenError) throw error;
+    if (error instanceof LockLostError) throw error;
     const { pod, container, dataPath } = server;
     const file = `${dataPath}/raft/peers.json`;
     const command = shellCommand`kubectl -n ${run.ref.namespace} exec ${pod} -c ${container} -- rm -f ${file}`;

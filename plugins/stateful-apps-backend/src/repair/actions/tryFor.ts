@@ -1,11 +1,11 @@
 import { sleep } from '../../watch/sleep';
-import { OvertakenError } from '../journal';
+import { LockLostError } from '../journal';
 import { ActionContext } from './ActionContext';
 
 const PAUSE_MS = 1_000;
 
 /** Tries again each second what may only need a moment; what failed last is thrown in the end. */
-export async function tryFor<T>(
+export async function retryFor<T>(
   { clock, signal }: ActionContext,
   limitMs: number,
   attempt: () => Promise<T>,
@@ -16,7 +16,7 @@ export async function tryFor<T>(
       return await attempt();
     } catch (error) {
       signal.throwIfAborted();
-      if (error instanceof OvertakenError) throw error;
+      if (error instanceof LockLostError) throw error;
       if (clock.elapsed() - since >= limitMs) throw error;
     }
     await sleep(clock, PAUSE_MS, signal);

@@ -1,7 +1,7 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { ActionContext } from './ActionContext';
-import { atOnce } from './atOnce';
-import { runIn } from './runIn';
+import { runAll } from './atOnce';
+import { runInServer } from './runIn';
 import { targetOf } from './targetOf';
 
 /** Takes `peers.json` away again, before Consul reads it. */
@@ -11,7 +11,7 @@ export function unstagePeers(
 ): Promise<void> {
   const { run, hold } = context;
   const command = { command: 'unstage-peers', fence: hold.fence } as const;
-  return atOnce(servers, server =>
-    runIn(context, targetOf(run.ref, server), command),
+  return runAll(servers, server =>
+    runInServer(context, targetOf(run.ref, server), command),
   );
 }

@@ -14,7 +14,7 @@ import {
   planOf,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import { DatabaseRepairJournal } from '../journal';
 
 jest.setTimeout(60_000);
@@ -26,7 +26,7 @@ const ALIKE: Printed = () =>
   'nodes: 4 a\nservices: 4 b\nACL tokens:\nkeys and values: 7 c';
 
 describe('the end of a repair', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   afterEach(async () => {
     jest.restoreAllMocks();
@@ -45,7 +45,7 @@ describe('the end of a repair', () => {
     for (const probe of inputs.probes.values()) {
       Object.assign(probe, { config: { acl: !change.endpoint } });
     }
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
     rig.gateway.answer = (command, pod) => {
       const answer = { exitCode: 0, stdout: '', stderr: '' };
       if (command === 'check-rights') return { ...answer, exitCode };
@@ -147,7 +147,7 @@ describe('the end of a repair', () => {
   });
 
   it('waits for a server that raft reaches and gossip has not told who leads', async () => {
-    rig = await RepairRig.open(quorumLostInputs());
+    rig = await RepairHarness.open(quorumLostInputs());
     rig.gateway.answer = (command, pod) => {
       const isTold = rig.clock.elapsed() > 100_000;
       if (isTold || command !== 'write-marker' || pod !== 'consul-2') {
@@ -167,7 +167,7 @@ describe('the end of a repair', () => {
     const restore: RepairAction = { type: 'restore-snapshot', pod: 'consul-0' };
 
     beforeEach(async () => {
-      rig = await RepairRig.open(inputs);
+      rig = await RepairHarness.open(inputs);
     });
 
     /** Verifies a repair whose first step is done. */

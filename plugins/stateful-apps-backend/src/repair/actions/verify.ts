@@ -1,15 +1,15 @@
 import { usesAcls } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Act, ActionContext } from './ActionContext';
-import { atOnce } from './atOnce';
+import { ActionHandler, ActionContext } from './ActionContext';
+import { runAll } from './atOnce';
 import { compareRecords } from './compareRecords';
 import { lacksAccess } from './lacksAccess';
 import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
-import { runIn } from './runIn';
-import { serversNow } from './serverNow';
+import { runInServer } from './runIn';
+import { currentServers } from './serverNow';
 import { stillRunning } from './stillRunning';
-import { tryFor } from './tryFor';
+import { retryFor } from './tryFor';
 import { UnfinishedError } from './UnfinishedError';
 import { unstagePeers } from './unstagePeers';
 
@@ -29,24 +29,24 @@ interface Seen {
 }
 
 /** Of a leader alone nobody can tell that the servers have the same records. */
-export const verify: Act<'verify'> = async (_, context) => {
-  const servers = await tryFor(context, AGREE_MS, async () => {
-    const found = serversNow(context);
+export const verify: ActionHandler<'verify'> = async (_, context) => {
+  const servers = await retryFor(context, AGREE_MS, async () => {
+    const found = currentServers(context);
     const replicas = context.inputs()?.statefulSet.replicas ?? 1;
     if (found.length >= replicas) return found;
     throw new Error(`Only ${found.length} of ${replicas} servers run.`);
   });
-  await tryFor(context, AGREE_MS, () => removePeers(context));
-  await tryFor(context, HEAR_MS, () => requireFormerData(context, servers));
-  const found = await tryServers(context, servers).catch(leftToPerson);
+  await retryFor(context, AGREE_MS, () => removePeers(context));
+  await retryFor(context, HEAR_MS, () => requireFormerData(context, servers));
+  const found = await tryServers(context, servers).catch(leftToOperator);
   // All may have been replaced meanwhile: a cluster that has begun anew agrees as well.
-  await tryFor(context, AGREE_MS, () => requireFormerData(context, servers));
+  await retryFor(context, AGREE_MS, () => requireFormerData(context, servers));
   await deleteRestoredMarker(context, servers[0]);
   if (found instanceof UnfinishedError) throw found;
   return found;
 };
 
-function leftToPerson(error: unknown): UnfinishedError {
+function leftToOperator(error: unknown): UnfinishedError {
   if (error instanceof UnfinishedError) return error;
   throw error;
 }
@@ -57,7 +57,9 @@ async function tryServers(
   servers: readonly RepairTarget[],
 ): Promise<string> {
   const [first] = servers;
-  const why = await tryFor(context, AGREE_MS, () => whyUnasked(context, first));
+  const why = await retryFor(context, AGREE_MS, () =>
+    whyUnasked(context, first),
+  );
   if (why) {
     throw new UnfinishedError(
       `Not verified, as ${why}: whether every server has what is written, and all of them the same records.`,
@@ -65,20 +67,20 @@ async function tryServers(
   }
   const seen = servers.map((server): Seen => ({ server, lines: new Set() }));
   try {
-    const value = await tryFor(context, HEAR_MS, () =>
+    const value = await retryFor(context, HEAR_MS, () =>
       writeWithEach(context, servers),
     );
     // A server that has the last one itself has all that was written before it.
-    await tryFor(context, AGREE_MS, () =>
-      atOnce(servers, server =>
-        runIn(context, server, { command: 'read-marker', value }),
+    await retryFor(context, AGREE_MS, () =>
+      runAll(servers, server =>
+        runInServer(context, server, { command: 'read-marker', value }),
       ),
     );
-    return await tryFor(context, AGREE_MS, async () => {
+    return await retryFor(context, AGREE_MS, async () => {
       await Promise.all(
         seen.map(async ({ server, lines }) => {
           const command = 'digest-records';
-          const printed = await runIn(context, server, { command });
+          const printed = await runInServer(context, server, { command });
           for (const line of printed.split('\n')) lines.add(line);
         }),
       );
@@ -86,7 +88,7 @@ async function tryServers(
     });
   } finally {
     // What went wrong before it is what counts.
-    await runIn(context, first, { command: 'delete-marker' }).catch(
+    await runInServer(context, first, { command: 'delete-marker' }).catch(
       (error: Error) => context.note(`Our own key stays: ${error.message}`),
     );
   }
@@ -112,10 +114,10 @@ async function writeWithEach(
 ): Promise<string> {
   const write = async (server: RepairTarget) => {
     const value = randomUUID();
-    await runIn(context, server, { command: 'write-marker', value });
+    await runInServer(context, server, { command: 'write-marker', value });
     return value;
   };
-  await atOnce(servers.slice(0, -1), write);
+  await runAll(servers.slice(0, -1), write);
   return write(servers[servers.length - 1]);
 }
 

@@ -1,6 +1,6 @@
 import { KeyWrite, RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { runIn } from './runIn';
+import { runInServer } from './runIn';
 
 /** Consul's default limits for one transaction. */
 const MAX_OPERATIONS = 64;
@@ -27,7 +27,7 @@ export async function writeKeys(
   let bytes = 0;
   const flush = async () => {
     if (bytes === 0) return;
-    await runIn(context, target, { command: 'write-keys', ...batch });
+    await runInServer(context, target, { command: 'write-keys', ...batch });
     batch = { keys: [], deletes: [] };
     bytes = 0;
   };

@@ -4,7 +4,7 @@ import { RepairBackup } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../../clock';
 import { freeBytes } from '../../database';
-import { RepairHold, whileHeld } from '../journal';
+import { RepairHold, withRepairLock } from '../journal';
 import { BackupCipher, keyIdOf } from './BackupCipher';
 import { inChunks } from './inChunks';
 import { RepairBackups } from './RepairBackups';
@@ -102,7 +102,7 @@ export class DatabaseRepairBackups implements RepairBackups {
       // Other copies may have been completed while this one was written.
       this.#requireQuota(name, size, await this.#usedByOthers(place));
       // A holder that was overtaken may have read data that has changed since.
-      await whileHeld(this.#knex, hold, {}, async tx => {
+      await withRepairLock(this.#knex, hold, {}, async tx => {
         const earlier = this.#whole(hold.id).where({ name }).transacting(tx);
         await this.#delete(await earlier.pluck('id'), tx);
         await tx<BackupRow>(BACKUPS)
@@ -124,7 +124,7 @@ export class DatabaseRepairBackups implements RepairBackups {
       .whereNull('sha256')
       .pluck('id');
     if (ids.length === 0) return;
-    await whileHeld(this.#knex, hold, {}, tx => this.#delete(ids, tx));
+    await withRepairLock(this.#knex, hold, {}, tx => this.#delete(ids, tx));
   }
 
   async #fill(

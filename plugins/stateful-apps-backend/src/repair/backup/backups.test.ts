@@ -14,7 +14,7 @@ import { DatabaseRepairBackups } from './DatabaseRepairBackups';
 const KEY = 'a key that only the configuration has';
 const NAME = 'consul-0-data.tar.gz';
 
-async function* inParts(...parts: Array<Uint8Array | string>) {
+async function* chunkRows(...parts: Array<Uint8Array | string>) {
   for (const part of parts) yield Buffer.from(part);
 }
 
@@ -60,7 +60,11 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
   it('gives back what was saved, and keeps nothing of it readable', async () => {
     const { knex, backups, hold } = await create();
     const secret = 'a planted secret '.repeat(50_000);
-    const saved = await backups.save(hold, NAME, inParts(secret, 'x', secret));
+    const saved = await backups.save(
+      hold,
+      NAME,
+      chunkRows(secret, 'x', secret),
+    );
     expect(await backups.list(hold.id)).toEqual([saved]);
     expect(saved.bytes).toBe(2 * secret.length + 1);
     const read = await bytesOf(await backups.read(hold.id, NAME));
@@ -92,7 +96,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     })();
     await expect(backups.save(hold, NAME, broken)).rejects.toThrow();
     expect(await read()).toEqual({ savedAt: 'never' });
-    await backups.save(hold, NAME, inParts('whole'));
+    await backups.save(hold, NAME, chunkRows('whole'));
     const savedAt = expect.stringMatching(/^\d{4}-.*Z$/);
     expect(await read()).toEqual({ savedAt });
 
@@ -110,9 +114,9 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
 
   it('keeps the last of what a step saved that was begun again, and no other', async () => {
     const { knex, backups, hold, clock } = await create();
-    await backups.save(hold, NAME, inParts('old'));
+    await backups.save(hold, NAME, chunkRows('old'));
     await clock.advance(1_000);
-    const last = await backups.save(hold, NAME, inParts('new'));
+    const last = await backups.save(hold, NAME, chunkRows('new'));
     expect(await backups.list(hold.id)).toEqual([last]);
     const read = await bytesOf(await backups.read(hold.id, NAME));
     expect(read.toString()).toBe('new');
@@ -131,7 +135,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     const save = async () => {
       await knex('repair_backup_chunks').delete();
       await knex('repair_backups').delete();
-      await backups.save(hold, NAME, inParts(content));
+      await backups.save(hold, NAME, chunkRows(content));
       const [first, second, last] = await knex('repair_backup_chunks').orderBy(
         'number',
       );
@@ -175,14 +179,16 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
       throw new Error('The connection broke off.');
     };
     await expect(backups.save(hold, NAME, broken())).rejects.toThrow(/broke/);
-    const large = inParts(Buffer.alloc(1024 ** 2), 'x');
+    const large = chunkRows(Buffer.alloc(1024 ** 2), 'x');
     await expect(backups.save(hold, NAME, large)).rejects.toThrow(
       /more than 1 MiB.*by hand/,
     );
     const [seen] = await journal.open();
     await journal.take(seen, 'two');
-    await expect(backups.save(hold, NAME, inParts('x'))).rejects.toMatchObject({
-      name: 'OvertakenError',
+    await expect(
+      backups.save(hold, NAME, chunkRows('x')),
+    ).rejects.toMatchObject({
+      name: 'LockLostError',
     });
     expect(await backups.list(hold.id)).toEqual([]);
     expect(await backups.read(hold.id, NAME)).toBeUndefined();
@@ -192,7 +198,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
 
   it('forgets it after a week, also what never became whole', async () => {
     const { knex, backups, hold, clock, journal } = await create();
-    await backups.save(hold, NAME, inParts('x'));
+    await backups.save(hold, NAME, chunkRows('x'));
     const endedAt = new Date(clock.now()).toISOString();
     await journal.end(hold, { state: 'done', why: 'Done.', endedAt });
     await clock.advance(6 * 24 * 3_600_000);
@@ -210,7 +216,7 @@ describe('a saved archive', () => {
   const check = async (
     archive: Uint8Array | Promise<Uint8Array>,
     expected: any,
-  ) => checkArchive(inParts(await archive), expected);
+  ) => checkArchive(chunkRows(await archive), expected);
 
   it('is taken for what it is', async () => {
     const data = check(consulData(nodeId), { data: { nodeId } });

@@ -5,7 +5,7 @@ import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openDatabase } from '../../database';
-import { keep } from '../actions/keep';
+import { saveVerified } from '../actions/keep';
 import { createRepairs } from '../createRepairs';
 import { readRepairSettings } from '../settings';
 
@@ -64,7 +64,7 @@ describe.each(databases.eachSupportedId())('repair backups in %p', id => {
 
   describe('verification', () => {
     const saveCopyOf = (backups, hold, nodeId) =>
-      keep(
+      saveVerified(
         {
           gateway: { save: () => streamOf(consulData(nodeId)) },
           note: async () => {},

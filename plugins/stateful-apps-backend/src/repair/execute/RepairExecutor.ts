@@ -3,15 +3,15 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { isoTime } from '../../clock';
 import { sleep } from '../../watch/sleep';
 import { OpenRepair } from '../journal';
-import { PATIENCE_MS, RepairLock } from '../lock';
+import { LOCK_TIMEOUT_MS, RepairLock } from '../lock';
 import { recordInterruption } from './recordInterruption';
-import { RepairRunner, RepairTools } from './RepairRunner';
+import { RepairRunner, RepairDependencies } from './RepairRunner';
 
-const LOOK_MS = 3_000;
+const POLL_INTERVAL_MS = 3_000;
 
 /** Takes up repairs that nobody works on: new ones, and those whose process has gone. */
 export class RepairExecutor {
-  readonly #tools: RepairTools;
+  readonly #tools: RepairDependencies;
   readonly #stop = new AbortController();
   readonly #running = new Map<string, Promise<void>>();
   /** Since when, by our own clock, others stand still. */
@@ -19,12 +19,12 @@ export class RepairExecutor {
   #wake = new AbortController();
   #looking: Promise<void> = Promise.resolve();
 
-  constructor(tools: RepairTools) {
+  constructor(tools: RepairDependencies) {
     this.#tools = tools;
   }
 
   start(): void {
-    this.#looking = this.#look();
+    this.#looking = this.#poll();
   }
 
   /** Looks at once. */
@@ -40,7 +40,7 @@ export class RepairExecutor {
     await Promise.all(this.#running.values());
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { journal, clock, logger } = this.#tools;
     while (!this.#stop.signal.aborted) {
       this.#wake = new AbortController();
@@ -53,7 +53,7 @@ export class RepairExecutor {
       } catch (error) {
         logger.warn('Repairs cannot be looked up', toError(error));
       }
-      await sleep(clock, LOOK_MS, this.#wake.signal);
+      await sleep(clock, POLL_INTERVAL_MS, this.#wake.signal);
     }
   }
 
@@ -64,7 +64,7 @@ export class RepairExecutor {
     const now = this.#tools.clock.elapsed();
     const last = this.#still.get(id);
     if (last?.seen.holder === holder && last.seen.beats === beats) {
-      return now - last.since >= PATIENCE_MS;
+      return now - last.since >= LOCK_TIMEOUT_MS;
     }
     this.#still.set(id, { seen, since: now });
     return false;
@@ -72,7 +72,7 @@ export class RepairExecutor {
 
   #take(seen: OpenRepair): void {
     this.#still.delete(seen.id);
-    const run = this.#carryOut(seen).catch(error => {
+    const run = this.#execute(seen).catch(error => {
       const app = stringifyAppRef(seen.ref);
       this.#tools.logger.warn(
         `This backend does not go on with repair ${seen.id} of ${app}`,
@@ -85,7 +85,7 @@ export class RepairExecutor {
     );
   }
 
-  async #carryOut(seen: OpenRepair): Promise<void> {
+  async #execute(seen: OpenRepair): Promise<void> {
     const lock = await RepairLock.take({ ...this.#tools, seen });
     if (!lock) return;
     const { signal } = this.#stop;

@@ -11,36 +11,36 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../../clock';
-import { Interest } from '../../probe';
+import { ViewerTracker } from '../../probe';
 import { InputsSource } from '../../state';
-import { TimelineKeeper } from '../../timeline';
+import { TimelineRecorder } from '../../timeline';
 import { sleep } from '../../watch/sleep';
 import {
   ActionContext,
   isOutcomeUnknown,
-  perform,
-  takeBack,
-  TakenBackError,
+  performAction,
+  undoAction,
+  ActionUndoneError,
   UnfinishedError,
 } from '../actions';
 import { RepairBackups } from '../backup';
-import { OvertakenError, RepairJournal, UnconfirmedError } from '../journal';
-import { HeldGateway, RepairLock } from '../lock';
+import { LockLostError, RepairJournal, UnconfirmedError } from '../journal';
+import { LockCheckingGateway, RepairLock } from '../lock';
 import { NodeLeases } from '../NodeLeases';
 import { planIdOf } from '../planIdOf';
 
 const PAUSE_MS = 1_000;
 
 /** What a repair is carried out with. */
-export interface RepairTools {
+export interface RepairDependencies {
   journal: RepairJournal;
   gateway: RepairGateway;
   backups: RepairBackups;
   restoreSource?: ActionContext['restoreSource'];
   inputs: InputsSource;
   leases: Pick<NodeLeases, 'addTo'>;
-  interest: Interest;
-  timeline: Pick<TimelineKeeper, 'record'>;
+  viewers: ViewerTracker;
+  timeline: Pick<TimelineRecorder, 'record'>;
   auditor: AuditorService;
   clock: Clock;
   logger: LoggerService;
@@ -57,7 +57,7 @@ export interface RepairTools {
 export class RepairRunner {
   readonly #ref: AppRef;
   readonly #lock: RepairLock;
-  readonly #tools: RepairTools;
+  readonly #tools: RepairDependencies;
   readonly #signal: AbortSignal;
   /** Since when the app is seen, or not seen. */
   #since: number;
@@ -68,7 +68,7 @@ export class RepairRunner {
   constructor(
     ref: AppRef,
     lock: RepairLock,
-    tools: RepairTools,
+    tools: RepairDependencies,
     /** Ends it between two moves, and what it waits for. */
     stop: AbortSignal,
   ) {
@@ -91,8 +91,8 @@ export class RepairRunner {
       try {
         isOver = await this.#next();
       } catch (error) {
-        if (error instanceof OvertakenError) throw error;
-        if (!this.#signal.aborted) await this.#tellWhy(toError(error));
+        if (error instanceof LockLostError) throw error;
+        if (!this.#signal.aborted) await this.#reportWaitReason(toError(error));
       }
       if (!isOver) await sleep(clock, PAUSE_MS, this.#signal);
     }
@@ -101,12 +101,12 @@ export class RepairRunner {
 
   /** @returns whether it has ended. */
   async #next(): Promise<boolean> {
-    const { journal, inputs, leases, interest, decide } = this.#tools;
+    const { journal, inputs, leases, viewers, decide } = this.#tools;
     for (;;) {
       const run = await journal.find(this.#ref, this.#lock.hold.id);
       if (run?.state !== 'running') return true;
       // Its servers are asked more often.
-      interest.touch(this.#ref);
+      viewers.touch(this.#ref);
       const known = inputs.inputsOf(this.#ref);
       const workedMs = this.#workedMs(known !== undefined);
       const seen = known && (await leases.addTo(known, run.request));
@@ -125,7 +125,7 @@ export class RepairRunner {
         await this.#wait(run, move.step);
         return false;
       }
-      if (move.move === 'take-back') return await this.#takeBack(run, move);
+      if (move.move === 'take-back') return await this.#undo(run, move);
       if (move.move === 'pass') await this.#pass(run, move);
       else if (!(await this.#do(run, move.step))) return false;
       if (this.#signal.aborted) return false;
@@ -140,7 +140,7 @@ export class RepairRunner {
   }
 
   /** What keeps a repair from going on, for those who follow it; it is tried again. */
-  async #tellWhy(error: Error): Promise<void> {
+  async #reportWaitReason(error: Error): Promise<void> {
     const { journal, logger } = this.#tools;
     const { hold } = this.#lock;
     logger.warn(`Repair ${hold.id} waits`, error);
@@ -185,7 +185,7 @@ export class RepairRunner {
   }
 
   /** @returns whether the repair has ended. */
-  async #takeBack(
+  async #undo(
     run: RepairRun,
     { step, why }: Extract<RepairMove, { move: 'take-back' }>,
   ): Promise<boolean> {
@@ -205,7 +205,7 @@ export class RepairRunner {
     );
     const about = { actionType: 'take-back', step: step + 1 };
     const isBack = await this.#audit(run, about, () =>
-      takeBack(action, context),
+      undoAction(action, context),
     );
     if (typeof isBack === 'string') {
       const state = 'needs-person';
@@ -244,16 +244,16 @@ export class RepairRunner {
     try {
       const context = this.#context(run, step, note);
       const done = await this.#audit(run, about, () =>
-        perform(action, context),
+        performAction(action, context),
       );
       await note(done);
     } catch (error) {
       this.#signal.throwIfAborted();
-      if (error instanceof OvertakenError) throw error;
+      if (error instanceof LockLostError) throw error;
       await note(toError(error).message);
       if (isOutcomeUnknown(error)) return false;
       // What was taken back was never begun, for what may still be undone.
-      if (error instanceof TakenBackError) current.startedAt = undefined;
+      if (error instanceof ActionUndoneError) current.startedAt = undefined;
       const endedAt = isoTime(clock);
       const outcome =
         error instanceof UnfinishedError ? 'unfinished' : 'failed';
@@ -275,7 +275,7 @@ export class RepairRunner {
       run,
       isRepeated: run.steps[step].startedAt !== undefined,
       hold: this.#lock.hold,
-      gateway: new HeldGateway(gateway, () =>
+      gateway: new LockCheckingGateway(gateway, () =>
         this.#inJournal(this.#lock.confirm()),
       ),
       backups,
@@ -298,7 +298,7 @@ export class RepairRunner {
       await written;
     } catch (error) {
       this.#lock.signal.throwIfAborted();
-      if (error instanceof OvertakenError) throw error;
+      if (error instanceof LockLostError) throw error;
       const { id } = this.#lock.hold;
       const { logger } = this.#tools;
       logger.warn(`Repair ${id} cannot be written down`, toError(error));

@@ -1,9 +1,9 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { Life } from '../../__testUtils__/Life';
+import { KillableProcess } from '../../__testUtils__/Life';
 import { rebuildFrom } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 
 const inputs = quorumLostInputs();
 
@@ -13,7 +13,7 @@ describe('a step that crashes the backend', () => {
   let rig;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(() => rig.close());
@@ -32,7 +32,7 @@ describe('a step that crashes the backend', () => {
     };
     const isOver = async () => life.isOver || (await rig.hasEnded(id));
     do {
-      life = new Life(Number.MAX_SAFE_INTEGER);
+      life = new KillableProcess(Number.MAX_SAFE_INTEGER);
       rig.start({ life, decide });
       await rig.until(isOver);
     } while (life.isOver && count < 8);

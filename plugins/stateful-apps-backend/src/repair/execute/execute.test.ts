@@ -5,13 +5,13 @@ import {
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
-import { Life } from '../../__testUtils__/Life';
+import { KillableProcess } from '../../__testUtils__/Life';
 import {
   pinOf,
   rebuildFrom,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import { DatabaseRepairJournal } from '../journal';
 
 const inputs = quorumLostInputs();
@@ -27,12 +27,12 @@ const REBUILD = rebuildFrom(inputs);
 jest.setTimeout(300_000);
 
 describe('a repair that is carried out', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
   let journal: DatabaseRepairJournal;
   let gateway: FakeRepairGateway;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
     ({ journal, gateway } = rig);
   });
 
@@ -41,11 +41,13 @@ describe('a repair that is carried out', () => {
     await rig.close();
   });
 
-  const start = (life?: Life) => rig.start({ life });
+  const start = (life?: KillableProcess) => rig.start({ life });
   const approve = (actions: RepairAction[]) => rig.approve(actions);
   const ended = (id: string) => rig.ended(id);
-  const diesOrEnds = ({ life }: ReturnType<RepairRig['start']>, id: string) =>
-    rig.until(async () => life.isOver || (await rig.hasEnded(id)));
+  const diesOrEnds = (
+    { life }: ReturnType<RepairHarness['start']>,
+    id: string,
+  ) => rig.until(async () => life.isOver || (await rig.hasEnded(id)));
 
   it('saves first, gives all the same peers, and restarts them together', async () => {
     const { audited, told } = start();
@@ -341,7 +343,7 @@ describe('a repair that is carried out', () => {
       await rig.stop(whole);
       for (let call = 1; call <= calls; call += 1) {
         gateway = rig.reset();
-        const dying = start(new Life(call));
+        const dying = start(new KillableProcess(call));
         const id = await approve(actions);
         await diesOrEnds(dying, id);
         const heir = start();

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 
 const MIB = 1024 ** 2;
 
@@ -10,7 +10,7 @@ jest.setTimeout(60_000);
 
 it("ends with nothing changed when Backstage's database is full before the data are saved", async () => {
   const inputs = quorumLostInputs();
-  const rig = await RepairRig.open(inputs);
+  const rig = await RepairHarness.open(inputs);
   try {
     const { gateway, journal } = rig;
     gateway.save = async function* save() {

@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { recoverInPlace } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 
 const inputs = quorumLostInputs();
 const { peers, actions } = recoverInPlace(inputs);
@@ -10,10 +10,10 @@ const [, recover, verify] = actions;
 jest.setTimeout(60_000);
 
 describe('a restart in place of which one server does not hear', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(async () => {

@@ -1,8 +1,8 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import { DatabaseRepairJournal } from '../journal';
-import { RepairTools } from './RepairRunner';
+import { RepairDependencies } from './RepairRunner';
 
 const inputs = quorumLostInputs();
 const { servers, actions } = recoverInPlace(inputs);
@@ -18,10 +18,10 @@ const RESTARTED = [
 jest.setTimeout(60_000);
 
 describe('a restart in place of which the API server hears late', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(async () => {
@@ -75,7 +75,7 @@ describe('a restart in place of which the API server hears late', () => {
     for (const { pod } of servers) rig.gateway.late.add(pod);
     keepFilesUnseen();
     let looks = 0;
-    const decide: RepairTools['decide'] = run => {
+    const decide: RepairDependencies['decide'] = run => {
       if (run.steps[0].outcome !== 'failed') return inOrder(run);
       looks += 1;
       return looks < 4
@@ -106,7 +106,7 @@ describe('a restart in place of which the API server hears late', () => {
       }
       return answer;
     };
-    const decide: RepairTools['decide'] = run => {
+    const decide: RepairDependencies['decide'] = run => {
       const [{ outcome, startedAt }] = run.steps;
       return outcome === 'failed' && startedAt
         ? { move: 'take-back', step: 0, why }

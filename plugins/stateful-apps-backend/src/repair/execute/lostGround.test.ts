@@ -1,9 +1,9 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import { DatabaseRepairJournal } from '../journal';
-import { RepairTools } from './RepairRunner';
+import { RepairDependencies } from './RepairRunner';
 
 const inputs = quorumLostInputs();
 const { servers, peers, actions } = recoverInPlace(inputs);
@@ -12,10 +12,10 @@ const LEASE = `leases ${inputs.ref.namespace}/consul-repair`;
 jest.setTimeout(120_000);
 
 describe('a repair', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(async () => {
@@ -34,14 +34,14 @@ describe('a repair', () => {
       const done = { startedAt, endedAt: startedAt, outcome: 'done' as const };
       await rig.journal.writeStep(hold, 0, { ...done, notes: [] });
       await rig.journal.writeStep(hold, 1, { startedAt, notes: [] });
-      await rig.journal.letGo(hold);
+      await rig.journal.release(hold);
       for (const { pod } of servers) {
         rig.gateway.servers.get(pod)!.staged = peers;
       }
       return id;
     }
 
-    const decide: RepairTools['decide'] = run =>
+    const decide: RepairDependencies['decide'] = run =>
       run.steps[1].outcome ? inOrder(run) : { move: 'take-back', step: 1, why };
 
     it('leaves no peers.json behind', async () => {

@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { rebuildFrom, RESCUE_POD } from '../../__testUtils__/repairPlans';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 
 const inputs = quorumLostInputs();
 const REBUILD = rebuildFrom(inputs);
@@ -9,10 +9,10 @@ const REBUILD = rebuildFrom(inputs);
 jest.setTimeout(60_000);
 
 describe('the pod in which a copy is proven', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
 
   afterEach(async () => {

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { RepairRig } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairRig';
 import {
   rebuildFrom,
   recoverInPlace,
@@ -26,10 +26,10 @@ const printing = (value: unknown) => ({
 });
 
 describe('a rebuild', () => {
-  let rig: RepairRig;
+  let rig: RepairHarness;
 
   beforeEach(async () => {
-    rig = await RepairRig.open(inputs);
+    rig = await RepairHarness.open(inputs);
   });
   afterEach(() => rig.close());
 

@@ -156,15 +156,15 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     const hold = (await journal.take(still, 'two'))!;
     for (const write of [
       () => journal.beat(slept),
-      () => journal.letGo(slept),
+      () => journal.release(slept),
       () => journal.writeStep(slept, 0, { startedAt: AT, notes: [] }),
       () => journal.writeWhy(slept, 'It sleeps.'),
       () => journal.end(slept, { state: 'done', why: 'Done.', endedAt: AT }),
     ]) {
-      await expect(write()).rejects.toMatchObject({ name: 'OvertakenError' });
+      await expect(write()).rejects.toMatchObject({ name: 'LockLostError' });
     }
     expect(await journal.find(ref, run.id)).toEqual(run);
-    await journal.letGo(hold);
+    await journal.release(hold);
     const [free] = await journal.open();
     expect(free.holder).toBeUndefined();
   });

@@ -9,7 +9,7 @@ import { Knex } from 'knex';
 import { appColumns } from '../../database';
 import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';
 import { RepairRow, StepRow, toRow, toRun, toStepRow } from './rows';
-import { whileHeld } from './whileHeld';
+import { withRepairLock } from './whileHeld';
 
 const REPAIRS = 'repairs';
 const STEPS = 'repair_steps';
@@ -114,7 +114,7 @@ export class DatabaseRepairJournal implements RepairJournal {
     return this.#write(hold, {});
   }
 
-  letGo(hold: RepairHold): Promise<void> {
+  release(hold: RepairHold): Promise<void> {
     return this.#write(hold, { holder: null });
   }
 
@@ -177,7 +177,7 @@ export class DatabaseRepairJournal implements RepairJournal {
     change: Partial<RepairRow>,
     also?: (tx: Knex.Transaction) => Promise<void>,
   ): Promise<void> {
-    return whileHeld(this.#knex, hold, change, also);
+    return withRepairLock(this.#knex, hold, change, also);
   }
 
   async #runs(query: Knex.QueryBuilder<RepairRow>): Promise<RepairRun[]> {

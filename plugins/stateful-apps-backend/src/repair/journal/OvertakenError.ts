@@ -1,6 +1,6 @@
 import { CustomErrorBase } from '@backstage/errors';
 
 /** Another process works on the repair by now: whoever gets this does nothing more. */
-export class OvertakenError extends CustomErrorBase {
-  name = 'OvertakenError' as const;
+export class LockLostError extends CustomErrorBase {
+  name = 'LockLostError' as const;
 }

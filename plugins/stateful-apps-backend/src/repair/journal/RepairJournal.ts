@@ -62,7 +62,7 @@ export interface RepairJournal {
   beat(hold: RepairHold): Promise<void>;
 
   /** Nobody works on it from now on; another replica may at once. */
-  letGo(hold: RepairHold): Promise<void>;
+  release(hold: RepairHold): Promise<void>;
 
   writeStep(hold: RepairHold, step: number, run: RepairStepRun): Promise<void>;
 

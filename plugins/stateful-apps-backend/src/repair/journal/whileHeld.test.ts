@@ -3,7 +3,7 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { openDatabase } from '../../database';
 import { DatabaseRepairJournal } from './DatabaseRepairJournal';
-import { whileHeld } from './whileHeld';
+import { withRepairLock } from './whileHeld';
 
 const databases = TestDatabases.create({ disableDocker: true });
 const postgres = databases
@@ -36,7 +36,7 @@ jest.setTimeout(60_000);
       });
       let written: Promise<void> | undefined;
       await new Promise<void>(asleep => {
-        written = whileHeld(knex, slept, { why: 'It sleeps.' }, () => {
+        written = withRepairLock(knex, slept, { why: 'It sleeps.' }, () => {
           asleep();
           return woken;
         });
@@ -48,7 +48,7 @@ jest.setTimeout(60_000);
       await expect(written).rejects.toThrow();
       // What fails is asked again, and then it knows.
       await expect(journal.beat(slept)).rejects.toMatchObject({
-        name: 'OvertakenError',
+        name: 'LockLostError',
       });
       await journal.beat(hold!);
       const [{ why }] = await journal.list(free.ref);

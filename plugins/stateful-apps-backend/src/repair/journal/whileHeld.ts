@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { isSqlite } from '../../database';
-import { OvertakenError } from './OvertakenError';
+import { LockLostError } from './OvertakenError';
 import { RepairHold } from './RepairJournal';
 import { RepairRow } from './rows';
 
@@ -10,7 +10,7 @@ import { RepairRow } from './rows';
  *
  * @throws OvertakenError
  */
-export async function whileHeld(
+export async function withRepairLock(
   knex: Knex,
   { id, holder }: RepairHold,
   change: Partial<RepairRow> = {},
@@ -25,7 +25,7 @@ export async function whileHeld(
       .where({ id, holder, state: 'running' })
       .update({ ...change, beats: tx.raw('beats + 1') });
     if (held === 0) {
-      throw new OvertakenError(
+      throw new LockLostError(
         `Repair ${id} has ended, or somebody else works on it by now.`,
       );
     }

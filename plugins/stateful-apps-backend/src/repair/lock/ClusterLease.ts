@@ -8,7 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock';
 import { sleep } from '../../watch/sleep';
-import { OvertakenError, RepairHold, RepairJournal } from '../journal';
+import { LockLostError, RepairHold, RepairJournal } from '../journal';
 import {
   heldSpec,
   LEASE_SECONDS,
@@ -17,7 +17,7 @@ import {
   readLease,
 } from './leaseObject';
 
-const LOOK_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 
 /**
  * A Lease beside the app. It keeps away another Backstage, whose database knows
@@ -68,7 +68,7 @@ export class ClusterLease {
   async check({ id, fence }: RepairHold): Promise<LeaseState> {
     const lease = await this.#read();
     if (lease?.holder === id && lease.fence === fence) return lease;
-    throw new OvertakenError(
+    throw new LockLostError(
       `Lease ${this.#name()} is not held by repair ${id} with fencing number ${fence} any more.`,
     );
   }
@@ -88,7 +88,7 @@ export class ClusterLease {
   }
 
   /** The next one need not wait. */
-  async letGo(hold: RepairHold): Promise<void> {
+  async release(hold: RepairHold): Promise<void> {
     const lease = await this.#read();
     if (lease?.holder !== hold.id || lease.fence !== hold.fence) return;
     const { resourceVersion } = lease;
@@ -110,7 +110,7 @@ export class ClusterLease {
     if (await this.#journal.find(this.#ref, holder)) return;
     const since = this.#clock.elapsed();
     while (this.#clock.elapsed() - since < LEASE_SECONDS * 1000) {
-      await sleep(this.#clock, LOOK_MS, signal);
+      await sleep(this.#clock, POLL_INTERVAL_MS, signal);
       signal.throwIfAborted();
       const now = await this.#read();
       if (!now?.holder) return;

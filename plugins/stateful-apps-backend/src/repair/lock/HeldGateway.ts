@@ -12,7 +12,7 @@ interface CallOptions {
 }
 
 /** Asks before each change whether the repair is still ours: a process may sleep between any two of them. */
-export class HeldGateway implements ActingGateway {
+export class LockCheckingGateway implements ActingGateway {
   readonly #inner: ActingGateway;
   readonly #confirm: () => Promise<void>;
 

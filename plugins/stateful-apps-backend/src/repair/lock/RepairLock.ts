@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { Clock } from '../../clock';
 import {
   OpenRepair,
-  OvertakenError,
+  LockLostError,
   RepairHold,
   RepairJournal,
 } from '../journal';
@@ -15,7 +15,7 @@ import { LEASE_SECONDS } from './leaseObject';
 const BEAT_MS = 3_000;
 
 /** After this time without a beat others may take a repair over. */
-export const PATIENCE_MS = 15_000;
+export const LOCK_TIMEOUT_MS = 15_000;
 
 /** Whoever could not show for this long that it lives does nothing more, well before others begin. */
 const OWN_MS = 10_000;
@@ -114,8 +114,8 @@ export class RepairLock {
     this.#isEnded = true;
     this.#cancelBeat();
     const ends = [
-      ...(free ? [() => this.#journal.letGo(this.#hold)] : []),
-      ...(this.#hasLease ? [() => this.#lease.letGo(this.#hold)] : []),
+      ...(free ? [() => this.#journal.release(this.#hold)] : []),
+      ...(this.#hasLease ? [() => this.#lease.release(this.#hold)] : []),
     ];
     for (const end of ends) {
       await end().catch(error => {
@@ -142,13 +142,13 @@ export class RepairLock {
     if (this.#clock.elapsed() - this.#seenAt > OWN_MS) {
       const { id } = this.#hold;
       const why = `Repair ${id} could not be confirmed for ${OWN_MS} ms.`;
-      this.#lost.abort(new OvertakenError(why));
+      this.#lost.abort(new LockLostError(why));
       return;
     }
     try {
       await this.confirm();
     } catch (error) {
-      if (error instanceof OvertakenError) this.#lost.abort(error);
+      if (error instanceof LockLostError) this.#lost.abort(error);
     }
   }
 
@@ -160,7 +160,7 @@ export class RepairLock {
     if (age > RENEWED_MS) {
       const { id } = this.#hold;
       const why = `The Lease of repair ${id} could not be renewed for ${RENEWED_MS} ms.`;
-      this.#lost.abort(new OvertakenError(why));
+      this.#lost.abort(new LockLostError(why));
     }
     if (this.#isRenewing || this.signal.aborted) return;
     this.#isRenewing = true;
@@ -168,7 +168,7 @@ export class RepairLock {
       await this.#lease.renew(this.#hold);
       this.#renewedAt = now;
     } catch (error) {
-      if (error instanceof OvertakenError) this.#lost.abort(error);
+      if (error instanceof LockLostError) this.#lost.abort(error);
     } finally {
       this.#isRenewing = false;
     }

@@ -9,8 +9,8 @@ import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { digestSnapshot } from '../../backups/snapshot';
 import { RestoreSource } from '../../backups/types';
 import { ActionContext } from '../actions/ActionContext';
-import { serversNow } from '../actions/serverNow';
-import { tryFor } from '../actions/tryFor';
+import { currentServers } from '../actions/serverNow';
+import { retryFor } from '../actions/tryFor';
 
 /** Long enough for an election, or for Consul to finish a change of its Raft configuration. */
 export const LEADER_RETRY_MS = 30_000;
@@ -48,7 +48,7 @@ export async function openBackup(
 /** The server to send requests to: the leader if it is known, else any running server. */
 export function pickServer(context: ActionContext): RepairTarget {
   const probes = context.inputs()?.probes;
-  const servers = serversNow(context);
+  const servers = currentServers(context);
   const leader = servers.find(({ podUid }) => {
     const probe = probes?.get(podUid);
     return probe?.kind === 'consul' && probe.raft?.state === 'Leader';
@@ -64,7 +64,7 @@ export function digestLive(
   selection?: KeySelection,
 ): Promise<SnapshotDigest> {
   const { gateway, signal } = context;
-  return tryFor(context, LEADER_RETRY_MS, () =>
+  return retryFor(context, LEADER_RETRY_MS, () =>
     digestSnapshot(
       gateway.save(pickServer(context), 'snapshot', { signal }),
       selection,
@@ -73,7 +73,7 @@ export function digestLive(
 }
 
 /** The message of an error as a complete sentence. */
-export function sentenceOf(error: unknown): string {
+export function errorSentence(error: unknown): string {
   return toError(error).message.trim().replace(/\.?$/, '.');
 }
 

@@ -1,23 +1,23 @@
 import { diffKeys } from '@stateful-apps/backstage-plugin-common';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot';
-import { Act } from '../actions/ActionContext';
+import { ActionHandler } from '../actions/ActionContext';
 import { checkRestorePath } from '../actions/restorePath';
-import { tryFor } from '../actions/tryFor';
-import { OvertakenError } from '../journal';
+import { retryFor } from '../actions/tryFor';
+import { LockLostError } from '../journal';
 import {
   digestLive,
   openBackup,
   pickServer,
   requireSource,
-  sentenceOf,
+  errorSentence,
 } from './backupSource';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */
 const CHECK_RETRY_MS = 5_000;
 
 /** Proves, without changing anything, that the file is intact and that Consul can take it. */
-export const checkRestore: Act<'check-restore'> = async (
+export const checkRestore: ActionHandler<'check-restore'> = async (
   { backup: id, keys, prefix },
   context,
 ) => {
@@ -36,7 +36,7 @@ export const checkRestore: Act<'check-restore'> = async (
           code: 'backup-refused',
         });
       }
-      throw new Error(sentenceOf(error));
+      throw new Error(errorSentence(error));
     });
 
   if (keys !== undefined || prefix !== undefined) {
@@ -48,7 +48,7 @@ export const checkRestore: Act<'check-restore'> = async (
     );
     return `The backup is intact. Keys to add: ${totals.added}, to change: ${totals.changed}, to delete: ${totals.removed}.`;
   }
-  await tryFor(context, CHECK_RETRY_MS, () =>
+  await retryFor(context, CHECK_RETRY_MS, () =>
     checkRestorePath(context, pickServer(context), {
       // Consul holds the archive and the unpacked state in temporary files.
       snapshotBytes: summary.bytes + (summary.stateBytes ?? 0),
@@ -60,7 +60,10 @@ export const checkRestore: Act<'check-restore'> = async (
 };
 
 /** Backs up the current data, so that the restore can be undone. */
-export const takeSafetyBackup: Act<'safety-backup'> = async (_, context) => {
+export const takeSafetyBackup: ActionHandler<'safety-backup'> = async (
+  _,
+  context,
+) => {
   const { run, signal } = context;
   try {
     const { id } = await requireSource(context).taker.take(run.ref, {
@@ -75,13 +78,13 @@ export const takeSafetyBackup: Act<'safety-backup'> = async (_, context) => {
     return 'The safety backup was stored and verified.';
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof OvertakenError) throw error;
+    if (error instanceof LockLostError) throw error;
     await context.note('The safety backup failed.', {
       code: 'safety-backup-failed',
     });
     // A plain error ends the run, so that the user decides whether to go on.
     throw new Error(
-      `The safety backup failed: ${sentenceOf(
+      `The safety backup failed: ${errorSentence(
         error,
       )} Fix the cause, or restore without a safety backup.`,
     );

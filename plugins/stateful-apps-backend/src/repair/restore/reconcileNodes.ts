@@ -6,11 +6,11 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isIP, isIPv6 } from 'node:net';
-import { Act, ActionContext } from '../actions/ActionContext';
+import { ActionHandler, ActionContext } from '../actions/ActionContext';
 import { readPod } from '../actions/readPod';
 import { reconnectAgents } from '../actions/reconnectClients';
-import { runIn } from '../actions/runIn';
-import { tryFor } from '../actions/tryFor';
+import { runInServer } from '../actions/runIn';
+import { retryFor } from '../actions/tryFor';
 import { UnfinishedError } from '../actions/UnfinishedError';
 import { LEADER_RETRY_MS, openBackup, pickServer } from './backupSource';
 
@@ -28,7 +28,7 @@ const POD_NAME = /^[a-z0-9][a-z0-9.-]{0,252}$/;
  * A restore brings back the backup's catalog. Its former servers block the
  * names of their successors, and its client agents may have no servers.
  */
-export const reconcileNodes: Act<'reconcile-nodes'> = async (
+export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
   { backup: id },
   context,
 ) => {
@@ -71,8 +71,11 @@ async function deregisterFormerServers(
     ({ id, isServer }) => isServer && id && !current.has(id),
   );
   for (const { id: nodeId } of former) {
-    await tryFor(context, LEADER_RETRY_MS, () =>
-      runIn(context, pickServer(context), { command: 'delete-node', nodeId }),
+    await retryFor(context, LEADER_RETRY_MS, () =>
+      runInServer(context, pickServer(context), {
+        command: 'delete-node',
+        nodeId,
+      }),
     );
   }
   await context.note(`Former servers deregistered: ${former.length}.`);

@@ -6,16 +6,16 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BackupStage } from '../../__testUtils__/BackupStage';
+import { BackupDriver } from '../../__testUtils__/BackupStage';
 import { expectDescribed } from '../../__testUtils__/openApi';
-import { DefaultRepairGateway, repairGatewayServiceRef } from '../../clusters';
+import { RepairGatewayClient, repairGatewayServiceRef } from '../../clusters';
 
 jest.setTimeout(300_000);
 
 const APP = '/apps/{cluster}/{namespace}/{name}';
 
 describe('restoring a backup', () => {
-  let stage: BackupStage;
+  let stage: BackupDriver;
   /** Wraps each upload of a snapshot to Consul. */
   let aroundLoad;
   let loads = 0;
@@ -24,7 +24,7 @@ describe('restoring a backup', () => {
     service: repairGatewayServiceRef,
     deps: { auth: coreServices.auth, discovery: coreServices.discovery },
     factory(deps) {
-      const gateway = DefaultRepairGateway.create(deps);
+      const gateway = RepairGatewayClient.create(deps);
       const load = gateway.load.bind(gateway);
       gateway.load = (...parameters) => {
         loads += 1;
@@ -35,7 +35,7 @@ describe('restoring a backup', () => {
   });
 
   beforeAll(async () => {
-    stage = await BackupStage.start({ features: [gatewayWithFaults] });
+    stage = await BackupDriver.start({ features: [gatewayWithFaults] });
   });
   beforeEach(() => {
     aroundLoad = load => load();

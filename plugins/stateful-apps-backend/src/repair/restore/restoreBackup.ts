@@ -1,19 +1,19 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot';
 import { sleep } from '../../watch/sleep';
-import { Act, ActionContext } from '../actions/ActionContext';
+import { ActionHandler, ActionContext } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
 import { restoreThrough } from '../actions/restorePath';
-import { TakenBackError } from '../actions/TakenBackError';
-import { tryFor } from '../actions/tryFor';
+import { ActionUndoneError } from '../actions/TakenBackError';
+import { retryFor } from '../actions/tryFor';
 import { writeKeys } from '../actions/writeKeys';
-import { OvertakenError } from '../journal';
+import { LockLostError } from '../journal';
 import {
   LEADER_RETRY_MS,
   notesWithCode,
   openBackup,
   pickServer,
-  sentenceOf,
+  errorSentence,
 } from './backupSource';
 
 /**
@@ -35,7 +35,7 @@ const SETTLE_CHECKS = 5;
 const RESTORED = 'Consul restored the backup.';
 
 /** Restores at most once: a second restore would discard what clients wrote after the first. */
-export const restoreBackup: Act<'restore-backup'> = async (
+export const restoreBackup: ActionHandler<'restore-backup'> = async (
   { backup: id },
   context,
 ) => {
@@ -72,7 +72,7 @@ export const restoreBackup: Act<'restore-backup'> = async (
         code: 'backup-refused',
       });
     }
-    throw await giveUp(context, sentenceOf(error));
+    throw await giveUp(context, errorSentence(error));
   }
 };
 
@@ -106,7 +106,7 @@ async function hasLanded(context: ActionContext, id: string): Promise<boolean> {
 /** Whether the runner repeats the step, or another backend replica has taken over. */
 function mustRetry({ signal }: ActionContext, error: unknown): boolean {
   return (
-    signal.aborted || error instanceof OvertakenError || isOutcomeUnknown(error)
+    signal.aborted || error instanceof LockLostError || isOutcomeUnknown(error)
   );
 }
 
@@ -118,13 +118,13 @@ async function beforeRestore<T>(
     return await task();
   } catch (error) {
     if (mustRetry(context, error)) throw error;
-    throw await giveUp(context, sentenceOf(error));
+    throw await giveUp(context, errorSentence(error));
   }
 }
 
 function markPending(context: ActionContext): Promise<void> {
   const value = Buffer.from(context.run.id).toString('base64');
-  return tryFor(context, LEADER_RETRY_MS, () =>
+  return retryFor(context, LEADER_RETRY_MS, () =>
     writeKeys(context, pickServer(context), {
       keys: [{ key: PENDING_KEY, value, flags: '0' }],
       deletes: [],
@@ -135,7 +135,7 @@ function markPending(context: ActionContext): Promise<void> {
 /** Compares the value, because the backup can hold the key of an earlier restore. */
 function isPending(context: ActionContext): Promise<boolean> {
   const { gateway, run, signal } = context;
-  return tryFor(context, LEADER_RETRY_MS, async () => {
+  return retryFor(context, LEADER_RETRY_MS, async () => {
     const live = gateway.save(pickServer(context), 'snapshot', { signal });
     let isFound = false;
     for await (const { value } of readKeys(live, { keys: [PENDING_KEY] })) {
@@ -149,17 +149,17 @@ function isPending(context: ActionContext): Promise<boolean> {
 async function giveUp(
   context: ActionContext,
   why: string,
-): Promise<TakenBackError> {
+): Promise<ActionUndoneError> {
   try {
     const change = { keys: [], deletes: [PENDING_KEY] };
     // Recorded first: without the key, a resumed run would take the restore for done.
     await context.note(why, { code: 'restore-abandoned' });
     await writeKeys(context, pickServer(context), change);
-    return new TakenBackError(why);
+    return new ActionUndoneError(why);
   } catch (error) {
     context.signal.throwIfAborted();
-    if (error instanceof OvertakenError) throw error;
-    return new TakenBackError(
+    if (error instanceof LockLostError) throw error;
+    return new ActionUndoneError(
       `${why} Delete the key ${PENDING_KEY} if it exists.`,
     );
   }

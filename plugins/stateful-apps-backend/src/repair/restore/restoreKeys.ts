@@ -1,7 +1,7 @@
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot';
-import { Act } from '../actions/ActionContext';
-import { tryFor } from '../actions/tryFor';
+import { ActionHandler } from '../actions/ActionContext';
+import { retryFor } from '../actions/tryFor';
 import { writeKeys } from '../actions/writeKeys';
 import {
   digestLive,
@@ -19,7 +19,7 @@ const BATCH_BYTES = 4 * 1024 * 1024;
  * Makes the selected keys match the backup. Keys that already match are not
  * written, so their watchers do not fire and a repeated step does no extra work.
  */
-export const restoreKeys: Act<'restore-keys'> = async (
+export const restoreKeys: ActionHandler<'restore-keys'> = async (
   { backup: id, keys, prefix },
   context,
 ) => {
@@ -28,7 +28,7 @@ export const restoreKeys: Act<'restore-keys'> = async (
   const wanted = (await backup.digest(selection)).records.keys;
   const live = (await digestLive(context, selection)).records.keys;
   const write = (changes: KeyChanges) =>
-    tryFor(context, LEADER_RETRY_MS, () =>
+    retryFor(context, LEADER_RETRY_MS, () =>
       writeKeys(context, pickServer(context), changes),
     );
 

@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../clock';
-import { Act, ActionContext } from '../actions/ActionContext';
+import { ActionHandler, ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/objectRef';
 import { UnfinishedError } from '../actions/UnfinishedError';
 import {
@@ -16,11 +16,11 @@ import {
   OpenBackup,
   openBackup,
   pickServer,
-  sentenceOf,
+  errorSentence,
 } from './backupSource';
 
 /** Compares a new snapshot of the cluster with the backup. */
-export const verifyRestore: Act<'verify-restore'> = async (
+export const verifyRestore: ActionHandler<'verify-restore'> = async (
   { backup: id, keys, prefix },
   context,
 ) => {
@@ -77,7 +77,9 @@ async function checkRepairToken(context: ActionContext): Promise<void> {
   } catch (error) {
     // The restore does not use this token, so it must not wait for it.
     if (!(error instanceof GatewayError)) throw error;
-    warning = `The \`repairToken\` could not be checked: ${sentenceOf(error)}`;
+    warning = `The \`repairToken\` could not be checked: ${errorSentence(
+      error,
+    )}`;
   }
   await context.note(warning);
 }
@@ -103,7 +105,10 @@ async function verifyKeys(
 }
 
 /** Clears `RecreatedEmpty` with the annotation that an operator would set. */
-export const acceptLoss: Act<'accept-loss'> = async ({ setUid }, context) => {
+export const acceptLoss: ActionHandler<'accept-loss'> = async (
+  { setUid },
+  context,
+) => {
   const { gateway, inputs, run, clock, signal } = context;
   const lostAt = inputs()?.raft?.lost?.at;
   if (lostAt === undefined) return 'The app has no data loss status.';

@@ -17,7 +17,7 @@ export function readRepairSettings(
   { isDatabaseInMemory }: { isDatabaseInMemory: boolean },
 ): RepairSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
-    return off(
+    return disabledSettings(
       withConfigProblems(
         config,
         `${PATH}.enabled`,
@@ -26,7 +26,7 @@ export function readRepairSettings(
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
-    return off(
+    return disabledSettings(
       'Repairs are refused, as permission.enabled is not true: everybody who is signed in could carry them out. Switch the permission framework on.',
     );
   }
@@ -35,7 +35,7 @@ export function readRepairSettings(
     ? config.getString(`${PATH}.backupKey`)
     : '';
   if (backupKey.length < MIN_KEY_LENGTH) {
-    return off(
+    return disabledSettings(
       withConfigProblems(
         config,
         `${PATH}.backupKey`,
@@ -44,7 +44,7 @@ export function readRepairSettings(
     );
   }
   if (isDatabaseInMemory) {
-    return off(
+    return disabledSettings(
       'Repairs are refused, as the database is in memory: what a repair has done and saved would be lost with the backend. Set backend.database to PostgreSQL or a file.',
     );
   }
@@ -53,13 +53,13 @@ export function readRepairSettings(
   );
   const maxBackupMiB = config.getOptionalNumber(`${PATH}.maxBackupMiB`);
   if (maxBackupMiB !== undefined && !(maxBackupMiB > 0)) {
-    return off(
+    return disabledSettings(
       `Repairs are refused, as ${PATH}.maxBackupMiB is ${maxBackupMiB}: no data could be saved first. Set a size above 0, or leave it out.`,
     );
   }
   const totalMiB = config.getOptionalNumber(`${PATH}.maxTotalBackupMiB`);
   if (totalMiB !== undefined && !(totalMiB > 0)) {
-    return off(
+    return disabledSettings(
       `Repairs are disabled because ${PATH}.maxTotalBackupMiB is ${totalMiB}, so no backup could be saved. Set a size above 0, or remove the setting.`,
     );
   }
@@ -77,6 +77,6 @@ export function readRepairSettings(
   };
 }
 
-function off(reason: string): RepairSettings {
+function disabledSettings(reason: string): RepairSettings {
   return { off: reason, clusters: new Map(), backupKey: '' };
 }

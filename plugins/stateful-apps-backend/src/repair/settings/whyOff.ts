@@ -6,7 +6,7 @@ import { describeNearMiss } from '../../config';
 import { RepairSettings } from './RepairSettings';
 
 /** Why an app cannot be repaired from here, whoever asks; `undefined` where it can. */
-export function whyOff(
+export function repairDisabledReason(
   { off, clusters }: RepairSettings,
   ref: AppRef,
 ): string | undefined {

@@ -15,7 +15,7 @@ import { startGateway } from '../../clusters/__testUtils__/startGateway';
 type Stack = Awaited<ReturnType<typeof startGateway>>;
 
 /** One API server, watched through the real gateway, by a clock that stands still. */
-export class Rig {
+export class WatchHarness {
   clock = new ManualClock();
   changes: ClusterChange[] = [];
   watcher!: DefaultClusterWatcher;
@@ -34,7 +34,7 @@ export class Rig {
       ],
       config,
     });
-    return new Rig(api, stack);
+    return new WatchHarness(api, stack);
   }
 
   /** A new and empty API server at the same address, and nothing that watches it. */
@@ -67,7 +67,9 @@ export class Rig {
   }
 
   /** Watches, and waits until a resource is live. */
-  async watchLive(options?: Parameters<Rig['watch']>[0]): Promise<void> {
+  async watchLive(
+    options?: Parameters<WatchHarness['watch']>[0],
+  ): Promise<void> {
     this.watch(options);
     await this.clock.advance(1_000);
     await this.becomes('pods', 'live');

@@ -8,7 +8,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ClusterStore } from '../types';
-import { claimStemsOf } from './claimStemsOf';
+import { claimPrefixesOf } from './claimStemsOf';
 import { EventLog } from './EventLog';
 import { objectKey } from './objectKey';
 import { StoreIndexes } from './StoreIndexes';
@@ -77,7 +77,7 @@ export class DefaultClusterStore implements ClusterStore {
   claimsNamedAfter(
     set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
   ): ClaimFacts[] {
-    return claimStemsOf(set).flatMap(stem =>
+    return claimPrefixesOf(set).flatMap(stem =>
       this.indexes.claimsByStem.get(stem),
     );
   }
@@ -85,7 +85,7 @@ export class DefaultClusterStore implements ClusterStore {
   volumesNamedAfter(
     set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
   ): PersistentVolumeFacts[] {
-    return claimStemsOf(set).flatMap(stem =>
+    return claimPrefixesOf(set).flatMap(stem =>
       this.indexes.volumesByClaimStem.get(stem),
     );
   }

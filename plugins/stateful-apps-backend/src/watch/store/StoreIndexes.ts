@@ -12,7 +12,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { claimStemsOf } from './claimStemsOf';
+import { claimPrefixesOf } from './claimStemsOf';
 import { Index } from './Index';
 import { objectKey } from './objectKey';
 
@@ -52,7 +52,7 @@ export class StoreIndexes {
   readonly setsByService = new Index<StatefulSetFacts>(set => [
     objectKey(set.namespace, set.serviceName),
   ]);
-  readonly setsByClaimStem = new Index<StatefulSetFacts>(claimStemsOf);
+  readonly setsByClaimStem = new Index<StatefulSetFacts>(claimPrefixesOf);
   readonly claimsByStem = new Index<ClaimFacts>(claim => {
     const stem = claimStem(claim.name);
     return stem ? [objectKey(claim.namespace, stem)] : [];

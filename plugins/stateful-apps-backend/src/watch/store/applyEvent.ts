@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { StoreEvent } from '../types';
 import { compareResourceVersions } from './compareResourceVersions';
 import { DefaultClusterStore } from './DefaultClusterStore';
-import { isKept } from './isKept';
-import { setsTouchedBy } from './setsTouchedBy';
+import { isRelevant } from './isKept';
+import { affectedStatefulSets } from './setsTouchedBy';
 
 /**
  * Applies one change and answers the uids of the StatefulSets that it
@@ -49,7 +49,7 @@ function upsert<R extends ResourceName>(
   touched: Set<string>,
 ): void {
   const before = store.get(resource, facts.uid);
-  if (!isKept(resource, facts)) {
+  if (!isRelevant(resource, facts)) {
     if (before) remove(store, resource, facts.uid, touched);
     return;
   }
@@ -88,7 +88,8 @@ function touch<R extends ResourceName>(
   facts: FactsByResource[R],
   touched: Set<string>,
 ): void {
-  for (const uid of setsTouchedBy(store, resource, facts)) touched.add(uid);
+  for (const uid of affectedStatefulSets(store, resource, facts))
+    touched.add(uid);
 }
 
 function isOlder(

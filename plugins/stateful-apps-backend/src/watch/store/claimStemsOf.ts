@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
 import { objectKey } from './objectKey';
 
 /** What stands before the ordinal in the names of the claims that a set's templates give. */
-export function claimStemsOf({
+export function claimPrefixesOf({
   namespace,
   name,
   claimTemplates,

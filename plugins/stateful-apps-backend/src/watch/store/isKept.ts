@@ -15,7 +15,7 @@ const KINDS_WITH_EVENTS: ReadonlySet<string> = new Set([
  * Whether an object can concern a StatefulSet at all. Most pods and events of
  * a large cluster cannot, and are most of its size.
  */
-export function isKept<R extends ResourceName>(
+export function isRelevant<R extends ResourceName>(
   resource: R,
   facts: FactsByResource[R],
 ): boolean {

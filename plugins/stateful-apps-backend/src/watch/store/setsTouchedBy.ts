@@ -87,7 +87,7 @@ const FINDERS: Finders = {
  * changed or went. One too many costs an assessment; one too few would leave
  * an old state on the screen.
  */
-export function setsTouchedBy<R extends ResourceName>(
+export function affectedStatefulSets<R extends ResourceName>(
   store: DefaultClusterStore,
   resource: R,
   facts: FactsByResource[R],
@@ -155,5 +155,5 @@ function byUidOrName(
 ): string[] {
   const object =
     (uid && store.get(resource, uid)) || store.find(resource, name, namespace);
-  return object ? setsTouchedBy(store, resource, object) : [];
+  return object ? affectedStatefulSets(store, resource, object) : [];
 }

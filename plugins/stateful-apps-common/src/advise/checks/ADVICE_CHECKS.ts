@@ -1,5 +1,5 @@
 import { AdviceCheck } from '../AdviceCheck';
-import { bootstrapExpect } from './bootstrapExpect';
+import { wrongBootstrapExpect } from './bootstrapExpect';
 import { doesNotLeave } from './doesNotLeave';
 import { evenServers } from './evenServers';
 import { joinsOtherNamespace } from './joinsOtherNamespace';
@@ -32,7 +32,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   probeOnWrongPort,
   readinessBlocksStart,
   noBootstrapExpect,
-  bootstrapExpect,
+  wrongBootstrapExpect,
   joinsOtherNamespace,
   cannotRejoin,
   evenServers,

@@ -1,13 +1,13 @@
 import { evidence } from '../../assess/checks';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
-import { expectOperations } from '../expectOperations';
+import { bootstrapExpectPatch } from '../expectOperations';
 import { patchFields } from '../patch';
 import { outsideJoins } from '../../assess/consul';
 import { lacksBootstrapExpect } from './clusterStart';
 
 /** Servers that wait for another number of servers than there are to be. @internal */
-export const bootstrapExpect: AdviceCheck = {
+export const wrongBootstrapExpect: AdviceCheck = {
   reason: 'BootstrapExpectUnlikeReplicas',
   check(subject) {
     const { consul, set, name, context, outside, voters } = subject;
@@ -45,7 +45,7 @@ export const bootstrapExpect: AdviceCheck = {
         )}, which may be servers outside this StatefulSet.`,
       };
     }
-    const operations = expectOperations(consul, set.replicas);
+    const operations = bootstrapExpectPatch(consul, set.replicas);
     return {
       severity: expected > set.replicas ? 'high' : 'medium',
       sentence: `Consul waits for ${expected} servers before it forms a cluster, and the StatefulSet has ${set.replicas}.`,
@@ -55,7 +55,7 @@ export const bootstrapExpect: AdviceCheck = {
           : `Should all servers start empty, the first ${expected} form a cluster without the others; those that do not see each other may form two.`,
       remedy: `Set bootstrap-expect to ${
         set.replicas
-      }. It matters only for servers without data, and is wanted to be the same on all. ${afterChange(
+      }. It matters only for servers without data, and is wanted to be the same on all. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

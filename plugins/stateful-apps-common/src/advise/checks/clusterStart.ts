@@ -8,7 +8,7 @@ import {
 import { observeAgent } from '../../assess/context';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { addArgument, patchFields } from '../patch';
 
 /** What the servers of the current revision report. */
@@ -47,7 +47,9 @@ export const noBootstrapExpect: AdviceCheck = {
       severity: 'high',
       sentence: 'No server has bootstrap-expect.',
       risk: 'Empty servers never elect a leader, so no cluster forms.',
-      remedy: `Set bootstrap-expect to ${voters}. ${afterChange(set)}`,
+      remedy: `Set bootstrap-expect to ${voters}. ${describeRolloutEffect(
+        set,
+      )}`,
       evidence: [evidence(name, 'bootstrap-expect', 'not set')],
       ...(operations.length > 0 && { patch: patchFields(subject, operations) }),
     };
@@ -83,7 +85,7 @@ export const cannotRejoin: AdviceCheck = {
       risk: `If ${
         pods[0] ?? 'a server'
       } restarts after a graceful leave or without its data, it finds no other server and stays outside the cluster.`,
-      remedy: `${joinFix(context)} ${afterChange(set)}`,
+      remedy: `${joinFix(context)} ${describeRolloutEffect(set)}`,
       evidence: [evidence(name, 'retry-join', addresses || 'not set')],
       ...(operations.length > 0 && { patch: patchFields(subject, operations) }),
     };
@@ -150,7 +152,7 @@ export const probeOnWrongPort: AdviceCheck = {
       severity: 'high',
       sentence: `The ${wrong.probe} connects to port ${wrong.port}, but Consul's API is on port ${port}.`,
       risk: 'The probe always fails, so the kubelet keeps killing a healthy server.',
-      remedy: `Point the probe at port ${port}. For a consul command, set CONSUL_HTTP_ADDR=${scheme}://127.0.0.1:${port} in the container. ${afterChange(
+      remedy: `Point the probe at port ${port}. For a consul command, set CONSUL_HTTP_ADDR=${scheme}://127.0.0.1:${port} in the container. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

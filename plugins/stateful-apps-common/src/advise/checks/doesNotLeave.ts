@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { LEAVE_SECONDS } from '../../assess/consul';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
 import { isReplicated } from '../isReplicated';
@@ -29,7 +29,7 @@ export const doesNotLeave: AdviceCheck = {
       risk: 'The others take each server that ends for failed. A pod that follows without its data is not let in before its name is free: it votes after a minute or more, in place of half a minute.',
       remedy: `Have Consul leave by itself when it is ended (leave_on_terminate)${
         isShort ? `, and give it ${GRACE_SECONDS} s for it` : ''
-      }. ${afterChange(set)}`,
+      }. ${describeRolloutEffect(set)}`,
       evidence: [
         evidence(
           name,

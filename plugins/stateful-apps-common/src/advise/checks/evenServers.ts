@@ -1,7 +1,7 @@
 import { evidence } from '../../assess/checks';
 import { AdviceCheck } from '../AdviceCheck';
-import { countServers } from '../countServers';
-import { expectOperations } from '../expectOperations';
+import { formatServerCount } from '../countServers';
+import { bootstrapExpectPatch } from '../expectOperations';
 import { patchFields } from '../patch';
 
 /** An even number of servers costs a server and bears no more losses than one less. @internal */
@@ -19,7 +19,7 @@ export const evenServers: AdviceCheck = {
       sentence: isWhole
         ? `${replicas} servers are an even number.`
         : `The cluster has ${replicas} voters, ${outside.length} of them outside this StatefulSet: an even number.`,
-      risk: `${replicas} servers bear the loss of ${countServers(
+      risk: `${replicas} servers bear the loss of ${formatServerCount(
         canLose,
       )}, no more than ${
         replicas - 1
@@ -34,7 +34,7 @@ export const evenServers: AdviceCheck = {
           { op: 'replace', path: '/spec/replicas', value: wanted },
           // One that is wrong has an advice of its own.
           ...(set.app.bootstrapExpect === replicas
-            ? expectOperations(consul, wanted)
+            ? bootstrapExpectPatch(consul, wanted)
             : []),
         ]),
       }),

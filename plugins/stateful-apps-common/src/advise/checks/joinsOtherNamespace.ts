@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { ArgumentFacts, ConsulTraits } from '../../model';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { changeArgument, patchFields } from '../patch';
 
@@ -13,7 +13,7 @@ function corrected({ value }: ArgumentFacts, namespace: string): string {
   return words === value ? `${value} namespace="${namespace}"` : words;
 }
 
-function operations(
+function joinPatch(
   consul: ConsulTraits,
   joins: ConsulTraits['joins'],
   namespace: string,
@@ -34,12 +34,14 @@ export const joinsOtherNamespace: AdviceCheck = {
       consul?.joins.filter(join => join.namespace !== namespace) ?? [];
     if (!consul || joins.length === 0) return undefined;
     const others = [...new Set(joins.map(join => join.namespace))].join(', ');
-    const changes = operations(consul, joins, namespace);
+    const changes = joinPatch(consul, joins, namespace);
     return {
       severity: 'high',
       sentence: `The servers look for each other in namespace ${others}, and run in ${namespace}. Without namespace= Consul looks in default.`,
       risk: `Where they may list pods there, they join the servers of that namespace, and two clusters become one; else none of them finds another, and no cluster forms after a restart.`,
-      remedy: `Have them look in namespace ${namespace}. ${afterChange(set)}`,
+      remedy: `Have them look in namespace ${namespace}. ${describeRolloutEffect(
+        set,
+      )}`,
       evidence: joins.map(({ argument, namespace: found }) =>
         evidence(
           name,

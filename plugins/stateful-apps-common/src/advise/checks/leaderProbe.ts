@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchTemplate } from '../patch';
 
@@ -16,7 +16,7 @@ export const leaderProbe: AdviceCheck = {
         .map(({ probe, asks }) => `The ${probe} asks ${asks}`)
         .join('. ')}, which fails when there is no leader.`,
       risk: 'When the quorum is lost, the kubelet kills the servers that still have the data, over and over. Without a volume the first time costs their data.',
-      remedy: `Take the probe away: Consul ends by itself when it cannot go on. A readiness probe may ask for the leader, as it kills nothing. ${afterChange(
+      remedy: `Take the probe away: Consul ends by itself when it cannot go on. A readiness probe may ask for the leader, as it kills nothing. ${describeRolloutEffect(
         set,
       )}`,
       evidence: probes.map(({ container, probe, asks }) =>

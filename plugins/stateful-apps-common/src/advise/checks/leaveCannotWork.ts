@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
-import { whyLeaveFails } from '../../assess/consul';
-import { afterChange } from '../afterChange';
+import { leaveFailureReason } from '../../assess/consul';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { leaveOnTerminate, patchFields, removeField } from '../patch';
 
@@ -12,7 +12,7 @@ export const leaveCannotWork: AdviceCheck = {
     if (!consul?.preStop || consul.leavesOnTerminate) return undefined;
     const { token, httpsAddress } = consul.preStop;
     const isHttps = set.app.endpoint?.scheme === 'https';
-    const why = whyLeaveFails(set);
+    const why = leaveFailureReason(set);
     if (why.length === 0) {
       if (token === 'no' && consul.acl === undefined) {
         return {
@@ -31,7 +31,7 @@ export const leaveCannotWork: AdviceCheck = {
         ', and ',
       )}.`,
       risk: 'Servers end without leaving, and quietly: the others take each for failed, and the pod that follows is not let in before its name is free, for half a minute and more.',
-      remedy: `Have Consul leave by itself when it is ended (leave_on_terminate), which needs neither a token nor an address, and take the hook away. ${afterChange(
+      remedy: `Have Consul leave by itself when it is ended (leave_on_terminate), which needs neither a token nor an address, and take the hook away. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

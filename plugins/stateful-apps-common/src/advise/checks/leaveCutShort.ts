@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { LEAVE_SECONDS } from '../../assess/consul';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
 import { patchTemplate } from '../patch';
@@ -19,7 +19,7 @@ export const leaveCutShort: AdviceCheck = {
       severity: 'medium',
       sentence: `A pod has ${grace} s to end, and leaving takes Consul up to ${LEAVE_SECONDS} s.`,
       risk: 'The server is killed in the middle of leaving. It may still be in raft, where it counts as lost until it is removed.',
-      remedy: `Give it ${GRACE_SECONDS} s. A pod that has left ends sooner. ${afterChange(
+      remedy: `Give it ${GRACE_SECONDS} s. A pod that has left ends sooner. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
-import { execIn } from '../../shell';
-import { afterChange } from '../afterChange';
+import { execCommand } from '../../shell';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
 import { addArgument, patchFields } from '../patch';
 
@@ -33,7 +33,7 @@ export const minQuorumZero: AdviceCheck = {
         consul.minQuorum === undefined ? ', which is Consul’s default' : ''
       }.`,
       risk: `Autopilot removes dead servers one after another and the quorum shrinks with them: a cluster of ${voters} may go on with a single one, which then alone has what is written.`,
-      remedy: `Have it keep ${wanted}. A cluster that has formed keeps the value that it has: set it there with consul operator autopilot set-config -min-quorum=${wanted}, if that has not been done; the manifest does not show it. ${afterChange(
+      remedy: `Have it keep ${wanted}. A cluster that has formed keeps the value that it has: set it there with consul operator autopilot set-config -min-quorum=${wanted}, if that has not been done; the manifest does not show it. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [
@@ -48,7 +48,7 @@ export const minQuorumZero: AdviceCheck = {
         patch: patchFields(subject, operations),
       }),
       commands: [
-        execIn(
+        execCommand(
           set,
           `${set.name}-${set.startOrdinal}`,
           `consul operator autopilot set-config -min-quorum=${wanted}`,

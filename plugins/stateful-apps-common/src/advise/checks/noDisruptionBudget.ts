@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks';
-import { hasData, whyUnknown } from '../../assess/context';
+import { hasData, unknownReason } from '../../assess/context';
 import { matchesLabels } from '../../labels';
 import { AdviceCheck } from '../AdviceCheck';
 import { isReplicated } from '../isReplicated';
@@ -12,7 +12,7 @@ export const noDisruptionBudget: AdviceCheck = {
     const { context, set, kind, object } = subject;
     if (!hasData(context, 'poddisruptionbudgets')) {
       return {
-        notChecked: `Not known whether there is a disruption budget: ${whyUnknown(
+        notChecked: `Not known whether there is a disruption budget: ${unknownReason(
           context,
           'poddisruptionbudgets',
         )}.`,

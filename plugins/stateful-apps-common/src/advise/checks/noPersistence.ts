@@ -3,9 +3,9 @@ import { coveringMount, hiddenMount } from '../../assess/volumes/coveringMount';
 import { DataDirectory } from '../../model';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck, AdviceFinding, PatchPlan } from '../AdviceCheck';
-import { countServers } from '../countServers';
-import { replacePods } from '../replacePods';
-import { voteCommands } from '../voteCommands';
+import { formatServerCount } from '../countServers';
+import { replacePodsCommand } from '../replacePods';
+import { voterCheckCommands } from '../voteCommands';
 
 /** Sources that are made for a pod and go with it. */
 const OF_THE_POD = new Set(['emptyDir', 'ephemeral', 'csi', 'gitRepo']);
@@ -69,13 +69,13 @@ function consulRisk(servers: number, restartLoses: boolean): string {
     : 'A restart of the container costs nothing; the loss of the pod and the loss of its node';
   if (servers === 1) return `${each} each lose all data.`;
   const many = servers - enough + 1;
-  return `${each} each empty one server, which copies everything from the others again. ${countServers(
+  return `${each} each empty one server, which copies everything from the others again. ${formatServerCount(
     many,
   )} emptied at the same time lose the quorum, and what is left cannot be restarted without losing it. All ${servers} lost, all data are lost, and an empty cluster forms in their place.`;
 }
 
 /** The words that depend on what runs there. */
-function wordsFor({ kind, voters }: AdviceCase) {
+function describeStorage({ kind, voters }: AdviceCase) {
   if (kind !== 'consul') {
     return {
       save: 'the files',
@@ -94,7 +94,7 @@ function wordsFor({ kind, voters }: AdviceCase) {
 }
 
 function remedyOf(subject: AdviceCase): string {
-  const { save, back, then } = wordsFor(subject);
+  const { save, back, then } = describeStorage(subject);
   return [
     `Save ${save} first.`,
     'Give each identity a claim, with a size and a storage class that fit.',
@@ -140,8 +140,8 @@ function finding(
     ],
     ...(patch && {
       patch,
-      preconditions: voteCommands(subject, data.path),
-      commands: [replacePods(subject)],
+      preconditions: voterCheckCommands(subject, data.path),
+      commands: [replacePodsCommand(subject)],
     }),
   };
 }

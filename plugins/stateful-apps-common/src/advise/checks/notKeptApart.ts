@@ -1,6 +1,6 @@
 import { evidence } from '../../assess/checks';
 import { separationOf, sharedNodes } from '../../assess/places';
-import { afterChange } from '../afterChange';
+import { describeRolloutEffect } from '../afterChange';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck, PatchPlan } from '../AdviceCheck';
 import { isReplicated } from '../isReplicated';
@@ -61,7 +61,7 @@ export const notKeptApart: AdviceCheck = {
           : 'The loss or the drain of one node may take several identities at once.',
       remedy: `Require different nodes. It takes at least ${
         set.replicas
-      } nodes that the pods may run on; a pod that finds none waits. ${afterChange(
+      } nodes that the pods may run on; a pod that finds none waits. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks';
-import { hasData, whyUnknown } from '../../assess/context';
+import { hasData, unknownReason } from '../../assess/context';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** A governing Service with an address of its own. @internal */
@@ -9,7 +9,7 @@ export const serviceNotHeadless: AdviceCheck = {
     if (!set.serviceName) return undefined;
     if (!hasData(context, 'services')) {
       return {
-        notChecked: `Not known whether the governing Service is headless: ${whyUnknown(
+        notChecked: `Not known whether the governing Service is headless: ${unknownReason(
           context,
           'services',
         )}.`,

@@ -8,7 +8,7 @@ import { checkExcluded } from './checkExcluded';
 import { checkFormed } from './checkFormed';
 import { checkFormerAddress } from './checkFormerAddress';
 import { checkForming } from './checkForming';
-import { checkGhosts } from './checkGhosts';
+import { checkStalePeers } from './checkGhosts';
 import { checkIdentities } from './checkIdentities';
 import { checkLeaves } from './checkLeaves';
 import { checkLoaded } from './checkLoaded';
@@ -53,7 +53,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
     'NotReady',
     'MemberFailed',
   ),
-  checkGhosts,
+  checkStalePeers,
   checkIdentities('EmptyVolume', 'MissingIndex', 'PageFails', 'SamePage'),
 
   checkIdentities('NodeLost'),

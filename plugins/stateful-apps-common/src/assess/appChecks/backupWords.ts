@@ -13,7 +13,7 @@ function ageOf(ms: number): string {
 }
 
 /** What is known of backups of the app's data, in a sentence or two. @internal */
-export function backupWords(context: AssessContext): string {
+export function describeBackups(context: AssessContext): string {
   const { set, inputs } = context;
   const { savedAt } = inputs;
   const agent = set.app.consul?.snapshotAgent;

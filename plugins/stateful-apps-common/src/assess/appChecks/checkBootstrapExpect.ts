@@ -1,6 +1,11 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { AppCheck } from './AppCheck';
-import { hasHadTime, outsideJoins, outsideServers, selfFact } from '../consul';
+import {
+  hasHadTimeToJoin,
+  outsideJoins,
+  outsideServers,
+  selfFact,
+} from '../consul';
 import { shellCommand } from '../../shell';
 
 /** Empty servers that wait for more than there will ever be. @internal */
@@ -13,7 +18,7 @@ export const checkBootstrapExpect: AppCheck = {
     const outside = outsideServers(context, consul);
     const joins = outsideJoins(context);
     if (outside.length > 0 || joins.length > 0) {
-      if (!consul.views.every(view => hasHadTime(context, view)))
+      if (!consul.views.every(view => hasHadTimeToJoin(context, view)))
         return undefined;
       const found = consul.views.length + outside.length;
       const [view] = consul.views;
@@ -23,7 +28,7 @@ export const checkBootstrapExpect: AppCheck = {
         state: 'needs-person',
         reason: 'BootstrapExpectUnmet',
         sentence: `No cluster has formed. Consul waits for ${expected} servers and has found ${found}; this StatefulSet runs ${replicas}.`,
-        next: personStep(
+        next: operatorStep(
           `Check that the servers outside this StatefulSet${hosts} run, are reachable and have the same bootstrap-expect. If there are none, scale to ${expected}.`,
           shellCommand`kubectl -n ${namespace} logs ${view.slot.name}`,
         ),
@@ -34,7 +39,7 @@ export const checkBootstrapExpect: AppCheck = {
       state: 'needs-person',
       reason: 'BootstrapExpectUnmet',
       sentence: `Consul waits for ${expected} servers before it starts, and the set has ${replicas}.`,
-      next: personStep(
+      next: operatorStep(
         'Have as many as it waits for.',
         shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
       ),

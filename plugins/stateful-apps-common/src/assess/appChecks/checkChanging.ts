@@ -1,6 +1,6 @@
 import { nextStep } from '../checks';
 import { ConsulFinding, leaderFacts } from '../consul';
-import { isKeptOut, seenSince, timeSince } from '../context';
+import { isAccessDenied, seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';
@@ -23,7 +23,7 @@ function whatChanges(item: AppCase, consul: ConsulFinding) {
   );
   if (consul.quorumLost) return 'servers are gone';
   if (consul.quorum.canLose === undefined) {
-    if (isKeptOut(item.context)) return undefined;
+    if (isAccessDenied(item.context)) return undefined;
     const hasNoLeader = consul.views.some(({ probe }) => probe.leader === '');
     return isMoving || hasNoLeader ? 'servers do not answer' : undefined;
   }

@@ -1,7 +1,7 @@
 import { nextStep } from '../checks';
 import { leaderFacts } from '../consul';
 import { seenSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';
 
 /** Enough voters are alive, and none of them leads yet. @internal */
@@ -17,7 +17,7 @@ export const checkElecting: AppCheck = {
       next: nextStep(
         'Writes go on once there is a leader.',
         seenSince(context, ['Electing', 'Changing']),
-        EXPECTED.election,
+        EXPECTED_DURATIONS.election,
       ),
       evidence: leaderFacts(consul.views),
     };

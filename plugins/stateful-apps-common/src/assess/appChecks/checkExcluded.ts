@@ -1,5 +1,5 @@
-import { evidence, personStep } from '../checks';
-import { aliveAmong } from '../consul';
+import { evidence, operatorStep } from '../checks';
+import { firstAliveServer } from '../consul';
 import { AppCheck } from './AppCheck';
 
 /** Raft takes a server for one of its own whose log has grown apart from the others', and tells of no error. @internal */
@@ -8,7 +8,7 @@ export const checkExcluded: AppCheck = {
   check({ context, consul }) {
     const leftOut = new Set(context.inputs.leftOut);
     for (const { slot, probe } of consul?.views ?? []) {
-      const nodeId = aliveAmong(leftOut, probe);
+      const nodeId = firstAliveServer(leftOut, probe);
       if (!nodeId) continue;
       const { name = nodeId, address } =
         probe.members?.find(it => it.nodeId === nodeId) ?? {};
@@ -16,7 +16,7 @@ export const checkExcluded: AppCheck = {
         state: 'needs-person',
         reason: 'ExcludedReturned',
         sentence: `A repair has left out a server that is there again, as ${name}: two histories may be growing under the same numbers.`,
-        next: personStep(
+        next: operatorStep(
           `End it at once${
             address ? ` at ${address}` : ''
           }, and delete all its data with the file node-id. Then compare the keys of all servers.`,

@@ -1,17 +1,17 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import {
   ConsulFinding,
   expectedVoters,
   failsToForm,
   findConflict,
-  hasHadTime,
-  isAlone,
+  hasHadTimeToJoin,
+  isIsolated,
   JoinCause,
   outsideJoins,
   outsideServers,
   selfFact,
   ServerView,
-  whyAlone,
+  diagnoseIsolation,
 } from '../consul';
 import { AssessContext, seenSince } from '../context';
 import { isReady } from '../identities';
@@ -55,7 +55,7 @@ function wrongExpect(
   // Servers that are meant to join an existing cluster must not bootstrap their own.
   const isAddition =
     outside.length > 0 ||
-    (outsideJoins(context).length > 0 && views.every(isAlone));
+    (outsideJoins(context).length > 0 && views.every(isIsolated));
   if (
     values.length > 0 ||
     isAddition ||
@@ -113,7 +113,7 @@ function findCause(
   consul: ConsulFinding,
 ): JoinCause | undefined {
   const { views, empty } = consul;
-  if (!empty || !views.every(view => hasHadTime(context, view)))
+  if (!empty || !views.every(view => hasHadTimeToJoin(context, view)))
     return undefined;
   // A server that runs and does not answer may be part of a cluster.
   const running = context.slots.filter(({ pod }) => pod?.phase === 'Running');
@@ -130,8 +130,8 @@ function findCause(
     .find(Boolean);
   // One server that finds the others brings them all together.
   const apart =
-    hasEnough && views.length > 1 && views.every(isAlone)
-      ? views.map(it => whyAlone(context, it))
+    hasEnough && views.length > 1 && views.every(isIsolated)
+      ? views.map(it => diagnoseIsolation(context, it))
       : [];
   return (
     conflict ??
@@ -158,7 +158,7 @@ export const checkFormed: AppCheck = {
       return {
         ...verdict,
         sentence: `No cluster has formed. ${cause.sentence}`,
-        next: personStep(cause.fix),
+        next: operatorStep(cause.fix),
         evidence: cause.evidence,
       };
     }
@@ -166,7 +166,7 @@ export const checkFormed: AppCheck = {
       ...verdict,
       sentence:
         'No cluster has formed, though enough servers run: all of them are empty, and none leads.',
-      next: personStep(
+      next: operatorStep(
         views.length > 1 && views.every(it => serversSeen(it) >= views.length)
           ? 'The servers see each other in gossip. Check their logs, and that they reach each other on the server RPC port (8300) with matching TLS settings.'
           : 'Look at what retry-join names, and at the logs of the servers: mostly a wrong name, another gossip key or a network policy keeps them apart.',

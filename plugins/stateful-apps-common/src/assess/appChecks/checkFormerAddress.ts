@@ -1,12 +1,12 @@
-import { execIn, quote } from '../../shell';
-import { personStep } from '../checks';
+import { execCommand, quote } from '../../shell';
+import { operatorStep } from '../checks';
 import {
   canTransferLeadership,
   gossipFacts,
   hostOf,
   RosterEntry,
   voterFacts,
-  whyNoTransfer,
+  transferUnsupportedReason,
 } from '../consul';
 import { AssessContext, IdentitySlot, serverContainer } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -56,9 +56,9 @@ export const checkFormerAddress: AppCheck = {
       reason: 'MemberFailed',
       sentence: `${leader.name} leads and goes on to call ${held.name} leaving, though it is back and votes: raft keeps its former address. ${consul.quorum.sentence}`,
       next: canTransferLeadership(version)
-        ? personStep(
+        ? operatorStep(
             `Have ${next.name} lead: it knows ${held.name} at its present address. Writes go on within a second.`,
-            execIn(
+            execCommand(
               context.set,
               leader.name,
               `consul operator raft transfer-leader -id=${quote(
@@ -66,10 +66,10 @@ export const checkFormerAddress: AppCheck = {
               )}`,
             ),
           )
-        : personStep(
+        : operatorStep(
             `Restart ${
               leader.name
-            } from its menu, so that another server becomes the leader. ${whyNoTransfer(
+            } from its menu, so that another server becomes the leader. ${transferUnsupportedReason(
               version,
             )}`,
           ),

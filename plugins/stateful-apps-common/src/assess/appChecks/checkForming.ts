@@ -1,6 +1,6 @@
 import { evidence, nextStep } from '../checks';
 import { serverContainer } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';
 import { isForming } from './isForming';
 
@@ -31,7 +31,7 @@ export const checkForming: AppCheck = {
       next: nextStep(
         `The servers elect a leader once all ${expected} have found each other.`,
         starts.sort().pop(),
-        EXPECTED.forming,
+        EXPECTED_DURATIONS.forming,
       ),
       evidence: [
         evidence(`StatefulSet/${name}`, 'spec.replicas', replicas),

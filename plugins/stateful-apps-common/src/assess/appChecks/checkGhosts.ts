@@ -1,6 +1,6 @@
 import { AppVerdict } from '../../model';
-import { execIn, quote } from '../../shell';
-import { personStep } from '../checks';
+import { execCommand, quote } from '../../shell';
+import { operatorStep } from '../checks';
 import { voterFacts } from '../consul';
 import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -13,12 +13,12 @@ import { listNames } from '../listNames';
  *
  * @internal
  */
-export const checkGhosts: AppCheck = {
+export const checkStalePeers: AppCheck = {
   modes: ['GhostPeer'],
   check({ context, consul }): AppVerdict | undefined {
     if (!consul?.leader.entry) return undefined;
     const ghosts = consul.deadVoters.filter(
-      entry => consul.fates.get(entry) === 'gone',
+      entry => consul.serverStatuses.get(entry) === 'gone',
     );
     if (ghosts.length === 0) return undefined;
     const since = seenSince(context, ['GhostPeer', 'Healing', 'LeaveCutShort']);
@@ -31,10 +31,10 @@ export const checkGhosts: AppCheck = {
       reason: 'GhostPeer',
       since,
       sentence: `An earlier server of ${names} exists no more and still ${count}. ${consul.quorum.sentence}`,
-      next: personStep(
+      next: operatorStep(
         'Remove it.',
         leader.slot &&
-          execIn(
+          execCommand(
             context.set,
             leader.slot.name,
             `consul operator raft remove-peer -id=${quote(

@@ -1,4 +1,4 @@
-import { personStep } from '../checks';
+import { operatorStep } from '../checks';
 import { ConsulFinding, leaderFacts } from '../consul';
 import { seenSince, serverContainer, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -58,7 +58,7 @@ export const checkNoLeader: AppCheck = {
       sentence: `No leader for ${Math.round(duration / 1000)} s. ${
         consul.quorum.sentence
       }`,
-      next: personStep(
+      next: operatorStep(
         'Look at the logs of the servers for why they do not vote for each other: network, clocks, or disks that are too slow.',
       ),
       evidence: leaderFacts(consul.views),

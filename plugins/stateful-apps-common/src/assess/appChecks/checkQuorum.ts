@@ -7,7 +7,7 @@ import {
   worstOf,
 } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import {
   advertisedHost,
   ConsulFinding,
@@ -18,16 +18,16 @@ import {
   voterFacts,
 } from '../consul';
 import { AssessContext } from '../context';
-import { formerAmong } from '../history/formerAmong';
-import { furthest } from '../history/furthest';
-import { isAnotherLog } from '../history/isAnotherLog';
+import { findFormerServers } from '../history/formerAmong';
+import { mostUpToDate } from '../history/furthest';
+import { hasDivergedLog } from '../history/isAnotherLog';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';
-import { backupWords } from './backupWords';
-import { isConfirmed } from './isConfirmed';
+import { describeBackups } from './backupWords';
+import { isVoterSetConfirmed } from './isConfirmed';
 import { latestStep } from './latestStep';
 import { listNames } from '../listNames';
-import { unreachedServers } from './unreachedServers';
+import { unreachableServers } from './unreachedServers';
 
 /** What keeps the quorum: who is lost, and whether they come back. */
 function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
@@ -40,11 +40,11 @@ function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
 }
 
 function votersWith(
-  { voters, fates }: ConsulFinding,
+  { voters, serverStatuses }: ConsulFinding,
   fate: string,
 ): RosterEntry[] {
   return [...voters.keys()]
-    .filter(entry => fates.get(entry) === fate)
+    .filter(entry => serverStatuses.get(entry) === fate)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -68,7 +68,8 @@ function hasOldData({ context }: AppCase, view: ServerView): boolean {
   // Itself only: a new cluster may name the dead of before in its configuration.
   const self = nodeId ? [{ nodeId }] : [];
   return (
-    formerAmong(raft, self) !== undefined || !isAnotherLog(raft, self, end)
+    findFormerServers(raft, self) !== undefined ||
+    !hasDivergedLog(raft, self, end)
   );
 }
 
@@ -81,13 +82,13 @@ function bestSurvivor(
   const survivors = views.filter(
     view => inRaft.has(view.slot) || hasOldData(item, view),
   );
-  return furthest(survivors.map(view => ({ view, mark: logEndOf(view) })))
+  return mostUpToDate(survivors.map(view => ({ view, mark: logEndOf(view) })))
     ?.view;
 }
 
 /** Whether a machine that does not answer still has the data, and how they are saved from it. */
 function lastHope(context: AssessContext): { words: string; step: string } {
-  const servers = unreachedServers(context);
+  const servers = unreachableServers(context);
   if (servers.length === 0) {
     return { words: ', and none can come back with them.', step: '' };
   }
@@ -110,8 +111,8 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
     sentence: `All servers with data are lost${words}${
       highest ? ` They had come to index ${highest.lastIndex}.` : ''
     }`,
-    next: personStep(
-      `${step}New servers form an empty cluster by themselves. Restore a backup then. ${backupWords(
+    next: operatorStep(
+      `${step}New servers form an empty cluster by themselves. Restore a backup then. ${describeBackups(
         item.context,
       )}`,
     ),
@@ -144,7 +145,7 @@ function isFragile({ identities }: AppCase, name: string): boolean {
 }
 
 /** What to mind about the last copies of the data, and what the loss is at least. */
-function survivorWords(item: AppCase, survivor: ServerView): string {
+function describeSurvivors(item: AppCase, survivor: ServerView): string {
   const index = survivor.probe.raft?.lastLogIndex;
   const { name } = survivor.slot;
   const warning = isFragile(item, name)
@@ -175,9 +176,9 @@ function quorumLost(
     state: 'needs-person',
     reason: 'QuorumLost',
     sentence: `Quorum is lost. ${consul.quorum.sentence}${
-      survivor ? ` ${survivorWords(item, survivor)}` : ''
+      survivor ? ` ${describeSurvivors(item, survivor)}` : ''
     }`,
-    next: personStep(
+    next: operatorStep(
       survivor
         ? `${outlook(survivor)} Save the data of ${
             survivor.slot.name
@@ -203,16 +204,16 @@ function bringBack(
     .map(Number)
     .filter(ordinal => names.includes(`${set.name}-${ordinal}`));
   if (ordinals.length < names.length) {
-    return personStep(`Bring ${listNames(names)} back.`);
+    return operatorStep(`Bring ${listNames(names)} back.`);
   }
   const replicas = Math.max(...ordinals) - set.startOrdinal + 1;
-  return personStep(
+  return operatorStep(
     `Have ${replicas} replicas again, until ${listNames(names)} can leave.`,
     shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
   );
 }
 
-function returnWords(away: number, missing: number): string {
+function describeReturn(away: number, missing: number): string {
   if (away === 1) return 'it comes back';
   if (missing >= away) return 'they come back';
   return missing === 1 ? 'one of them is back' : `${missing} of them are back`;
@@ -227,7 +228,7 @@ function enoughBack(
   const inOrder = [...steps].sort((a, b) => endOf(a) - endOf(b));
   return {
     ...latestStep(inOrder.slice(0, missing)),
-    sentence: `Writes go on once ${returnWords(steps.length, missing)}.`,
+    sentence: `Writes go on once ${describeReturn(steps.length, missing)}.`,
   };
 }
 
@@ -236,7 +237,7 @@ function enoughBack(
  *
  * @param missing - how many more voters writes need.
  */
-function wayBack(
+function recoveryStep(
   { identities, context }: AppCase,
   names: readonly string[],
   missing: number,
@@ -257,7 +258,7 @@ function wayBack(
     return {
       state: 'needs-person',
       why: `${view.name}: ${verdict.sentence}`,
-      next: verdict.next ?? personStep(`Bring ${view.name} back.`),
+      next: verdict.next ?? operatorStep(`Bring ${view.name} back.`),
     };
   }
   return {
@@ -277,7 +278,11 @@ function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
       (entry.slot ?? formerIdentity(item.context, entry))?.name ?? entry.name,
   );
   const { needed = 0, aliveVoters = 0 } = consul.quorum;
-  const { state, next, why } = wayBack(item, identities, needed - aliveVoters);
+  const { state, next, why } = recoveryStep(
+    item,
+    identities,
+    needed - aliveVoters,
+  );
   const their = away.length === 1 ? 'its' : 'their';
   const have = away.length === 1 ? 'has' : 'have';
   const data = identities.some(name => isFragile(item, name))
@@ -295,7 +300,7 @@ function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
 }
 
 /** New servers have begun a log of their own, and wait for their first leader. */
-function haveBegunAnew(
+function haveRebootstrapped(
   { context }: AppCase,
   { countedBy, leader }: ConsulFinding,
 ): boolean {
@@ -303,8 +308,8 @@ function haveBegunAnew(
   if (!raft || leader.entry || !countedBy?.probe.raft) return false;
   const { raftServers = [] } = countedBy.probe;
   // One that had left raft has its data still, if old ones.
-  if (formerAmong(raft, raftServers)) return false;
-  return isAnotherLog(raft, raftServers, logEndOf(countedBy));
+  if (findFormerServers(raft, raftServers)) return false;
+  return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
 }
 
 /** More voters are gone than writes allow. @internal */
@@ -313,11 +318,11 @@ export const checkQuorum: AppCheck = {
   check(item) {
     const { consul } = item;
     if (!consul) return undefined;
-    if (haveBegunAnew(item, consul)) return allLost(item, consul);
-    if (!consul.quorumLost || !isConfirmed(item)) return undefined;
+    if (haveRebootstrapped(item, consul)) return allLost(item, consul);
+    if (!consul.quorumLost || !isVoterSetConfirmed(item)) return undefined;
     if (consul.canReturn) return quorumAway(item, consul);
     const areAllGone = [...consul.voters.keys()].every(
-      entry => consul.fates.get(entry) === 'gone',
+      entry => consul.serverStatuses.get(entry) === 'gone',
     );
     const survivor = bestSurvivor(item, consul);
     return areAllGone && !survivor

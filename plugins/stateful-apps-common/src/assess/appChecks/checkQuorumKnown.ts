@@ -1,8 +1,8 @@
 import { Evidence, NextStep } from '../../model';
 import { shellCommand } from '../../shell';
-import { accessStep, evidence, personStep, reachStep } from '../checks';
+import { accessStep, evidence, operatorStep, unreachableStep } from '../checks';
 import { ConsulFinding } from '../consul';
-import { AssessContext, isKeptOut } from '../context';
+import { AssessContext, isAccessDenied } from '../context';
 import { listNames } from '../listNames';
 import { AppCheck } from './AppCheck';
 import { isForming } from './isForming';
@@ -28,25 +28,25 @@ function factsOf(
     );
 }
 
-function askAgain(
+function retryStep(
   context: AssessContext,
   { unanswered, views }: ConsulFinding,
 ): NextStep {
   const { set } = context;
   // If no server answers, the way to them is the likely cause.
   const [silent] = views.length === 0 ? unanswered : [];
-  const cause = silent && reachStep(context, silent.slot);
+  const cause = silent && unreachableStep(context, silent.slot);
   if (cause) return cause;
   const again = 'The servers are asked again every ten seconds.';
   const names = unanswered.map(({ slot }) => slot.name);
   return names.length > 0
-    ? personStep(
+    ? operatorStep(
         `${again} If that does not help, look at the log of ${listNames(
           names,
         )}.`,
         shellCommand`kubectl -n ${set.namespace} logs ${names[0]}`,
       )
-    : personStep(again);
+    : operatorStep(again);
 }
 
 /** A Consul whose quorum is not known is not known to be healthy. @internal */
@@ -56,12 +56,12 @@ export const checkQuorumKnown: AppCheck = {
     const { context, consul } = item;
     if (!consul || consul.quorum.canLose !== undefined) return undefined;
     if (isForming(item)) return undefined;
-    const isPrevented = isKeptOut(context);
+    const isPrevented = isAccessDenied(context);
     return {
       state: 'unknown',
       reason: isPrevented ? 'AccessPrevented' : 'QuorumUnknown',
       sentence: consul.quorum.sentence,
-      next: isPrevented ? accessStep() : askAgain(context, consul),
+      next: isPrevented ? accessStep() : retryStep(context, consul),
       evidence: factsOf(context, consul),
     };
   },

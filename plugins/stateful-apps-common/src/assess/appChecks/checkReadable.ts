@@ -1,6 +1,6 @@
 import { ResourceName } from '../../model';
 import { evidence, nextStep } from '../checks';
-import { isLive, whyUnknown } from '../context';
+import { isLive, unknownReason } from '../context';
 import { AppCheck } from './AppCheck';
 
 /** What every verdict rests on. Other resources degrade only what is read from them. */
@@ -17,7 +17,7 @@ export const checkReadable: AppCheck = {
     return {
       state: 'unknown',
       reason: 'Unreadable',
-      sentence: `Not known how it is: ${whyUnknown(context, resource)}.`,
+      sentence: `Not known how it is: ${unknownReason(context, resource)}.`,
       next: nextStep(
         isDenied
           ? `Grant the credential of this cluster the read role in namespace ${context.set.namespace}, and check that the namespace still exists.`

@@ -1,9 +1,9 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AppVerdict, RaftMark } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { wholeSeconds } from '../wholeSeconds';
-import { backupWords } from './backupWords';
+import { describeBackups } from './backupWords';
 import { AppCheck } from './AppCheck';
 
 /**
@@ -40,8 +40,8 @@ export const checkRecreated: AppCheck = {
         ...told,
         reason: 'OutdatedDataLead',
         sentence: `A server that had left raft leads with the data that it had then. What the others wrote without it is missing: they had come to index ${highest.lastIndex}.`,
-        next: personStep(
-          `Let none of the others come back with its data while this one leads: raft would take both logs for one, or delete what only the others have, and tell of no error. Look for what is missing in their data, or in a backup. ${backupWords(
+        next: operatorStep(
+          `Let none of the others come back with its data while this one leads: raft would take both logs for one, or delete what only the others have, and tell of no error. Look for what is missing in their data, or in a backup. ${describeBackups(
             context,
           )} Once nothing more is to be brought back, say so.`,
           command,
@@ -52,8 +52,8 @@ export const checkRecreated: AppCheck = {
       ...told,
       reason: 'RecreatedEmpty',
       sentence: `All data were lost, and new servers have formed an empty cluster that looks well. The last one had come to index ${highest.lastIndex}.`,
-      next: personStep(
-        `Restore a backup. ${backupWords(
+      next: operatorStep(
+        `Restore a backup. ${describeBackups(
           context,
         )} If nothing is to be restored, say so.`,
         command,

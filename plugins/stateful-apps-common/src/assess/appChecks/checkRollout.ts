@@ -1,8 +1,8 @@
 import { AppVerdict } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { AssessContext, seenSince, timeSince } from '../context';
-import { isTakenIn } from '../identities';
+import { hasJoinedCluster } from '../identities';
 import { THRESHOLDS } from '../thresholds';
 import { wholeSeconds } from '../wholeSeconds';
 import { AppCheck } from './AppCheck';
@@ -31,7 +31,7 @@ function notTakenIn(context: AssessContext): AppVerdict {
     since,
     sentence: 'The latest change of the StatefulSet has not been taken up yet.',
     next: isStuck
-      ? personStep(
+      ? operatorStep(
           "Look at the StatefulSet's events, and whether the controller manager runs.",
           shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
         )
@@ -53,7 +53,7 @@ function notTakenIn(context: AssessContext): AppVerdict {
 export const checkRollout: AppCheck = {
   modes: ['RolloutStuck', 'RollingUpdate'],
   check({ context, rollout }) {
-    if (!isTakenIn(context.set)) return notTakenIn(context);
+    if (!hasJoinedCluster(context.set)) return notTakenIn(context);
     if (!rollout.moving || !rollout.sentence) return undefined;
     const { name, status } = context.set;
     return {

@@ -1,4 +1,4 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { AppCheck } from './AppCheck';
 
 /** Two servers that both hold themselves for the leader: two histories may be growing. @internal */
@@ -17,7 +17,7 @@ export const checkTwoLeaders: AppCheck = {
       state: 'needs-person',
       reason: 'TwoLeaders',
       sentence: `${names} both say that they lead: the cluster is split, and each part may take writes of its own.${cause}`,
-      next: personStep(
+      next: operatorStep(
         'Find out which of them has the data that count before you repair anything; what only the other one has is lost when they are joined.',
       ),
       evidence: claimants.map(({ slot, probe }) =>

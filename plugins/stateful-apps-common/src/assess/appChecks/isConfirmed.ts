@@ -15,7 +15,11 @@ const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
  *
  * @internal
  */
-export function isConfirmed({ context, identities, consul }: AppCase): boolean {
+export function isVoterSetConfirmed({
+  context,
+  identities,
+  consul,
+}: AppCase): boolean {
   const { previous } = context.inputs;
   const told = consul?.countedBy?.probe.at;
   if (!previous || !told || LOST.has(previous.verdict.reason)) return true;

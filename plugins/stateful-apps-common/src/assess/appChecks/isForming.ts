@@ -1,5 +1,5 @@
 import { serverContainer, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCase } from './AppCase';
 
 /**
@@ -14,7 +14,7 @@ export function isForming({ context, identities, consul }: AppCase): boolean {
   const isFirst = ({ view }: AppCase['identities'][number]) => !view.replaced;
   const hasJustStarted = context.slots.every(slot => {
     const { startedAt } = serverContainer(context, slot) ?? {};
-    return (timeSince(context, startedAt) ?? 0) < EXPECTED.forming;
+    return (timeSince(context, startedAt) ?? 0) < EXPECTED_DURATIONS.forming;
   });
   return (
     identities.some(({ verdict }) => verdict.mode === 'Forming') ||

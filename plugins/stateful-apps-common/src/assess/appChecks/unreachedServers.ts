@@ -1,17 +1,17 @@
 import { AssessContext } from '../context';
 
 /** A server that may run on, as nobody could end it. @internal */
-export interface UnreachedServer {
+export interface UnreachableServer {
   name: string;
   /** Its machine, which does not answer. */
   node: string;
 }
 
 /** Servers that raft once had whose pods are gone, and whose kubelets have not heard of it. @internal */
-export function unreachedServers({
+export function unreachableServers({
   inputs,
   nodes,
-}: AssessContext): UnreachedServer[] {
+}: AssessContext): UnreachableServer[] {
   const incarnations = [
     ...inputs.history.map(({ from }) => from),
     ...Object.values(inputs.incarnations ?? {}),

@@ -3,7 +3,7 @@ import { DetectedApp, NextStep } from '../../model';
 import { shellCommand } from '../../shell';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identities/isReady';
-import { personStep } from './personStep';
+import { operatorStep } from './personStep';
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
 
@@ -33,7 +33,7 @@ function whyRefused(
  * @returns `undefined` if it answered, or if the error does not show a cause.
  * @internal
  */
-export function reachStep(
+export function unreachableStep(
   { set, inputs }: AssessContext,
   { name, pod }: IdentitySlot,
 ): NextStep | undefined {
@@ -48,12 +48,12 @@ export function reachStep(
     error?.kind === 'malformed' ||
     (error?.kind === 'failed' && error.message.includes('with status 404'));
   if (isOtherProgram) {
-    return personStep(
+    return operatorStep(
       `Port ${port} of ${name} is not Consul's HTTP API. Name the right port in the annotation ${ANNOTATION_PORT}.`,
     );
   }
   if (error?.kind === 'refused')
-    return personStep(whyRefused(set.app, port), logs);
+    return operatorStep(whyRefused(set.app, port), logs);
   if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
     return undefined;
   if (FORWARD_DENIED.test(error.message)) {
@@ -64,13 +64,13 @@ export function reachStep(
       errors.some(({ message }) => FORWARD_DENIED.test(message)),
     );
     return isAllSilent && pod && isReady(pod)
-      ? personStep(`${name} is Ready, so probably ${cause}. ${fix}`)
-      : personStep(
+      ? operatorStep(`${name} is Ready, so probably ${cause}. ${fix}`)
+      : operatorStep(
           `Check the log of ${name}. If the server works, ${cause}. ${fix}`,
           logs,
         );
   }
-  return personStep(
+  return operatorStep(
     `Look at the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
     logs,
   );

@@ -8,4 +8,4 @@
  *
  * @internal
  */
-export type Fate = 'alive' | 'away' | 'gone' | 'unknown';
+export type ServerStatus = 'alive' | 'away' | 'gone' | 'unknown';

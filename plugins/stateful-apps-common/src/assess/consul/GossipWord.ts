@@ -1,7 +1,7 @@
 import { ConsulMemberFacts } from '../../model';
 
 /** What one server's gossip says of one node. @internal */
-export interface GossipWord {
+export interface GossipObservation {
   status: ConsulMemberFacts['status'];
   /** Address at which that server knows the node, without the port. */
   address: string;

@@ -1,7 +1,7 @@
 import { RaftServerFacts } from '../../model';
 import { IdentitySlot } from '../context';
 import { AgreedGossip } from './agreedGossip';
-import { GossipWord } from './GossipWord';
+import { GossipObservation } from './GossipWord';
 
 /** Everything that the views say about one Consul node. @internal */
 export interface RosterEntry {
@@ -12,7 +12,7 @@ export interface RosterEntry {
   role: 'server' | 'client';
   build?: string;
   /** What gossip says of it, by the ordinal of the server that says so. */
-  words: Map<number, GossipWord>;
+  words: Map<number, GossipObservation>;
   gossip: AgreedGossip;
   /** Its line in the raft configuration. */
   raft?: RaftServerFacts;

@@ -1,5 +1,5 @@
 import { agreedGossip } from './agreedGossip';
-import { GossipWord } from './GossipWord';
+import { GossipObservation } from './GossipWord';
 
 const NOW = Date.parse('2026-11-22T10:00:00Z');
 const OLD = '10.244.1.9';
@@ -7,14 +7,14 @@ const NEW = '10.244.1.12';
 
 type Said = [
   by: number,
-  status: GossipWord['status'],
+  status: GossipObservation['status'],
   address?: string,
   ageMs?: number,
 ];
 
 /** What the servers say of consul-2, whose pod is at `NEW`. */
 function of2(said: Said[], led: number[] = [0, 1, 2]) {
-  const words = new Map<number, GossipWord>();
+  const words = new Map<number, GossipObservation>();
   for (const [by, status, address = NEW, ageMs = 0] of said) {
     words.set(by, { status, address, at: NOW - ageMs });
   }

@@ -1,8 +1,8 @@
 import { MemberView } from '../../model';
-import { GossipWord } from './GossipWord';
+import { GossipObservation } from './GossipWord';
 
 type Gossip = MemberView['gossip'];
-type Word = [ordinal: number, word: GossipWord];
+type Observation = [ordinal: number, word: GossipObservation];
 
 /**
  * Words that are further apart are not of one moment. Servers of an app that is
@@ -23,7 +23,7 @@ export interface AgreedGossip {
 }
 
 /** What is known of a node besides the words. @internal */
-export interface GossipAbout {
+export interface GossipSubject {
   /** Ordinal of the node itself, if it is a server of the set. */
   self?: number;
   /** Address of its present pod. */
@@ -32,11 +32,11 @@ export interface GossipAbout {
   led: ReadonlySet<number>;
 }
 
-function statusOf([, { status }]: Word): Gossip {
+function statusOf([, { status }]: Observation): Gossip {
   return status === 'none' ? 'unknown' : status;
 }
 
-function group(words: readonly Word[]): Map<Gossip, number[]> {
+function group(words: readonly Observation[]): Map<Gossip, number[]> {
   const groups = new Map<Gossip, number[]>();
   for (const word of words) {
     const [ordinal] = word;
@@ -48,12 +48,12 @@ function group(words: readonly Word[]): Map<Gossip, number[]> {
   return groups;
 }
 
-function areUnanimous(words: readonly Word[]): boolean {
+function areUnanimous(words: readonly Observation[]): boolean {
   return words.every(word => statusOf(word) === statusOf(words[0]));
 }
 
 /** The status that most words give; `undefined` for a draw. */
-function majority(words: readonly Word[]): Gossip | undefined {
+function majority(words: readonly Observation[]): Gossip | undefined {
   if (words.length > 0 && areUnanimous(words)) return statusOf(words[0]);
   const groups = [...group(words)];
   const most = Math.max(...groups.map(([, ordinals]) => ordinals.length));
@@ -61,18 +61,18 @@ function majority(words: readonly Word[]): Gossip | undefined {
   return first.length === 1 ? first[0][0] : undefined;
 }
 
-function newest(words: readonly Word[]): number {
+function newest(words: readonly Observation[]): number {
   return Math.max(...words.map(([, { at }]) => at));
 }
 
-function whoSeesItAlive(words: readonly Word[]): number[] {
+function whoSeesItAlive(words: readonly Observation[]): number[] {
   return words
     .filter(([, { status }]) => status === 'alive')
     .map(([ordinal]) => ordinal)
     .sort((a, b) => a - b);
 }
 
-function toldApart(words: readonly Word[]): string {
+function distinctObservations(words: readonly Observation[]): string {
   const views = [...group(words)].map(
     ([status, ordinals]) => `${status} for ${ordinals.join(', ')}`,
   );
@@ -82,10 +82,10 @@ function toldApart(words: readonly Word[]): string {
 /** Nobody else has a word on it: its own counts, unless the others know it at another address. */
 function aloneAt(
   address: string | undefined,
-  words: readonly Word[],
+  words: readonly Observation[],
 ): AgreedGossip {
-  const here: Word[] = [];
-  let elsewhere: GossipWord | undefined;
+  const here: Observation[] = [];
+  let elsewhere: GossipObservation | undefined;
   for (const [ordinal, word] of words) {
     if (address === undefined || word.address === address) {
       here.push([ordinal, word]);
@@ -98,7 +98,10 @@ function aloneAt(
 }
 
 /** Who leaves says so itself, and is gone a second later. Others may go on to say it for good of one that was killed and came back at once. */
-function isRefuted([, { status }]: Word, own: GossipWord | undefined): boolean {
+function isRefuted(
+  [, { status }]: Observation,
+  own: GossipObservation | undefined,
+): boolean {
   return status === 'leaving' && own?.status === 'alive';
 }
 
@@ -107,12 +110,12 @@ function isRefuted([, { status }]: Word, own: GossipWord | undefined): boolean {
  * @param before - of servers that had a leader when they were last asked.
  */
 function decide(
-  words: readonly Word[],
-  own: Word | undefined,
+  words: readonly Observation[],
+  own: Observation | undefined,
   led: ReadonlySet<number>,
-  before: readonly Word[],
+  before: readonly Observation[],
 ): Gossip | undefined {
-  const most = (list: readonly Word[]) =>
+  const most = (list: readonly Observation[]) =>
     majority(list) ?? (own && majority([...list, own]));
   const trusted = words.filter(([ordinal]) => led.has(ordinal));
   if (trusted.length > 0) return most(trusted);
@@ -140,8 +143,8 @@ function decide(
  * @internal
  */
 export function agreedGossip(
-  words: ReadonlyMap<number, GossipWord>,
-  { self, podIP, led }: GossipAbout,
+  words: ReadonlyMap<number, GossipObservation>,
+  { self, podIP, led }: GossipSubject,
 ): AgreedGossip {
   const said = self === undefined ? undefined : words.get(self);
   // What a server advertises need not be its pod's address.
@@ -154,7 +157,7 @@ export function agreedGossip(
 
   const since = newest(others) - SPREAD_MS;
   const now = others.filter(([, { at }]) => at >= since);
-  const own: Word | undefined =
+  const own: Observation | undefined =
     said && self !== undefined && said.at >= since ? [self, said] : undefined;
   const seenAliveBy = whoSeesItAlive(own ? [...now, own] : now);
   const ownStatus = own?.[1].status;
@@ -172,6 +175,6 @@ export function agreedGossip(
   return {
     status: status ?? 'unknown',
     seenAliveBy,
-    ...(!areUnanimous(heard) && { disagreement: toldApart(heard) }),
+    ...(!areUnanimous(heard) && { disagreement: distinctObservations(heard) }),
   };
 }

@@ -1,7 +1,7 @@
 import { ConsulProbe } from '../../model';
 
 /** The first of these servers that is alive, by its own word or by gossip. @internal */
-export function aliveAmong(
+export function firstAliveServer(
   nodeIds: ReadonlySet<string>,
   { nodeId, members = [] }: ConsulProbe,
 ): string | undefined {

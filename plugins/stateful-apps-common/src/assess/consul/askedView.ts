@@ -4,7 +4,7 @@ import {
   IdentitySlot,
   serverContainer,
   timeSince,
-  whyNotAsked,
+  notProbedReason,
 } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { ServerView } from './ServerView';
@@ -39,9 +39,12 @@ type Asked =
  *
  * @internal
  */
-export function askedView(context: AssessContext, slot: IdentitySlot): Asked {
+export function toServerView(
+  context: AssessContext,
+  slot: IdentitySlot,
+): Asked {
   const probe = probeOf(context, slot);
-  if (!probe) return { why: whyNotAsked(context, slot) };
+  if (!probe) return { why: notProbedReason(context, slot) };
   const age = timeSince(context, probe.at);
   if (age === undefined || age > THRESHOLDS.probeAge) {
     return { why: `It was last asked at ${probe.at}.` };

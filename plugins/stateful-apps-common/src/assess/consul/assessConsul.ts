@@ -1,15 +1,15 @@
 import { MemberView, QuorumView } from '../../model';
-import { AssessContext, isLive, whyUnknown } from '../context';
-import { askedView } from './askedView';
+import { AssessContext, isLive, unknownReason } from '../context';
+import { toServerView } from './askedView';
 import { buildRoster } from './buildRoster';
-import { Fate } from './Fate';
-import { fateOf } from './fateOf';
-import { findCutOff } from './findCutOff';
+import { ServerStatus } from './Fate';
+import { classifyServer } from './fateOf';
+import { findPartitioned } from './findCutOff';
 import { findLeader, LeaderFinding } from './findLeader';
-import { findUnanswered, Unanswered } from './findUnanswered';
-import { isHidden } from './isHidden';
-import { isLeadingWithout } from './isLeadingWithout';
-import { isSucceeded } from './isSucceeded';
+import { findUnanswered, UnansweredRequests } from './findUnanswered';
+import { isHiddenByAcl } from './isHidden';
+import { keptLeadershipWithout } from './isLeadingWithout';
+import { hasReplacementVoter } from './isSucceeded';
 import { memberView } from './memberView';
 import { QuorumFinding, quorumView } from './quorumView';
 import { raftConfiguration } from './raftConfiguration';
@@ -22,7 +22,7 @@ import { ServerView } from './ServerView';
 export interface ConsulFinding {
   views: readonly ServerView[];
   /** What is missing to count the quorum by, once for each server. */
-  unanswered: readonly Unanswered[];
+  unanswered: readonly UnansweredRequests[];
   /** Members by the ordinal of the identity that runs them. */
   members: ReadonlyMap<number, MemberView>;
   /** Ordinals of the identities whose servers the others know at another address only. */
@@ -41,7 +41,7 @@ export interface ConsulFinding {
   /** Of these voters those that are alive and do not follow the leader. */
   cutOff: ReadonlySet<RosterEntry>;
   /** What has become of each node that is known. */
-  fates: ReadonlyMap<RosterEntry, Fate>;
+  serverStatuses: ReadonlyMap<RosterEntry, ServerStatus>;
   /** Voters that are not alive, be they of the set or not. */
   deadVoters: readonly RosterEntry[];
   /** All servers that answer are empty: no raft configuration, no peers, no log. */
@@ -51,7 +51,7 @@ export interface ConsulFinding {
 function isEmpty(view: ServerView): boolean {
   const { probe } = view;
   return (
-    (probe.raft !== undefined || !isHidden(view)) &&
+    (probe.raft !== undefined || !isHiddenByAcl(view)) &&
     !probe.raftServers?.length &&
     probe.peers?.length === 0 &&
     (probe.raft?.lastLogIndex ?? 0) === 0
@@ -61,10 +61,10 @@ function isEmpty(view: ServerView): boolean {
 function whyNoConfiguration(
   context: AssessContext,
   views: readonly ServerView[],
-  [first]: readonly Unanswered[],
+  [first]: readonly UnansweredRequests[],
 ): string {
   const { probingOff } = context.inputs;
-  if (!isLive(context, 'pods')) return whyUnknown(context, 'pods');
+  if (!isLive(context, 'pods')) return unknownReason(context, 'pods');
   if (probingOff) return probingOff;
   if (views.length > 0 && views.every(isEmpty)) {
     return 'no server has a raft configuration yet';
@@ -75,15 +75,17 @@ function whyNoConfiguration(
     : 'no server could be asked';
 }
 
-function isAlive(fate: Fate): boolean | undefined {
+function isAlive(fate: ServerStatus): boolean | undefined {
   return fate === 'unknown' ? undefined : fate === 'alive';
 }
 
 function canReturn(
   { voters, view }: QuorumFinding,
-  fates: ReadonlyMap<RosterEntry, Fate>,
+  serverStatuses: ReadonlyMap<RosterEntry, ServerStatus>,
 ): boolean {
-  const left = [...voters.keys()].filter(entry => fates.get(entry) !== 'gone');
+  const left = [...voters.keys()].filter(
+    entry => serverStatuses.get(entry) !== 'gone',
+  );
   return left.length >= (view.needed ?? 0);
 }
 
@@ -117,7 +119,7 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   const reasons = new Map<number, string>();
   for (const slot of context.slots) {
     if (!slot.pod) continue;
-    const { view, why, silent } = askedView(context, slot);
+    const { view, why, silent } = toServerView(context, slot);
     if (view) views.push(view);
     else reasons.set(slot.ordinal, why);
     if (silent) unheard.push(silent);
@@ -126,15 +128,15 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   const configuration =
     raftConfiguration(views) ?? recordedConfiguration(context, views);
   const roster = buildRoster(context, views, configuration);
-  const fates = new Map<RosterEntry, Fate>();
+  const serverStatuses = new Map<RosterEntry, ServerStatus>();
   const alive = new Map<RosterEntry, boolean | undefined>();
   for (const entry of roster) {
-    const fate = fateOf(context, views, entry);
-    fates.set(entry, fate);
-    alive.set(entry, isSucceeded(views, entry) || isAlive(fate));
+    const fate = classifyServer(context, views, entry);
+    serverStatuses.set(entry, fate);
+    alive.set(entry, hasReplacementVoter(views, entry) || isAlive(fate));
   }
   const leader = findLeader(views, roster, alive);
-  const cutOff = findCutOff(views, alive, leader.entry);
+  const cutOff = findPartitioned(views, alive, leader.entry);
   const peers = raftPeers(views);
   const counted = quorumView(
     // Without the pods of now nobody can tell which servers are alive.
@@ -147,7 +149,7 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   );
   const [leading] = leader.claimants;
   const quorum =
-    counted.lost && isLeadingWithout(context, leading, counted.dead)
+    counted.lost && keptLeadershipWithout(context, leading, counted.dead)
       ? heldByLeader(counted, leading.slot.name)
       : counted;
 
@@ -192,10 +194,10 @@ export function assessConsul(context: AssessContext): ConsulFinding {
     quorum: quorum.view,
     countedBy: configuration?.from,
     quorumLost: quorum.lost,
-    canReturn: quorum.lost && canReturn(quorum, fates),
+    canReturn: quorum.lost && canReturn(quorum, serverStatuses),
     voters: quorum.voters,
     cutOff,
-    fates,
+    serverStatuses,
     deadVoters: quorum.dead,
     empty: views.length > 0 && views.every(isEmpty),
   };

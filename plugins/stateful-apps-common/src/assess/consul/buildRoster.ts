@@ -2,9 +2,9 @@ import { ConsulMemberFacts, RaftServerFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { AgreedGossip, agreedGossip } from './agreedGossip';
 import { hostOf } from './hostOf';
-import { isHidden } from './isHidden';
-import { isNamedAs } from './isNamedAs';
-import { keepsData } from './keepsData';
+import { isHiddenByAcl } from './isHidden';
+import { matchesNodeName } from './isNamedAs';
+import { keepsRaftData } from './keepsData';
 import { RaftConfiguration } from './raftConfiguration';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
@@ -91,7 +91,7 @@ function isStillIn(
 ): boolean {
   return (
     wasSeenIn(context, slot, nodeId) &&
-    keepsData(context, slot, nodeId, 'container')
+    keepsRaftData(context, slot, nodeId, 'container')
   );
 }
 
@@ -104,7 +104,7 @@ function hasAddressOf(
     address !== undefined &&
     address === slot.pod?.podIP &&
     // Addresses are given anew: one of another identity is of its earlier pod.
-    slots.every(other => other === slot || !isNamedAs(name, other.name))
+    slots.every(other => other === slot || !matchesNodeName(name, other.name))
   );
 }
 
@@ -129,7 +129,7 @@ function joinSilent(
 function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
   for (const view of views) {
     const { slot } = view;
-    if (isTaken(slot, entries) || !isHidden(view)) continue;
+    if (isTaken(slot, entries) || !isHiddenByAcl(view)) continue;
     const entry = newEntry(slot.name, 'server', undefined);
     entry.slot = slot;
     if (slot.pod?.podIP) entry.address = slot.pod.podIP;

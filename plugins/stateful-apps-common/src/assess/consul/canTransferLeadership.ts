@@ -12,7 +12,7 @@ export function canTransferLeadership(version: string | undefined): boolean {
 }
 
 /** Explains why {@link canTransferLeadership} is false. @internal */
-export function whyNoTransfer(version: string | undefined): string {
+export function transferUnsupportedReason(version: string | undefined): string {
   return `Leadership transfer requires Consul 1.15, and the leader ${
     version ? `runs ${version}` : 'does not report its version'
   }.`;

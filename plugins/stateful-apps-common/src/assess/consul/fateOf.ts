@@ -7,10 +7,10 @@ import {
   timeSince,
 } from '../context';
 import { THRESHOLDS } from '../thresholds';
-import { Fate } from './Fate';
+import { ServerStatus } from './Fate';
 import { formerIdentity } from './formerIdentity';
-import { keepsData } from './keepsData';
-import { leftData } from './leftData';
+import { keepsRaftData } from './keepsData';
+import { leftoverData } from './leftData';
 import { outlivesPod } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
@@ -25,15 +25,15 @@ import { ServerView } from './ServerView';
  *
  * @internal
  */
-export function fateOf(
+export function classifyServer(
   context: AssessContext,
   views: readonly ServerView[],
   entry: RosterEntry,
-): Fate {
+): ServerStatus {
   const { slot } = entry;
-  if (slot?.pod) return fateInPod(context, views, entry, slot);
+  if (slot?.pod) return classifyWithPod(context, views, entry, slot);
   const former = formerIdentity(context, entry);
-  if (former) return fateWithoutPod(context, views, entry, former);
+  if (former) return classifyWithoutPod(context, views, entry, former);
   const gossip = entry.gossip.status;
   if (gossip === 'alive' || gossip === 'leaving') return 'alive';
   // Of a machine outside of the set nobody knows what became of its disk.
@@ -71,15 +71,15 @@ function isForgotten(
 }
 
 /** The present pod of an identity runs it, or ran it in an earlier container. */
-function fateInPod(
+function classifyWithPod(
   context: AssessContext,
   views: readonly ServerView[],
   { nodeId, address, gossip, words }: RosterEntry,
   slot: IdentitySlot,
-): Fate {
+): ServerStatus {
   const { phase, podIP, deletionTimestamp } = slot.pod!;
   const ifLost = (lost: 'container' | 'pod') =>
-    keepsData(context, slot, nodeId, lost) ? 'away' : 'gone';
+    keepsRaftData(context, slot, nodeId, lost) ? 'away' : 'gone';
   if (phase === 'Succeeded' || phase === 'Failed') return ifLost('pod');
   if (views.some(view => view.slot === slot)) return 'alive';
   const server = serverContainer(context, slot);
@@ -124,21 +124,21 @@ function isVouchedFor(
 }
 
 /** The pod that ran it is another by now, or there is none. */
-function fateWithoutPod(
+function classifyWithoutPod(
   context: AssessContext,
   views: readonly ServerView[],
   entry: RosterEntry,
   slot: IdentitySlot,
-): Fate {
+): ServerStatus {
   if (!isLive(context, 'pods')) return 'unknown';
   if (outlivesPod(context, views, entry, slot)) return 'alive';
   const { nodeId } = entry;
   const now = views.find(view => view.slot === slot)?.probe;
   // One that has joined meanwhile has taken its place.
-  if (!now?.peers?.length && leftData(context, slot, nodeId)) return 'away';
+  if (!now?.peers?.length && leftoverData(context, slot, nodeId)) return 'away';
   // Another server runs there already: this one's data are not on its disk.
   if (now?.nodeId && now.nodeId !== nodeId) return 'gone';
-  if (!keepsData(context, slot, nodeId, 'pod')) return 'gone';
+  if (!keepsRaftData(context, slot, nodeId, 'pod')) return 'gone';
   return mayRun(context, slot) ? 'unknown' : 'away';
 }
 

@@ -30,7 +30,7 @@ function isCutOff(
  * @param leader - left out where there is none: nobody is cut off from it then.
  * @internal
  */
-export function findCutOff(
+export function findPartitioned(
   views: readonly ServerView[],
   alive: ReadonlyMap<RosterEntry, boolean | undefined>,
   leader: RosterEntry | undefined,

@@ -1,9 +1,9 @@
 import { ProbeError } from '../../model';
-import { isRefusal } from '../context';
+import { isAccessError } from '../context';
 import { ServerView } from './ServerView';
 
 /** What a server was asked and has not answered. @internal */
-export interface Unanswered extends ServerView {
+export interface UnansweredRequests extends ServerView {
   error: ProbeError;
 }
 
@@ -18,7 +18,7 @@ export interface Unanswered extends ServerView {
 export function findUnanswered(
   views: readonly ServerView[],
   silent: readonly ServerView[],
-): Unanswered[] {
+): UnansweredRequests[] {
   const asked = [
     ...views.map(view => ({
       ...view,
@@ -28,10 +28,12 @@ export function findUnanswered(
     })),
     ...silent.map(view => ({
       ...view,
-      error: view.probe.errors.find(isRefusal) ?? view.probe.errors[0],
+      error: view.probe.errors.find(isAccessError) ?? view.probe.errors[0],
     })),
   ];
   return asked
     .flatMap(({ error, ...view }) => (error ? [{ ...view, error }] : []))
-    .sort((a, b) => Number(isRefusal(b.error)) - Number(isRefusal(a.error)));
+    .sort(
+      (a, b) => Number(isAccessError(b.error)) - Number(isAccessError(a.error)),
+    );
 }

@@ -1,5 +1,5 @@
 import { AssessContext, IdentitySlot, identityAt } from '../context';
-import { isNamedAs } from './isNamedAs';
+import { matchesNodeName } from './isNamedAs';
 import { RosterEntry } from './RosterEntry';
 
 /** The identity that a server was of, whose pod is another by now, or was removed when fewer were wanted. @internal */
@@ -8,7 +8,7 @@ export function formerIdentity(
   { name, nodeId }: RosterEntry,
 ): IdentitySlot | undefined {
   const { slots, inputs } = context;
-  const byName = slots.find(slot => isNamedAs(name, slot.name));
+  const byName = slots.find(slot => matchesNodeName(name, slot.name));
   if (byName || !nodeId) return byName;
   const change = inputs.history.find(({ from }) => from.nodeId === nodeId);
   const slot = slots.find(each => each.ordinal === change?.ordinal);

@@ -1,7 +1,7 @@
 import { Evidence } from '../../model';
 import { evidence } from '../checks';
 import { IdentitySlot } from '../context';
-import { GossipWord } from './GossipWord';
+import { GossipObservation } from './GossipWord';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 
@@ -17,7 +17,7 @@ const SERVERS = 3;
 export function gossipFacts(
   views: readonly ServerView[],
   { name, words }: RosterEntry,
-  counts: (word: GossipWord, teller: IdentitySlot) => boolean,
+  counts: (word: GossipObservation, teller: IdentitySlot) => boolean,
 ): Evidence[] {
   return views
     .flatMap(({ slot, probe }) => {

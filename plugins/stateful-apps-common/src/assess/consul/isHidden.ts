@@ -4,7 +4,7 @@ import { ServerView } from './ServerView';
 const SELF = CONSUL_ENDPOINTS['consul-agent-self'];
 
 /** Whether a server that answers does not tell us who it is: only `status/*` is told to those who prove nothing. @internal */
-export function isHidden({ probe }: ServerView): boolean {
+export function isHiddenByAcl({ probe }: ServerView): boolean {
   return (
     probe.nodeId === undefined &&
     probe.errors.some(({ endpoint }) => endpoint.endsWith(SELF))

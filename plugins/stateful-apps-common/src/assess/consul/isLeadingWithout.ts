@@ -1,6 +1,6 @@
 import { AssessContext } from '../context';
 import { formerIdentity } from './formerIdentity';
-import { lastEndOf, NOTICED_MS } from './outlivesPod';
+import { lastEndOf, FAILURE_DETECTION_MS } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 
@@ -11,7 +11,7 @@ import { ServerView } from './ServerView';
  *
  * @internal
  */
-export function isLeadingWithout(
+export function keptLeadershipWithout(
   context: AssessContext,
   leader: ServerView | undefined,
   lost: readonly RosterEntry[],
@@ -23,6 +23,6 @@ export function isLeadingWithout(
     if (entry.words.get(leader.slot.ordinal)?.status === 'failed') return true;
     const slot = entry.slot ? undefined : formerIdentity(context, entry);
     const endedAt = slot && lastEndOf(context, slot);
-    return Boolean(endedAt && at - Date.parse(endedAt) > NOTICED_MS);
+    return Boolean(endedAt && at - Date.parse(endedAt) > FAILURE_DETECTION_MS);
   });
 }

@@ -4,6 +4,6 @@
  *
  * @internal
  */
-export function isNamedAs(node: string, identity: string): boolean {
+export function matchesNodeName(node: string, identity: string): boolean {
   return node === identity || node.startsWith(`${identity}.`);
 }

@@ -10,7 +10,7 @@ import { ServerView } from './ServerView';
  *
  * @internal
  */
-export function isSucceeded(
+export function hasReplacementVoter(
   views: readonly ServerView[],
   { raft, nodeId }: RosterEntry,
 ): boolean {

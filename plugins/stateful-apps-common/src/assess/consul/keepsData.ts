@@ -11,7 +11,7 @@ import { lastSeenWith } from './lastSeenWith';
  * @param nodeId - of the server that wrote.
  * @internal
  */
-export function keepsData(
+export function keepsRaftData(
   context: AssessContext,
   slot: IdentitySlot,
   nodeId: string | undefined,

@@ -6,7 +6,7 @@ import { claimKeepsData, isReachable } from './keepsData';
 import { lastSeenWith } from './lastSeenWith';
 
 /** What a lost server has left behind. @internal */
-export interface LeftData {
+export interface LeftoverData {
   /** Name of the claim that it wrote to. */
   claim: string;
   /** Name of its volume, where that was kept and the claim is gone. */
@@ -46,11 +46,11 @@ function isThere(
  * @returns `undefined` where there are none, or the next pod finds them.
  * @internal
  */
-export function leftData(
+export function leftoverData(
   context: AssessContext,
   slot: IdentitySlot,
   nodeId: string | undefined,
-): LeftData | undefined {
+): LeftoverData | undefined {
   const { data } = lastSeenWith(context, slot, nodeId) ?? {};
   if (!data) return undefined;
   const { claim, claimUid } = data;

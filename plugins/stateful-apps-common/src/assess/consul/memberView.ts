@@ -4,7 +4,7 @@ import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 
 /** What the views together say, as far as one member needs it. @internal */
-export interface MemberSurroundings {
+export interface MemberContext {
   leader?: RosterEntry;
   alive: ReadonlyMap<RosterEntry, boolean | undefined>;
   /** Whether the raft configuration is known at all. */
@@ -18,7 +18,7 @@ export interface MemberSurroundings {
 function raftRole(
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberSurroundings,
+  around: MemberContext,
 ): MemberView['raft'] {
   if (entry === around.leader) return 'leader';
   if (!entry.raft && around.hasConfiguration) return 'none';
@@ -40,7 +40,7 @@ function raftRole(
 function followsUntold(
   entry: RosterEntry,
   { probe }: ServerView,
-  { leader, peers }: MemberSurroundings,
+  { leader, peers }: MemberContext,
 ): boolean {
   const ip = entry.slot?.pod?.podIP;
   return (
@@ -56,7 +56,7 @@ function addNumbers(
   member: MemberView,
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberSurroundings,
+  around: MemberContext,
 ) {
   const raft = view?.probe.raft;
   const autopilot = around.leaderView?.probe.autopilot?.servers.find(
@@ -83,7 +83,7 @@ function whatIsUnanswered({ probe }: ServerView): string | undefined {
 export function memberView(
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberSurroundings,
+  around: MemberContext,
 ): MemberView {
   const { status, seenAliveBy, knownAt, disagreement } = entry.gossip;
   const podIP = entry.slot?.pod?.podIP;

@@ -13,7 +13,7 @@ import { ServerView } from './ServerView';
  *
  * @internal
  */
-export const NOTICED_MS = 2 * THRESHOLDS.gossip;
+export const FAILURE_DETECTION_MS = 2 * THRESHOLDS.gossip;
 
 /**
  * When the last pod of an identity went, be there another by now or not. The
@@ -44,7 +44,7 @@ export function outlivesPod(
 ): boolean {
   const endedAt = lastEndOf(context, slot);
   if (!endedAt || gossip.status !== 'alive') return false;
-  const since = Date.parse(endedAt) + NOTICED_MS;
+  const since = Date.parse(endedAt) + FAILURE_DETECTION_MS;
   return views.some(view => {
     const word = words.get(view.slot.ordinal);
     return (

@@ -57,7 +57,7 @@ export function outsideServers(
       probe.members?.length && (probe.leader || !context.inputs.raft),
   );
   if (!isListed) return unlisted(context, consul);
-  return [...consul.fates].flatMap(([entry, fate]) => {
+  return [...consul.serverStatuses].flatMap(([entry, fate]) => {
     const { role, slot, name, nodeId, raft } = entry;
     if (role !== 'server' || slot || formerIdentity(context, entry)) return [];
     const isAlive = fate === 'alive';

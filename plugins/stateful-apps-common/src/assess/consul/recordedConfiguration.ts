@@ -1,4 +1,4 @@
-import { AssessContext, isKeptOut } from '../context';
+import { AssessContext, isAccessDenied } from '../context';
 import { RaftConfiguration } from './raftConfiguration';
 import { ServerView } from './ServerView';
 
@@ -15,7 +15,7 @@ export function recordedConfiguration(
   views: readonly ServerView[],
 ): RaftConfiguration | undefined {
   const { raft } = context.inputs;
-  if (!raft || isKeptOut(context)) return undefined;
+  if (!raft || isAccessDenied(context)) return undefined;
   if (views.some(({ probe }) => probe.leader)) return undefined;
   return {
     servers: raft.servers.map(server => ({ ...server, leader: false })),

@@ -15,7 +15,7 @@ export function voterFacts(
 ): Evidence[] {
   return voters.slice(0, VOTERS).map(entry => {
     const { name, raft } = entry;
-    const fate = consul.fates.get(entry);
+    const fate = consul.serverStatuses.get(entry);
     const value = `voter ${name} at ${raft?.address}; it is ${fate}`;
     return configurationFact(context, consul, value);
   });

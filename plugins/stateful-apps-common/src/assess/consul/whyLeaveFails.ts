@@ -12,7 +12,7 @@ const WHY = {
  *
  * @internal
  */
-export function whyLeaveFails(set: StatefulSetFacts): string[] {
+export function leaveFailureReason(set: StatefulSetFacts): string[] {
   const { preStop } = set.app.consul ?? {};
   return missingAccess(set, preStop).map(what => WHY[what]);
 }

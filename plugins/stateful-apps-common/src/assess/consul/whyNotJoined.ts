@@ -19,7 +19,7 @@ export interface JoinCause {
 }
 
 /** Whether a server has run long enough to have joined. @internal */
-export function hasHadTime(
+export function hasHadTimeToJoin(
   context: AssessContext,
   { slot, probe }: ServerView,
   limitMs: number = THRESHOLDS.misconfigured,
@@ -31,7 +31,7 @@ export function hasHadTime(
 }
 
 /** Whether a server has never met another one. A network partition leaves failed members instead. @internal */
-export function isAlone({ probe }: ServerView): boolean {
+export function isIsolated({ probe }: ServerView): boolean {
   return probe.members?.filter(({ role }) => role === 'server').length === 1;
 }
 
@@ -153,7 +153,7 @@ function whyUseless(
   if (type === 'unknown') return undefined;
   if (type === 'discovery') return whyNotDiscovered(context, own);
   if (type === 'outside') {
-    if (!hasHadTime(context, own, THREE_ATTEMPTS_MS)) return undefined;
+    if (!hasHadTimeToJoin(context, own, THREE_ATTEMPTS_MS)) return undefined;
     return {
       sentence: `retry-join names ${address}, which is neither a pod of this StatefulSet nor its governing Service, and no server has been joined there.`,
       fix: `Check that name, the gossip key and the network path. If the servers are meant to join each other: ${joinFix(
@@ -193,7 +193,7 @@ function whyUseless(
 }
 
 /** Why the `retry-join` of a server leads to no other server. @internal */
-export function whyAlone(
+export function diagnoseIsolation(
   context: AssessContext,
   own: ServerView,
 ): JoinCause | undefined {

@@ -1,6 +1,6 @@
 import {
   completeApp,
-  withoutStated,
+  withoutTemplateSettings,
 } from '../../kubernetes/detect/completeApp';
 import {
   AppInputs,
@@ -41,7 +41,7 @@ function configsOf(
     agent =>
       isCurrent(inputs, agent)
         ? agent.config!
-        : withoutStated(app, agent.config!),
+        : withoutTemplateSettings(app, agent.config!),
   );
 }
 

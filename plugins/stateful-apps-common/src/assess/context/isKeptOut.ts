@@ -1,7 +1,7 @@
 import { AssessContext } from './AssessContext';
-import { isPrevented } from './isPrevented';
+import { isProbeBlocked } from './isPrevented';
 
 /** Whether a right, a token or a certificate is missing to ask one of the members. @internal */
-export function isKeptOut(context: AssessContext): boolean {
-  return context.slots.some(slot => isPrevented(context, slot));
+export function isAccessDenied(context: AssessContext): boolean {
+  return context.slots.some(slot => isProbeBlocked(context, slot));
 }

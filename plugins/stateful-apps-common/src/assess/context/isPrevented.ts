@@ -1,13 +1,13 @@
 import { AssessContext } from './AssessContext';
 import { IdentitySlot } from './IdentitySlot';
-import { isRefusal } from './isRefusal';
+import { isAccessError } from './isRefusal';
 
 /** Whether a right, a token or a certificate is missing to ask the member of an identity. @internal */
-export function isPrevented(
+export function isProbeBlocked(
   { inputs: { probes, probingOff } }: AssessContext,
   slot: IdentitySlot,
 ): boolean {
   if (probingOff) return true;
   const probe = slot.pod && probes.get(slot.pod.uid);
-  return probe?.errors.some(isRefusal) ?? false;
+  return probe?.errors.some(isAccessError) ?? false;
 }

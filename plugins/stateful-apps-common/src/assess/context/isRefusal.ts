@@ -8,6 +8,6 @@ const REFUSALS: ReadonlySet<ProbeErrorKind> = new Set([
 ]);
 
 /** Whether somebody keeps us from asking, rather than the member from answering. @internal */
-export function isRefusal({ kind }: ProbeError): boolean {
+export function isAccessError({ kind }: ProbeError): boolean {
   return REFUSALS.has(kind);
 }

@@ -2,7 +2,7 @@ import { AssessContext } from './AssessContext';
 import { IdentitySlot } from './IdentitySlot';
 
 /** Why there is no answer of an identity's member. @internal */
-export function whyNotAsked(
+export function notProbedReason(
   context: AssessContext,
   slot: IdentitySlot,
 ): string {

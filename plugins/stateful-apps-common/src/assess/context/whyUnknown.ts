@@ -2,7 +2,7 @@ import { ResourceName } from '../../model';
 import { AssessContext } from './AssessContext';
 
 /** Why a resource is not known, as the end of a sentence. @internal */
-export function whyUnknown(
+export function unknownReason(
   context: AssessContext,
   resource: ResourceName,
 ): string {

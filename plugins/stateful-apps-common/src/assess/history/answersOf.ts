@@ -43,7 +43,7 @@ function serversOf({
 }
 
 /** @internal */
-export function answersOf({ pods, probes }: AppInputs): RaftAnswer[] {
+export function raftAnswersOf({ pods, probes }: AppInputs): RaftAnswer[] {
   return pods.flatMap(({ uid, ordinal }): RaftAnswer[] => {
     const probe = probes.get(uid);
     if (probe?.kind !== 'consul' || ordinal === undefined) return [];

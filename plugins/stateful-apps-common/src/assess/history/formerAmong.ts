@@ -6,7 +6,7 @@ import { RaftRecord } from '../../model';
  * @returns raft's node id.
  * @internal
  */
-export function formerAmong(
+export function findFormerServers(
   { former = [] }: Pick<RaftRecord, 'former'>,
   servers: ReadonlyArray<{ nodeId: string }>,
 ): string | undefined {

@@ -4,7 +4,7 @@ import { isAhead } from './isAhead';
 type LogEnd = Pick<RaftMark, 'lastTerm' | 'lastIndex'>;
 
 /** The one whose log is furthest ahead. @internal */
-export function furthest<T extends { mark: LogEnd }>(
+export function mostUpToDate<T extends { mark: LogEnd }>(
   answers: readonly T[],
 ): T | undefined {
   return answers.reduce<T | undefined>(

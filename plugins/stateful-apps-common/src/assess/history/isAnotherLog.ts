@@ -1,5 +1,5 @@
 import { RaftMark, RaftRecord } from '../../model';
-import { formerAmong } from './formerAmong';
+import { findFormerServers } from './formerAmong';
 
 /**
  * Whether servers have another log than the one that is remembered. Index and
@@ -13,7 +13,7 @@ import { formerAmong } from './formerAmong';
  * @param end - of the log of the server that tells it.
  * @internal
  */
-export function isAnotherLog(
+export function hasDivergedLog(
   before: Pick<RaftRecord, 'servers' | 'former' | 'highest' | 'isResumed'>,
   servers: ReadonlyArray<{ nodeId: string }>,
   end: Pick<RaftMark, 'lastIndex' | 'lastTerm'>,
@@ -21,7 +21,7 @@ export function isAnotherLog(
   const known = new Set(before.servers.map(({ nodeId }) => nodeId));
   if (servers.some(({ nodeId }) => known.has(nodeId))) return false;
   return (
-    (!before.isResumed && formerAmong(before, servers) !== undefined) ||
+    (!before.isResumed && findFormerServers(before, servers) !== undefined) ||
     end.lastIndex < before.highest.lastIndex ||
     end.lastTerm < before.highest.lastTerm
   );

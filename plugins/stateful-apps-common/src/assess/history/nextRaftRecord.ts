@@ -1,11 +1,11 @@
 import { AppInputs, RaftRecord, RecordedServer } from '../../model';
-import { answersOf, RaftAnswer } from './answersOf';
-import { formerAmong } from './formerAmong';
-import { furthest } from './furthest';
+import { raftAnswersOf, RaftAnswer } from './answersOf';
+import { findFormerServers } from './formerAmong';
+import { mostUpToDate } from './furthest';
 import { isAhead } from './isAhead';
-import { isAnotherLog } from './isAnotherLog';
+import { hasDivergedLog } from './isAnotherLog';
 import { isLossAccepted } from './isLossAccepted';
-import { Teller, tellerOf } from './tellerOf';
+import { ReportingServer, pickReportingServer } from './tellerOf';
 
 /** Gossip forgets lost servers in time, and raft then calls them `(unknown)`. */
 function withNames(
@@ -65,15 +65,15 @@ function isBack(
 /** Takes in raft's configuration, and with it whether another log leads now. */
 function withServers(
   before: RaftRecord,
-  { mark, servers: told, active }: Teller,
+  { mark, servers: told, active }: ReportingServer,
   at: string,
 ): RaftRecord {
   const servers = withNames(before.servers, told);
   if (isSame(before.servers, servers)) return before;
   const next = { ...before, servers, former: formerOf(before, servers) };
-  if (!isAnotherLog(before, active, mark)) return next;
+  if (!hasDivergedLog(before, active, mark)) return next;
   const { lost, ...rest } = { ...next, highest: mark };
-  const outdated = formerAmong(before, active);
+  const outdated = findFormerServers(before, active);
   if (lost && outdated && isBack(lost, servers)) return rest;
   return {
     ...rest,
@@ -148,15 +148,15 @@ export function nextRaftRecord(
   previous: RaftRecord | undefined,
   inputs: AppInputs,
 ): RaftRecord | undefined {
-  const answers = answersOf(inputs);
-  const teller = tellerOf(answers, previous);
+  const answers = raftAnswersOf(inputs);
+  const teller = pickReportingServer(answers, previous);
   const before: RaftRecord | undefined =
     previous ??
     (teller && { highest: teller.mark, servers: teller.servers, former: [] });
   if (!before) return undefined;
   let next = teller ? asSeen(withServers(before, teller, inputs.now)) : before;
   const ids = new Set(next.servers.map(({ nodeId }) => nodeId));
-  const best = furthest(answers.filter(({ mark }) => ids.has(mark.nodeId)));
+  const best = mostUpToDate(answers.filter(({ mark }) => ids.has(mark.nodeId)));
   if (best && isAhead(best.mark, next.highest)) {
     next = { ...next, highest: best.mark };
   }

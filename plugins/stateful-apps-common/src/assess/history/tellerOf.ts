@@ -1,17 +1,17 @@
 import { RaftMark, RaftRecord, RecordedServer } from '../../model';
 import { RaftAnswer } from './answersOf';
-import { furthest } from './furthest';
+import { mostUpToDate } from './furthest';
 
 /** One that has a leader, and so knows who is in raft. @internal */
-export interface Teller {
+export interface ReportingServer {
   mark: RaftMark;
   servers: RecordedServer[];
   /** Of these servers those that say that they have the same leader. */
   active: ReadonlyArray<{ nodeId: string; leads: boolean }>;
 }
 
-function tellersAmong(answers: readonly RaftAnswer[]): Teller[] {
-  return answers.flatMap(({ mark, leader, servers }): Teller[] => {
+function tellersAmong(answers: readonly RaftAnswer[]): ReportingServer[] {
+  return answers.flatMap(({ mark, leader, servers }): ReportingServer[] => {
     if (!servers) return [];
     const ids = new Set(servers.map(({ nodeId }) => nodeId));
     const active = answers
@@ -29,7 +29,7 @@ function tellersAmong(answers: readonly RaftAnswer[]): Teller[] {
  * leader; one that had left raft speaks for nobody who stayed.
  */
 function isClear(
-  { servers, active }: Teller,
+  { servers, active }: ReportingServer,
   before: Pick<RaftRecord, 'servers' | 'former'>,
 ): boolean {
   const stayed = before.servers.map(({ nodeId }) => nodeId);
@@ -49,14 +49,14 @@ function isClear(
  *
  * @internal
  */
-export function tellerOf(
+export function pickReportingServer(
   answers: readonly RaftAnswer[],
   before: Pick<RaftRecord, 'servers' | 'former'> = { servers: [] },
-): Teller | undefined {
+): ReportingServer | undefined {
   const ids = new Set(before.servers.map(({ nodeId }) => nodeId));
   const tellers = tellersAmong(answers).filter(each => isClear(each, before));
   const ofKnown = tellers.filter(({ servers }) =>
     servers.some(({ nodeId }) => ids.has(nodeId)),
   );
-  return furthest(ofKnown) ?? furthest(tellers);
+  return mostUpToDate(ofKnown) ?? mostUpToDate(tellers);
 }

@@ -1,6 +1,11 @@
 import { DnsView } from '../../model';
 import { matchesLabels } from '../../labels';
-import { AssessContext, IdentitySlot, hasData, whyUnknown } from '../context';
+import {
+  AssessContext,
+  IdentitySlot,
+  hasData,
+  unknownReason,
+} from '../context';
 
 /**
  * Why no pod of the set can have a name; `undefined` if one can. The Service
@@ -51,13 +56,13 @@ export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
     };
   }
   if (!hasData(context, 'services')) {
-    const why = `Not known: ${whyUnknown(context, 'services')}.`;
+    const why = `Not known: ${unknownReason(context, 'services')}.`;
     return { resolvable: 'unknown', why };
   }
   const noNames = whyNoNames(context);
   if (noNames) return { resolvable: 'no', why: noNames };
   if (!hasData(context, 'endpointslices')) {
-    const why = `Not known: ${whyUnknown(context, 'endpointslices')}.`;
+    const why = `Not known: ${unknownReason(context, 'endpointslices')}.`;
     return { resolvable: 'unknown', why };
   }
   const noRecord = whyNoRecord(context, slot);

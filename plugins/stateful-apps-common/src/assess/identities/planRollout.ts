@@ -2,7 +2,7 @@ import { PodFacts, TurnView } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { isAvailable } from './isAvailable';
 import { isReady } from './isReady';
-import { isTakenIn } from './isTakenIn';
+import { hasJoinedCluster } from './isTakenIn';
 
 /** What the StatefulSet controller does next, as it can be told from outside. @internal */
 export interface Rollout {
@@ -117,7 +117,7 @@ function takeTurns(context: AssessContext): Map<number, TurnView> {
 
 function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   const { updateStrategy, partition, replicas, startOrdinal } = context.set;
-  if (!isTakenIn(context.set)) {
+  if (!hasJoinedCluster(context.set)) {
     return {
       moving: true,
       sentence: 'Roll-out: its last change has yet to be taken in.',

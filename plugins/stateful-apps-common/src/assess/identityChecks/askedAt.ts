@@ -5,7 +5,7 @@
  * @returns ISO 8601.
  * @internal
  */
-export function askedAt(deletionTimestamp: string, graceSeconds = 0): string {
+export function probedAt(deletionTimestamp: string, graceSeconds = 0): string {
   const instant = Date.parse(deletionTimestamp) - graceSeconds * 1000;
   return new Date(instant).toISOString();
 }

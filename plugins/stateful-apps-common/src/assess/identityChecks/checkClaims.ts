@@ -1,4 +1,4 @@
-import { personStep } from '../checks';
+import { operatorStep } from '../checks';
 import { isLive } from '../context';
 import { explainClaim, namedClaims } from '../volumes';
 import { IdentityCheck } from './IdentityVerdict';
@@ -33,7 +33,7 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
       mode: 'VolumeUnavailable',
       reason: explanation.reason,
       sentence: `Claim ${claim.name} is not bound: ${explanation.why}`,
-      next: personStep(
+      next: operatorStep(
         (namedClaims(context.set).includes(claim.name) &&
         REMEDIES.has(explanation.reason)
           ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`

@@ -1,6 +1,6 @@
 import { NextStep, PodFacts } from '../../model';
 import { evidence, nextStep } from '../checks';
-import { askedAt } from './askedAt';
+import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';
 
 function endOf(pod: PodFacts | undefined): NextStep {
@@ -9,7 +9,7 @@ function endOf(pod: PodFacts | undefined): NextStep {
   return deletionTimestamp
     ? nextStep(
         'Its pod ends, and no new one is made.',
-        askedAt(deletionTimestamp, grace),
+        probedAt(deletionTimestamp, grace),
         grace * 1000,
       )
     : nextStep('The StatefulSet ends its pod once its turn comes.');

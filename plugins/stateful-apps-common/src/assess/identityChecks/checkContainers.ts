@@ -1,6 +1,6 @@
 import { ContainerFacts, FailureMode, NextStep, PodFacts } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
@@ -37,16 +37,16 @@ function remedyOf(
 ): NextStep {
   switch (mode) {
     case 'CrashLoopBackOff':
-      return personStep(
+      return operatorStep(
         'Read why it ended.',
         shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
       );
     case 'ImagePullBackOff':
-      return personStep(
+      return operatorStep(
         `Correct the image ${image}, or see to it that the node can pull it.`,
       );
     default:
-      return personStep(
+      return operatorStep(
         'Put right what the message names; it is tried again by itself.',
       );
   }

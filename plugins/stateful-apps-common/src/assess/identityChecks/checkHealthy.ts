@@ -3,7 +3,7 @@ import { MemberView } from '../../model';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 
-function memberWords(member: MemberView): string {
+function describeMembers(member: MemberView): string {
   if (member.role === 'client') return 'a client agent';
   return member.raft === 'leader' ? 'leads' : 'follows';
 }
@@ -12,7 +12,7 @@ function memberWords(member: MemberView): string {
 export function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   const { member, page } = view;
   let sentence = 'Ready.';
-  if (member) sentence = `Ready; ${memberWords(member)}.`;
+  if (member) sentence = `Ready; ${describeMembers(member)}.`;
   if (page?.status === 403 || page?.status === 404) {
     sentence = `Ready; answers ${page.path ?? '/'} with ${
       page.status

@@ -1,13 +1,13 @@
 import { StatefulSetFacts } from '../../model';
-import { execIn, quote } from '../../shell';
-import { personStep } from '../checks';
+import { execCommand, quote } from '../../shell';
+import { operatorStep } from '../checks';
 import {
   advertisedHost,
   findConflict,
-  hasHadTime,
-  isAlone,
+  hasHadTimeToJoin,
+  isIsolated,
   ServerView,
-  whyAlone,
+  diagnoseIsolation,
 } from '../consul';
 import { IdentityCheck } from './IdentityVerdict';
 
@@ -32,14 +32,18 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
   if (!consul || !own || own.probe.leader || own.probe.isClient)
     return undefined;
   const joined = consul.views.filter(({ probe }) => probe.leader);
-  if (joined.length === 0 || consul.quorumLost || !hasHadTime(context, own))
+  if (
+    joined.length === 0 ||
+    consul.quorumLost ||
+    !hasHadTimeToJoin(context, own)
+  )
     return undefined;
   // A server that a repair has excluded must not be brought back.
   if (context.inputs.leftOut?.includes(own.probe.nodeId ?? ''))
     return undefined;
   const cause =
     findConflict(own, joined) ??
-    (isAlone(own) ? whyAlone(context, own) : undefined);
+    (isIsolated(own) ? diagnoseIsolation(context, own) : undefined);
   if (!cause) return undefined;
   const address = cause.canJoinByHand && gossipAddress(joined[0]);
   return {
@@ -48,15 +52,15 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
     reason: 'JoinMisconfigured',
     sentence: `Its server cannot join the cluster. ${cause.sentence}`,
     next: address
-      ? personStep(
+      ? operatorStep(
           `Run consul join to add it now. Then prevent a repeat: ${cause.fix}`,
-          execIn(
+          execCommand(
             context.set,
             slot.name,
             `consul join ${joinArguments(context.set, address)}`,
           ),
         )
-      : personStep(cause.fix),
+      : operatorStep(cause.fix),
     evidence: cause.evidence,
   };
 };

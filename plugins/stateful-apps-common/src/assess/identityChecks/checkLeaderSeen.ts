@@ -1,4 +1,4 @@
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { isLeaderless, leaderSilence, ServerView } from '../consul';
 import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -7,7 +7,7 @@ import { shellCommand } from '../../shell';
 
 /** Servers are asked one after the other, and elect within less. */
 const MOMENT_MS = 2_000;
-const REASON = 'LeaderNotSeen';
+const LEADER_UNSEEN = 'LeaderNotSeen';
 const OF_BEFORE = 'LeaderJustElected';
 
 function whatIsWrong(own: ServerView, leader: string): string | undefined {
@@ -47,7 +47,7 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
       own.probe.at,
     ),
   ];
-  const since = seenSince(context, [REASON, OF_BEFORE], slot.ordinal);
+  const since = seenSince(context, [LEADER_UNSEEN, OF_BEFORE], slot.ordinal);
   const isLasting = (timeSince(context, since) ?? 0) > THRESHOLDS.disagreement;
   const told = consul?.views.find(view => view.slot === leader.slot);
   if (!isLasting && isOfBefore(own, told)) {
@@ -68,11 +68,11 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
   return {
     state: 'unknown',
     mode: isLasting ? 'ViewsDisagree' : 'Changing',
-    reason: REASON,
+    reason: LEADER_UNSEEN,
     since,
     sentence,
     next: isLasting
-      ? personStep(
+      ? operatorStep(
           'Look at its log and at the network between the servers: raft may be cut off while gossip goes on. Repair nothing before they agree.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )

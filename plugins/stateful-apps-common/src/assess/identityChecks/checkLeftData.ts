@@ -1,5 +1,5 @@
-import { personStep } from '../checks';
-import { leftBehind } from '../consul';
+import { operatorStep } from '../checks';
+import { findLeftoverMembers } from '../consul';
 import { IdentityCheck } from './IdentityVerdict';
 
 /**
@@ -11,9 +11,9 @@ import { IdentityCheck } from './IdentityVerdict';
 export const checkLeftData: IdentityCheck = ({ context, slot, consul }) => {
   if (!consul?.quorumLost) return undefined;
   const away = [...consul.voters.keys()].filter(
-    entry => consul.fates.get(entry) === 'away',
+    entry => consul.serverStatuses.get(entry) === 'away',
   );
-  const left = leftBehind(context, away).find(
+  const left = findLeftoverMembers(context, away).find(
     it => it.slot.ordinal === slot.ordinal,
   );
   if (!left) return undefined;
@@ -22,7 +22,7 @@ export const checkLeftData: IdentityCheck = ({ context, slot, consul }) => {
     mode: 'MemberFailed',
     reason: 'DataLeft',
     sentence: `It does not start on its data: they are ${left.where}.`,
-    next: personStep(
+    next: operatorStep(
       left.volume
         ? 'Have the volume bound again: the plan of the repair says how.'
         : 'Put the data directory back where it was, in the pod template. If its pod is not replaced then, delete it.',

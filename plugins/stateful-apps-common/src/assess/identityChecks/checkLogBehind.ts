@@ -1,4 +1,4 @@
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { entriesBehind, trailingLogs } from '../consul';
 import { seenSince, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
@@ -6,7 +6,7 @@ import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
 import { shellCommand } from '../../shell';
 
-const REASON = 'LogBehind';
+const LOG_BEHIND = 'LogBehind';
 
 /** A server that hears its leader and lacks what it has written: it copies what it has missed, or its disk does not keep up. @internal */
 export const checkLogBehind: IdentityCheck = item => {
@@ -16,16 +16,16 @@ export const checkLogBehind: IdentityCheck = item => {
   if (!leader || !told) return undefined;
   const behind = entriesBehind(view.member?.nodeId, told);
   if (behind <= trailingLogs(told) || behind === -Infinity) return undefined;
-  const since = seenSince(context, [REASON], slot.ordinal);
+  const since = seenSince(context, [LOG_BEHIND], slot.ordinal);
   const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.notInRaft;
   return {
     state: isStuck ? 'needs-person' : 'healing',
     mode: isStuck ? 'MemberFailed' : returnMode(item),
-    reason: REASON,
+    reason: LOG_BEHIND,
     since,
     sentence: `Its log is ${behind} entries shorter than that of ${leader.name}.`,
     next: isStuck
-      ? personStep(
+      ? operatorStep(
           'Look at its log and at its disk.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )

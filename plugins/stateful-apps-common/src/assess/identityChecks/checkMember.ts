@@ -1,8 +1,8 @@
 import { MemberView } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { seenSince, serverContainer, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { checkLeaderSeen } from './checkLeaderSeen';
 import { checkLogBehind } from './checkLogBehind';
@@ -55,7 +55,7 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
     since,
     sentence: `The other servers see it as ${member.gossip} although its pod runs.`,
     next: isStuck
-      ? personStep(
+      ? operatorStep(
           'Look at its log and at the network between the servers.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
@@ -84,9 +84,9 @@ function notFound(item: IdentityCase): IdentityVerdict {
       ? nextStep(
           'The others take it in at its new address.',
           startedAt,
-          EXPECTED.joinAfterLoss,
+          EXPECTED_DURATIONS.joinAfterLoss,
         )
-      : personStep(
+      : operatorStep(
           'Look at its log for why it cannot join.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         ),

@@ -1,6 +1,6 @@
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { seenSince, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { failedCreate } from './failedCreate';
 import { IdentityCheck } from './IdentityVerdict';
@@ -21,7 +21,7 @@ export const checkMissing: IdentityCheck = item => {
       mode: 'PodNotCreated',
       reason: 'FailedCreate',
       sentence: `Its pod cannot be made: ${failure.message}`,
-      next: personStep(
+      next: operatorStep(
         'Put right what the API server complains about; the StatefulSet tries again by itself.',
       ),
       evidence: [
@@ -53,7 +53,7 @@ export const checkMissing: IdentityCheck = item => {
       mode: 'PodNotCreated',
       reason: REASON,
       sentence: 'It has no pod, and the StatefulSet controller makes none.',
-      next: personStep(
+      next: operatorStep(
         "Look at the StatefulSet's events, and whether the controller manager runs.",
         shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
       ),
@@ -65,7 +65,7 @@ export const checkMissing: IdentityCheck = item => {
     mode: returnMode(item),
     reason: REASON,
     sentence: 'It has no pod; the StatefulSet makes a new one.',
-    next: nextStep('Its new pod starts.', since, EXPECTED.podStart),
+    next: nextStep('Its new pod starts.', since, EXPECTED_DURATIONS.podStart),
     evidence: facts,
   };
 };

@@ -1,7 +1,7 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
-import { standstillOf } from './standstillOf';
+import { stalledReason } from './standstillOf';
 
 const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
 
@@ -9,7 +9,7 @@ const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
 export const checkMounts: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
-  const { forMs, events } = standstillOf(context, pod);
+  const { forMs, events } = stalledReason(context, pod);
   if (forMs < THRESHOLDS.pending) return undefined;
   const failure = events.findLast(({ reason }) => FAILURES.has(reason));
   if (!failure) return undefined;
@@ -18,7 +18,7 @@ export const checkMounts: IdentityCheck = ({ context, slot }) => {
     mode: 'VolumeUnavailable',
     reason: failure.reason,
     sentence: `A volume does not get to node ${pod.nodeName}: ${failure.message}`,
-    next: personStep(
+    next: operatorStep(
       'See to it that the volume is let go where it was used before, or that its server can be reached.',
     ),
     evidence: [

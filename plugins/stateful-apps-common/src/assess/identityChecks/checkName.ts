@@ -1,4 +1,4 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { IdentityCheck } from './IdentityVerdict';
 
 /** A pod of somebody else under the identity's name keeps the set from making its own. @internal */
@@ -13,7 +13,7 @@ export const checkName: IdentityCheck = ({ slot }) => {
     mode: 'PodNotCreated',
     reason: 'NameTaken',
     sentence: `A pod of ${owner} has the name ${slot.name}; the StatefulSet cannot make its own.`,
-    next: personStep(`Delete pod ${pod.name} if nobody needs it.`),
+    next: operatorStep(`Delete pod ${pod.name} if nobody needs it.`),
     evidence: [
       evidence(
         `Pod/${pod.name}`,

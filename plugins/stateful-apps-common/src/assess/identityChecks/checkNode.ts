@@ -1,7 +1,7 @@
 import { NodeFacts, PodFacts } from '../../model';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { AssessContext, isLive } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
 
 /**
@@ -45,7 +45,7 @@ function stuck(
     mode: 'TerminatingStuck',
     reason: 'StuckOnLostNode',
     sentence: `It cannot be replaced: node ${node.name} does not answer, and Kubernetes waits for it to end the old pod.`,
-    next: personStep(
+    next: operatorStep(
       `Start node ${node.name} again. If it is gone for good, delete its Node object; the pod is replaced then.`,
     ),
     evidence: [
@@ -65,7 +65,8 @@ function lost(
   facts: IdentityVerdict['evidence'],
 ): IdentityVerdict {
   const seconds = pod.toleratesUnreachableSeconds;
-  const forMs = seconds === undefined ? EXPECTED.eviction : seconds * 1000;
+  const forMs =
+    seconds === undefined ? EXPECTED_DURATIONS.eviction : seconds * 1000;
   return {
     state: 'unknown',
     mode: 'NodeLost',

@@ -1,4 +1,4 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
@@ -17,7 +17,7 @@ export const checkOverdue: IdentityCheck = ({ context, slot }) => {
       role === 'condemned'
         ? 'It is wanted no more, and its pod should have ended and has not.'
         : 'Its old pod should have ended and has not; no new one is made before.',
-    next: personStep(
+    next: operatorStep(
       'Look what holds it, a finalizer or its node.',
       shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
     ),

@@ -1,10 +1,10 @@
 import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { PageView } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { seenSince } from '../context';
 import { expectsIndex } from '../web';
-import { whyEmpty } from '../web/whyEmpty';
+import { emptyVolumeReason } from '../web/whyEmpty';
 import { answerStep } from './answerStep';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
@@ -56,7 +56,7 @@ function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
 function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
   const { name } = item.slot;
   const directory = item.context.set.app.data?.path ?? 'its document root';
-  const empty = whyEmpty(item);
+  const empty = emptyVolumeReason(item);
   return {
     state: 'needs-person',
     mode: empty ? 'EmptyVolume' : 'MissingIndex',
@@ -64,7 +64,7 @@ function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
     sentence: empty
       ? `It has nothing to serve and answers / with ${page.status}: ${empty.why}`
       : `It answers / with ${page.status}: there is no page that it may read.`,
-    next: personStep(`Put an index.html into ${directory} of ${name}.`),
+    next: operatorStep(`Put an index.html into ${directory} of ${name}.`),
     evidence: [
       evidence(`Pod/${name}`, 'GET /', page.status, page.probedAt),
       ...(empty ? [empty.evidence] : []),
@@ -97,7 +97,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
     sentence: `It serves the same page as ${others.join(
       ', ',
     )}, though each has a volume of its own.`,
-    next: personStep(
+    next: operatorStep(
       'Give each its own page. If one page is meant, say so.',
       shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
     ),
@@ -132,7 +132,7 @@ export const checkPage: IdentityCheck = item => {
     mode: 'PageFails',
     reason: 'PageFails',
     sentence: `It answers ${path} with status ${status}.`,
-    next: personStep(
+    next: operatorStep(
       'Read its log.',
       shellCommand`kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
     ),

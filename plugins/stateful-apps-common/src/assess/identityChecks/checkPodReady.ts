@@ -1,8 +1,8 @@
 import { PodFacts } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { seenSince, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { isAvailable, isReady, podReason } from '../identities';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
@@ -21,7 +21,7 @@ function ended(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     next: nextStep(
       'Its new pod starts.',
       seenSince(item.context, [reason], item.slot.ordinal),
-      EXPECTED.podStart,
+      EXPECTED_DURATIONS.podStart,
     ),
     evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
   };
@@ -37,7 +37,7 @@ function starting(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     next: nextStep(
       'Its containers start.',
       pod.creationTimestamp,
-      EXPECTED.podStart,
+      EXPECTED_DURATIONS.podStart,
     ),
     evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
   };
@@ -56,7 +56,7 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
       stuck ? ` for ${Math.round(since / 60_000)} minutes` : ''
     }${reason ? ` (${reason})` : ''}.`,
     next: stuck
-      ? personStep(
+      ? operatorStep(
           'Look why its readiness probe fails.',
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         )
@@ -94,7 +94,7 @@ export const checkPodReady: IdentityCheck = item => {
         mode: 'NodeLost',
         reason: 'PhaseUnknown',
         sentence: 'Kubernetes does not know what its pod is doing.',
-        next: personStep(
+        next: operatorStep(
           'Look at its events and at its node.',
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),

@@ -1,6 +1,6 @@
 import { ContainerFacts, EventFacts } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
@@ -121,7 +121,7 @@ export const checkProbeKills: IdentityCheck = item => {
       mode: 'CrashLoopBackOff',
       reason: REASON,
       sentence: `The kubelet kills container ${container.name} because its ${probe} probe fails.${why}`,
-      next: personStep(
+      next: operatorStep(
         fix,
         shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
       ),

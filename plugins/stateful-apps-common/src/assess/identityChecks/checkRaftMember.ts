@@ -1,6 +1,6 @@
 import { Evidence, MemberView } from '../../model';
 import { shellCommand } from '../../shell';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import {
   configurationFact,
   failsToForm,
@@ -8,10 +8,10 @@ import {
   isReadReplica,
   leaderFacts,
 } from '../consul';
-import { isNamedAs } from '../consul/isNamedAs';
+import { matchesNodeName } from '../consul/isNamedAs';
 import { lastSeenWith } from '../consul/lastSeenWith';
 import { seenSince, serverContainer, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { failedLeave } from './failedLeave';
 import { formerServer } from './formerServer';
@@ -35,14 +35,16 @@ function joins(item: IdentityCase) {
   // Who said goodbye gives its name up at once. Who did not holds it, also when
   // the leader has removed it and all call it left.
   const isHeldUp = consul?.others.some(({ name }) =>
-    isNamedAs(name, slot.name),
+    matchesNodeName(name, slot.name),
   );
   return nextStep(
     isHeldUp
       ? 'The others hold on to its name at its last address for up to a minute; then it joins and copies the data.'
       : 'It joins, copies the data, and becomes a voter once it is stable.',
     outsideSince(item),
-    isHeldUp ? EXPECTED.joinAfterLoss : EXPECTED.joinAfterLeave,
+    isHeldUp
+      ? EXPECTED_DURATIONS.joinAfterLoss
+      : EXPECTED_DURATIONS.joinAfterLeave,
   );
 }
 
@@ -54,7 +56,7 @@ function heldOut({ context, slot }: IdentityCase, nodeId?: string): Conclusion {
     mode: 'MemberFailed',
     reason: 'NotInRaft',
     sentence: `Its earlier server still runs on ${nodeName} without a pod, and the others keep its name for that one.`,
-    next: personStep(
+    next: operatorStep(
       `Start the kubelet of ${nodeName} again: it ends the earlier server, and this one takes its place. Do so for one server at a time, and remove no voter before.`,
     ),
   };
@@ -85,7 +87,7 @@ function outsideRaft(item: IdentityCase): Conclusion {
       mode: 'MemberFailed',
       reason: 'NotInRaft',
       sentence: 'Its server runs and does not get into raft.',
-      next: personStep(
+      next: operatorStep(
         'Look at its log for why it cannot join.',
         shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
@@ -115,7 +117,7 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
       reason: 'NonVoter',
       sentence:
         'Its server has joined and gets no vote: the leader does not find it healthy.',
-      next: personStep(
+      next: operatorStep(
         'Look at its log and at the network between the servers: raft may be cut off while gossip goes on.',
         shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
@@ -130,7 +132,7 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
       ? nextStep(
           'It becomes a voter once it is stable.',
           health.stableSince,
-          EXPECTED.promotion,
+          EXPECTED_DURATIONS.promotion,
         )
       : joins(item),
   };

@@ -1,5 +1,5 @@
 import { evidence } from '../checks';
-import { isLive, whyUnknown } from '../context';
+import { isLive, unknownReason } from '../context';
 import { IdentityCheck } from './IdentityVerdict';
 
 /** Nothing about an identity is known while its pods are not. @internal */
@@ -10,7 +10,7 @@ export const checkReadable: IdentityCheck = ({ context, slot }) => {
     state: 'unknown',
     mode: 'Unreadable',
     reason: 'PodsUnknown',
-    sentence: `Not known: ${whyUnknown(context, 'pods')}.`,
+    sentence: `Not known: ${unknownReason(context, 'pods')}.`,
     evidence: [
       evidence(`Pod/${slot.name}`, 'watch', freshness?.state ?? 'loading'),
     ],

@@ -1,5 +1,5 @@
 import { FailureMode } from '../../model';
-import { evidence, nextStep, personStep } from '../checks';
+import { evidence, nextStep, operatorStep } from '../checks';
 import { AssessContext, IdentitySlot, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
@@ -82,7 +82,9 @@ export const checkScheduled: IdentityCheck = item => {
     reason: condition.reason ?? 'Unschedulable',
     sentence: `${trouble}: ${firstSentence(message)}`,
     next: isStuck
-      ? personStep(remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy)
+      ? operatorStep(
+          remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,
+        )
       : nextStep(hope, condition.lastTransitionTime, THRESHOLDS.unschedulable),
     evidence: [
       evidence(

@@ -1,4 +1,4 @@
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { serverContainer, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { namedClaims, sharedDataVolume } from '../volumes';
@@ -20,7 +20,7 @@ function shared(
     mode: 'VolumeUnavailable',
     reason: 'SharedVolume',
     sentence: `All replicas share ${volume}, and ${holder} runs on it. ${effect}`,
-    next: personStep(
+    next: operatorStep(
       `Do not delete ${volume}: ${holder} uses it. Use volumeClaimTemplates, so that each replica gets its own PVC. That requires recreating the StatefulSet; back up the data first.`,
     ),
     evidence: [

@@ -1,11 +1,11 @@
 import { EventFacts, PodFacts } from '../../model';
 import { asSentence } from '../../raw';
 import { shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { evidence, operatorStep } from '../checks';
 import { podReason } from '../identities';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
-import { standstillOf } from './standstillOf';
+import { stalledReason } from './standstillOf';
 
 /** The kubelet's word that a pod does not get what its containers share, which is its network above all. */
 const NO_SANDBOX = 'FailedCreatePodSandBox';
@@ -16,7 +16,7 @@ function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
     mode: 'ContainerFails',
     reason: NO_SANDBOX,
     sentence: `Its pod cannot be set up on node ${pod.nodeName}: ${failure.message}`,
-    next: personStep(
+    next: operatorStep(
       'Put right what the message names, mostly the pod network of that node; it is tried again by itself.',
     ),
     evidence: [
@@ -49,11 +49,11 @@ function notStarted(
       forMs / 60_000,
     )} minutes: ${asSentence(why)}`,
     next: running
-      ? personStep(
+      ? operatorStep(
           'Read what it waits for.',
           shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
         )
-      : personStep(
+      : operatorStep(
           'Look at its events for what it waits for.',
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),
@@ -74,7 +74,7 @@ function notStarted(
 export const checkStart: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
-  const { forMs, events } = standstillOf(context, pod);
+  const { forMs, events } = stalledReason(context, pod);
   const failure = events.findLast(({ reason }) => reason === NO_SANDBOX);
   if (failure && forMs > THRESHOLDS.pending)
     return withoutSandbox(pod, failure);

@@ -1,6 +1,6 @@
 import { evidence, nextStep } from '../checks';
-import { EXPECTED } from '../expectedTimes';
-import { askedAt } from './askedAt';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
+import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
 
@@ -16,8 +16,8 @@ export const checkTerminating: IdentityCheck = item => {
     sentence: 'Its pod is ending and will be replaced.',
     next: nextStep(
       'The old pod ends, then a new one starts.',
-      askedAt(deletionTimestamp, grace),
-      (grace ?? 0) * 1000 + EXPECTED.podStart,
+      probedAt(deletionTimestamp, grace),
+      (grace ?? 0) * 1000 + EXPECTED_DURATIONS.podStart,
     ),
     evidence: [
       evidence(

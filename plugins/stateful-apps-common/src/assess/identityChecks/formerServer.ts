@@ -1,5 +1,5 @@
 import { RosterEntry } from '../consul';
-import { isNamedAs } from '../consul/isNamedAs';
+import { matchesNodeName } from '../consul/isNamedAs';
 import { IdentityCase } from './IdentityCase';
 
 /** The server that an identity had before, where that one runs on without its pod. @internal */
@@ -7,8 +7,8 @@ export function formerServer({
   slot,
   consul,
 }: IdentityCase): RosterEntry | undefined {
-  return [...(consul?.fates ?? [])].find(
+  return [...(consul?.serverStatuses ?? [])].find(
     ([entry, fate]) =>
-      fate === 'alive' && !entry.slot && isNamedAs(entry.name, slot.name),
+      fate === 'alive' && !entry.slot && matchesNodeName(entry.name, slot.name),
   )?.[0];
 }

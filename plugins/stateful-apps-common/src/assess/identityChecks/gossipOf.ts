@@ -12,7 +12,7 @@ export function gossipOf(
   { slot, consul }: IdentityCase,
   counts: Parameters<typeof gossipFacts>[2],
 ): Evidence[] {
-  const own = [...(consul?.fates.keys() ?? [])].find(
+  const own = [...(consul?.serverStatuses.keys() ?? [])].find(
     entry => entry.slot === slot,
   );
   return consul && own ? gossipFacts(consul.views, own, counts) : [];

@@ -1,6 +1,6 @@
 import { FailureMode, PodFacts } from '../../model';
 import { serverContainer, timeSince } from '../context';
-import { EXPECTED } from '../expectedTimes';
+import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { isReady } from '../identities';
 import { failedLeave } from './failedLeave';
 import { IdentityCase } from './IdentityCase';
@@ -18,7 +18,9 @@ function wasReady(pod: PodFacts): boolean {
 /** By now a first server would be whole. */
 function hasRunLong({ context, slot }: IdentityCase): boolean {
   const { startedAt } = serverContainer(context, slot) ?? {};
-  return (timeSince(context, startedAt) ?? 0) > 2 * EXPECTED.joinAfterLoss;
+  return (
+    (timeSince(context, startedAt) ?? 0) > 2 * EXPECTED_DURATIONS.joinAfterLoss
+  );
 }
 
 /** Whether the identity is on its way up for the first time, for all that is remembered. */

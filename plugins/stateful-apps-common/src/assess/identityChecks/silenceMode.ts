@@ -1,5 +1,5 @@
 import { FailureMode } from '../../model';
-import { isPrevented, timeSince } from '../context';
+import { isProbeBlocked, timeSince } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 
@@ -13,7 +13,7 @@ import { IdentityCase } from './IdentityCase';
 export function silenceMode(item: IdentityCase, since: string): FailureMode {
   const { context, slot } = item;
   const { probes, previous } = context.inputs;
-  if (isPrevented(context, slot)) return 'AccessPrevented';
+  if (isProbeBlocked(context, slot)) return 'AccessPrevented';
   if (!slot.pod || !probes.has(slot.pod.uid)) return 'StillLoading';
   const hasJustBegun =
     previous !== undefined &&

@@ -1,6 +1,6 @@
 import { FailureMode, NextStep } from '../../model';
 import { shellCommand } from '../../shell';
-import { accessStep, nextStep, personStep, reachStep } from '../checks';
+import { accessStep, nextStep, operatorStep, unreachableStep } from '../checks';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 
@@ -31,8 +31,8 @@ export function silenceStep(
       );
     case 'MemberUnknown':
       return (
-        reachStep(context, slot) ??
-        personStep(
+        unreachableStep(context, slot) ??
+        operatorStep(
           'Look at its log.',
           shellCommand`kubectl -n ${namespace} logs ${slot.name}`,
         )

@@ -5,7 +5,7 @@ import { AssessContext, timeSince } from '../context';
 const PULLS = new Set(['Pulling', 'Pulled']);
 
 /** How long a pod that does not run yet has got no further, in milliseconds, and its events since, newest last. @internal */
-export function standstillOf(
+export function stalledReason(
   context: AssessContext,
   pod: PodFacts,
 ): { forMs: number; events: EventFacts[] } {

@@ -1,6 +1,6 @@
 import { FailureMode } from '../../model';
-import { execIn, quote, shellCommand } from '../../shell';
-import { evidence, personStep } from '../checks';
+import { execCommand, quote, shellCommand } from '../../shell';
+import { evidence, operatorStep } from '../checks';
 import { observeAgent, serverContainer, timeSince } from '../context';
 import { locateData } from '../volumes';
 import { IdentityCase } from './IdentityCase';
@@ -86,10 +86,10 @@ export function withRejoinAge(
     sentence: `Its server does not start. It was last seen at ${seenAt}, and Consul refuses to start after more than ${
       maxMs / 3_600_000
     } h offline (server_rejoin_age_max).`,
-    next: personStep(
+    next: operatorStep(
       hint,
       fix.includes(file)
-        ? execIn(set, slot.name, `rm ${quote(file)}`)
+        ? execCommand(set, slot.name, `rm ${quote(file)}`)
         : shellCommand`kubectl -n ${set.namespace} logs ${slot.name}`,
     ),
     evidence: [

@@ -1,5 +1,5 @@
 import { FailureMode } from '../../model';
-import { personStep } from '../checks';
+import { operatorStep } from '../checks';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 
@@ -41,7 +41,7 @@ export function withRollout(
   return {
     ...verdict,
     mode: 'RolloutStuck',
-    next: personStep(
+    next: operatorStep(
       pod.revision === updateRevision
         ? `Correct the pod template or roll it back, and then delete pod ${name}: it is not replaced by itself.`
         : `Delete pod ${name}: the template was changed since, and the StatefulSet waits for this pod before it goes on.`,

@@ -1,6 +1,6 @@
 import { ServerDifference } from '../../model';
 import { RosterEntry, ServerView } from '../consul';
-import { Sights } from './Sights';
+import { GossipMatrix } from './Sights';
 
 /** The views of all servers that answered, with what is looked up in them. @internal */
 export interface Comparison {
@@ -9,7 +9,7 @@ export interface Comparison {
   /** The leader, else the server with the longest log: the others are held against it. */
   reference?: ServerView;
   roster: readonly RosterEntry[];
-  sights: Sights;
+  sights: GossipMatrix;
   /** Name of the server with this raft address; the address itself where nobody knows it. */
   nameAt(address: string): string;
 }

@@ -1,7 +1,7 @@
 import { GossipSight } from '../../model';
 
 /** Who sees whom in gossip. @internal */
-export interface Sights {
+export interface GossipMatrix {
   /** Names of the members that are shown. */
   members: string[];
   /** What each server says of each of them, by its ordinal; servers that tell nothing are missing. */

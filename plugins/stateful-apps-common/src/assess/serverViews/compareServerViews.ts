@@ -3,7 +3,7 @@ import { createContext } from '../context';
 import { createComparison } from './createComparison';
 import { DIFFERENCE_CHECKS } from './differences';
 import { serverAnswers } from './serverAnswers';
-import { whatIsMissing } from './whatIsMissing';
+import { describeMissingAnswers } from './whatIsMissing';
 
 /** Consul takes no more than a handful of servers. */
 const SERVERS = 50;
@@ -45,6 +45,6 @@ export function compareServerViews(inputs: AppInputs): ServerViews {
         },
       }),
     differences: DIFFERENCE_CHECKS.flatMap(check => check(comparison)),
-    notTold: whatIsMissing(context, answered, views, silent),
+    notTold: describeMissingAnswers(context, answered, views, silent),
   };
 }

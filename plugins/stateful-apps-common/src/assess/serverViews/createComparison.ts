@@ -1,12 +1,12 @@
 import {
-  askedView,
+  toServerView,
   buildRoster,
   raftConfiguration,
   ServerView,
 } from '../consul';
 import { AssessContext } from '../context';
 import { Comparison } from './Comparison';
-import { createSights } from './createSights';
+import { createGossipMatrix } from './createSights';
 import { nameAt } from './nameAt';
 
 /** Servers that are looked at are asked every 10 s, and answer within 4 s. What is further apart is not of one moment. */
@@ -37,7 +37,7 @@ export function createComparison(context: AssessContext): {
   const answered: ServerView[] = [];
   const silent = new Map<number, string>();
   for (const slot of context.slots) {
-    const { view, why } = askedView(context, slot);
+    const { view, why } = toServerView(context, slot);
     if (view) answered.push(view);
     else silent.set(slot.ordinal, why);
   }
@@ -48,7 +48,7 @@ export function createComparison(context: AssessContext): {
       views,
       reference: referenceOf(views),
       roster,
-      sights: createSights(context, answered),
+      sights: createGossipMatrix(context, answered),
       nameAt: address => nameAt(context, answered, roster, address),
     },
     answered,

@@ -1,7 +1,7 @@
 import { ConsulMemberFacts, GossipSight } from '../../model';
 import { ServerView } from '../consul';
 import { AssessContext } from '../context';
-import { Sights } from './Sights';
+import { GossipMatrix } from './Sights';
 
 /** A matrix with more columns tells nobody anything. */
 const MEMBERS = 50;
@@ -52,10 +52,10 @@ function inOrder({ slots }: AssessContext, names: Iterable<string>): string[] {
  *
  * @internal
  */
-export function createSights(
+export function createGossipMatrix(
   context: AssessContext,
   views: readonly ServerView[],
-): Sights {
+): GossipMatrix {
   const lists = new Map<number, Map<string, ConsulMemberFacts>>();
   const servers = new Set<string>();
   const clients = new Set<string>();

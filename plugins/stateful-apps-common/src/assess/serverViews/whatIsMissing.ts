@@ -6,7 +6,7 @@ import { AssessContext } from '../context';
 const AUTOPILOT = '/v1/operator/autopilot/';
 
 /** What servers did not tell, and why; those with the same reason together. @internal */
-export function whatIsMissing(
+export function describeMissingAnswers(
   { slots }: AssessContext,
   answered: readonly ServerView[],
   compared: readonly ServerView[],

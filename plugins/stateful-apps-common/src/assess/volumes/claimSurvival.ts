@@ -1,5 +1,5 @@
 import { ClaimFacts, Survival } from '../../model';
-import { AssessContext, hasData, whyUnknown } from '../context';
+import { AssessContext, hasData, unknownReason } from '../context';
 import { listFirst } from '../listFirst';
 import { pinnedNodes } from './pinnedNodes';
 
@@ -30,7 +30,7 @@ export function claimSurvival(
   if (!volume) {
     const why = hasData(context, 'persistentvolumes')
       ? `there is no volume ${claim.volumeName}`
-      : whyUnknown(context, 'persistentvolumes');
+      : unknownReason(context, 'persistentvolumes');
     return {
       survival: 'unknown',
       sentence: `Survives the pod; whether it survives the node is not known: ${why}.`,
@@ -42,7 +42,7 @@ export function claimSurvival(
     const keys = new Set(volume.nodeSelectorTerms.flat().map(({ key }) => key));
     const why = hasData(context, 'nodes')
       ? `no node matches its node affinity (${listFirst([...keys])})`
-      : whyUnknown(context, 'nodes');
+      : unknownReason(context, 'nodes');
     return {
       survival: 'unknown',
       sentence: `Survives the pod; whether it survives the node is not known: ${why}.`,

@@ -4,7 +4,12 @@ import {
   VolumeMountFacts,
   VolumeView,
 } from '../../model';
-import { AssessContext, IdentitySlot, hasData, whyUnknown } from '../context';
+import {
+  AssessContext,
+  IdentitySlot,
+  hasData,
+  unknownReason,
+} from '../context';
 import { claimSurvival } from './claimSurvival';
 import { claimView } from './claimView';
 import { sourceSurvival } from './sourceSurvival';
@@ -15,7 +20,10 @@ function absentClaim(
   volume: string,
 ): Pick<ClaimView, 'phase' | 'comesWithPod'> & { why: string } {
   if (!hasData(context, 'persistentvolumeclaims')) {
-    const why = `Not known: ${whyUnknown(context, 'persistentvolumeclaims')}.`;
+    const why = `Not known: ${unknownReason(
+      context,
+      'persistentvolumeclaims',
+    )}.`;
     return { phase: 'Unknown', why };
   }
   const hasTemplate = context.set.claimTemplates.some(

@@ -77,8 +77,8 @@ export function volumeViews(
   const { volumes, mounts } = identityVolumes(context, slot);
   const location = locateData(context, slot);
   const covering = location.isCertain ? location.mount : undefined;
-  const hasData = location.data || context.set.app.kind === 'consul';
-  const views = hasData && !covering ? [offVolume(location)] : [];
+  const storesData = location.data || context.set.app.kind === 'consul';
+  const views = storesData && !covering ? [offVolume(location)] : [];
   for (const volume of volumes) {
     const holdsData = covering?.volume === volume.name;
     const mount = holdsData

@@ -3,7 +3,7 @@ import {
   AssessContext,
   IdentitySlot,
   timeSince,
-  whyNotAsked,
+  notProbedReason,
 } from '../context';
 import { THRESHOLDS } from '../thresholds';
 
@@ -13,7 +13,7 @@ function recentProbe(
 ): { probe?: WebProbe; why?: string } {
   const probe = slot.pod && context.inputs.probes.get(slot.pod.uid);
   if (probe?.kind !== 'web') {
-    return { why: whyNotAsked(context, slot) };
+    return { why: notProbedReason(context, slot) };
   }
   const age = timeSince(context, probe.at);
   return age === undefined || age > THRESHOLDS.probeAge

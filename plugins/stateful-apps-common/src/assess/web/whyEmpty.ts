@@ -13,7 +13,7 @@ const TOGETHER_MS = 120_000;
  *
  * @internal
  */
-export function whyEmpty({
+export function emptyVolumeReason({
   context,
   slot,
   view,

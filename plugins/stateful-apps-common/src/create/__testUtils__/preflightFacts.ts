@@ -93,7 +93,7 @@ export function preflightFacts(
 }
 
 /** All objects of an app as they stand once it is written. @internal */
-export function standingObjects(
+export function existingObjects(
   request: CreateAppRequest,
   change: (set: any) => void = () => {},
 ): StandingObject[] {

@@ -1,5 +1,5 @@
-const NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
-const NAMESPACE = /^[A-Za-z0-9](?:[-A-Za-z0-9]{0,61}[A-Za-z0-9])?$/;
+const ENTITY_NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
+const ENTITY_NAMESPACE = /^[A-Za-z0-9](?:[-A-Za-z0-9]{0,61}[A-Za-z0-9])?$/;
 const KIND = /^[A-Za-z][A-Za-z0-9]{0,62}$/;
 const REF = /^([^:/]+):([^:/]+)\/([^:/]+)$/;
 
@@ -14,8 +14,8 @@ export function checkEntityRef(ref: string): string | undefined {
   const right =
     kind !== undefined &&
     KIND.test(kind) &&
-    NAMESPACE.test(namespace) &&
-    NAME.test(name);
+    ENTITY_NAMESPACE.test(namespace) &&
+    ENTITY_NAME.test(name);
   return right
     ? undefined
     : `${JSON.stringify(

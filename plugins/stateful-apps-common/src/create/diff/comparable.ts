@@ -38,7 +38,7 @@ function readMetadata(value: unknown): Record<string, unknown> {
  *
  * @internal
  */
-export function comparable(object: unknown): Record<string, unknown> {
+export function toComparable(object: unknown): Record<string, unknown> {
   const record = asRecord(object);
   if (!record) return {};
   return {

@@ -1,5 +1,5 @@
 import { toYaml } from '../render/toYaml';
-import { comparable } from './comparable';
+import { toComparable } from './comparable';
 import { diffLines } from './diffLines';
 import { maskSecrets } from './maskSecrets';
 import { withParents } from './withParents';
@@ -22,7 +22,7 @@ function linesOf(object: Record<string, unknown>): string[] {
  * @public
  */
 export function diffObject(before: unknown, after: unknown): string[] {
-  const [old, now] = maskSecrets(comparable(before), comparable(after));
+  const [old, now] = maskSecrets(toComparable(before), toComparable(after));
   const lines = withParents(diffLines(linesOf(old), linesOf(now)));
   const shown = lines.slice(0, LINES).map(({ sign, text }) => `${sign}${text}`);
   const more = lines.length - LINES;

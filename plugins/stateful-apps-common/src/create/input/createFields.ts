@@ -1,12 +1,12 @@
 import { z } from 'zod/v3';
 import { checkEntityRef } from '../checks';
 import { fields } from './fields';
-import { refuse } from './refuse';
+import { toRefinement } from './refuse';
 
 /** @internal */
 export const expectedOwnerField = z
   .string()
-  .superRefine(refuse(checkEntityRef))
+  .superRefine(toRefinement(checkEntityRef))
   .describe(
     'Owner of the app if the catalog does not have `entityRef` yet, for example `group:default/guests`. Registering that entity then grants nobody else access.',
   )

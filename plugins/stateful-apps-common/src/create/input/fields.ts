@@ -11,14 +11,14 @@ import {
 } from '../checks';
 import { normalizeQuantity } from '../../input';
 import { asName } from '../../raw';
-import { refuse } from './refuse';
+import { toRefinement } from './refuse';
 
 const quantity = (unit: 'bytes' | 'cores') =>
   z
     .string()
     .max(64)
     .transform(normalizeQuantity)
-    .superRefine(refuse(text => checkQuantity(text, unit)));
+    .superRefine(toRefinement(text => checkQuantity(text, unit)));
 
 const amounts = z
   .object({
@@ -36,7 +36,7 @@ const claim = z
       .string()
       .trim()
       .toLowerCase()
-      .superRefine(refuse(checkObjectName))
+      .superRefine(toRefinement(checkObjectName))
       .describe('Left out: the cluster’s default class.')
       .optional(),
     size: quantity('bytes').describe(
@@ -84,20 +84,20 @@ export const fields = {
     .string()
     .trim()
     .toLowerCase()
-    .superRefine(refuse(checkNamespaceName))
+    .superRefine(toRefinement(checkNamespaceName))
     .describe('Namespace of the app, for example `course`.'),
   name: z
     .string()
     .trim()
     .toLowerCase()
-    .superRefine(refuse(checkAppName))
+    .superRefine(toRefinement(checkAppName))
     .describe(
       'Name of the StatefulSet and beginning of the names of all that belongs to it, at most 52 characters, for example `web`.',
     ),
   entityRef: z
     .string()
     .trim()
-    .superRefine(refuse(checkEntityRef))
+    .superRefine(toRefinement(checkEntityRef))
     .describe(
       'The catalog entity that the StatefulSet points back at, for example `component:default/web`.',
     ),
@@ -106,7 +106,7 @@ export const fields = {
       owner: z
         .string()
         .trim()
-        .superRefine(refuse(checkEntityRef))
+        .superRefine(toRefinement(checkEntityRef))
         .describe('Owner, for example `group:default/guests`.'),
       title: line(100)
         .describe('Its title in the catalog, for example `Greetings`.')
@@ -119,7 +119,7 @@ export const fields = {
       system: z
         .string()
         .trim()
-        .superRefine(refuse(checkEntityRef))
+        .superRefine(toRefinement(checkEntityRef))
         .describe(
           'The system that it is part of, for example `system:default/shop`.',
         )
@@ -137,7 +137,7 @@ export const fields = {
   topologyKey: z
     .string()
     .trim()
-    .superRefine(refuse(checkTopologyKey))
+    .superRefine(toRefinement(checkTopologyKey))
     .describe(
       'Label of the nodes by which pods are kept apart, for example `kubernetes.io/hostname`.',
     ),
@@ -156,14 +156,14 @@ export const fields = {
   repository: z
     .string()
     .trim()
-    .superRefine(refuse(checkGitRepository))
+    .superRefine(toRefinement(checkGitRepository))
     .describe(
       'HTTPS address without credentials of a repository with a folder for each ordinal, for example `https://github.com/course/two-sites`.',
     ),
   ref: z
     .string()
     .trim()
-    .superRefine(refuse(checkGitRef))
+    .superRefine(toRefinement(checkGitRef))
     .describe(
       'Branch, tag or commit; left out: what the repository has as its default, for example `main`.',
     ),

@@ -1,7 +1,7 @@
 import { z } from 'zod/v3';
 
 /** Makes a rule of a check that answers with what is wrong. @internal */
-export function refuse(
+export function toRefinement(
   check: (value: string) => string | undefined,
 ): (value: string, context: z.RefinementCtx) => void {
   return (value, context) => {

@@ -1,6 +1,6 @@
 import {
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { parseNginxInput } from '../input';
 import { assessPreflight } from './assessPreflight';
@@ -114,7 +114,7 @@ describe('with a pod dry run', () => {
 });
 
 describe('for an existing app', () => {
-  const facts = { objects: standingObjects(requestOf()) };
+  const facts = { objects: existingObjects(requestOf()) };
 
   it('refuses only a request that creates pods', () => {
     const pod = rejected('violates PodSecurity');

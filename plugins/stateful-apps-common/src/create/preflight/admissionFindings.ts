@@ -1,6 +1,6 @@
 import { AppOptions, PreflightFinding } from '../../model';
 import { isUnprivileged } from '../consul/isUnprivileged';
-import { addsNoPod, placesNoPod } from './changeFindings';
+import { addsNoPod, schedulesNoPod } from './changeFindings';
 import { AdmissionFacts, PreflightFacts } from './PreflightFacts';
 
 const ENFORCE_LABEL = 'pod-security.kubernetes.io/enforce';
@@ -162,7 +162,7 @@ export function admissionFindings(facts: PreflightFacts): PreflightFinding[] {
   if (!facts.admission) return [];
   const findings = allFindings(facts, facts.admission);
   // Running pods are not admitted again, so an earlier request still succeeds.
-  if (!placesNoPod(facts)) return findings;
+  if (!schedulesNoPod(facts)) return findings;
   return findings.map(each =>
     each.level === 'refusal' ? { ...each, level: 'warning' } : each,
   );

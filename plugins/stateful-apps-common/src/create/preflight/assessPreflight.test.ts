@@ -3,7 +3,7 @@ import {
   classFacts,
   nodeFacts,
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { parseConsulInput, parseNginxInput } from '../input';
 import { assessPreflight } from './assessPreflight';
@@ -373,7 +373,7 @@ describe('a preflight', () => {
       level: 'warning',
       sentence: expect.stringMatching(/on them: data-web-1\.$/),
     });
-    facts.objects = standingObjects(consul());
+    facts.objects = existingObjects(consul());
     expect(find(facts, 'storage')).toHaveLength(1);
   });
 });

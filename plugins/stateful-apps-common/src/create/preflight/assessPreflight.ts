@@ -1,26 +1,26 @@
 import { PreflightFinding, PreflightReport } from '../../model';
 import { admissionFindings } from './admissionFindings';
 import { backupFindings } from './backupFindings';
-import { changeFindings, placesNoPod } from './changeFindings';
+import { changeFindings, schedulesNoPod } from './changeFindings';
 import { clusterFindings } from './clusterFindings';
 import { entityFindings } from './entityFindings';
 import { gossipKeyFindings } from './gossipKeyFindings';
 import { imageFindings } from './imageFindings';
-import { leftFindings } from './leftFindings';
+import { leftoverFindings } from './leftFindings';
 import { namesFindings } from './namesFindings';
 import { namespaceFindings } from './namespaceFindings';
 import { nodesFindings } from './nodesFindings';
 import { ownerFindings } from './ownerFindings';
 import { PreflightFacts } from './PreflightFacts';
-import { rightsFindings } from './rightsFindings';
+import { permissionFindings } from './rightsFindings';
 import { secretsFindings } from './secretsFindings';
 import { storageFindings } from './storageFindings';
-import { strangerFindings } from './strangerFindings';
+import { foreignObjectFindings } from './strangerFindings';
 
 /** Room for pods and their volumes: of an app that stands it is needed only once it loses some. */
 function roomFindings(facts: PreflightFacts): PreflightFinding[] {
   const findings = [...nodesFindings(facts), ...storageFindings(facts)];
-  if (!placesNoPod(facts)) return findings;
+  if (!schedulesNoPod(facts)) return findings;
   return findings.map(finding =>
     finding.level === 'refusal' ? { ...finding, level: 'warning' } : finding,
   );
@@ -36,10 +36,10 @@ export function assessPreflight(facts: PreflightFacts): PreflightReport {
   const findings = [
     ...clusterFindings(facts),
     ...namespaceFindings(facts),
-    ...rightsFindings(facts),
+    ...permissionFindings(facts),
     ...namesFindings(facts),
-    ...strangerFindings(facts),
-    ...leftFindings(facts),
+    ...foreignObjectFindings(facts),
+    ...leftoverFindings(facts),
     ...entityFindings(facts),
     ...ownerFindings(facts),
     ...changeFindings(facts),

@@ -1,9 +1,9 @@
 import { projectObject } from '../../kubernetes';
 import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
-import { mergeSpec } from '../../shell';
+import { patchSpecCommand } from '../../shell';
 import { describeSetChange, SetChange } from './describeSetChange';
 import { isOurs } from './isOurs';
-import { leavesFirst } from './leavesFirst';
+import { leavesOnShutdown } from './leavesFirst';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'change';
@@ -15,16 +15,16 @@ const check = 'change';
  */
 const VOTER_SECONDS = 20;
 
-interface StandingSet {
+interface ExistingSet {
   set: StatefulSetFacts;
   change: SetChange;
 }
 
 /** The app that stands, with what becomes of its pods; `undefined` where there is none of ours or the change is refused. */
-function standingSet({
+function existingSet({
   request,
   objects,
-}: PreflightFacts): StandingSet | undefined {
+}: PreflightFacts): ExistingSet | undefined {
   const standing = objects.find(({ object }) => object.kind === 'StatefulSet');
   if (standing?.state !== 'present') return undefined;
   const { found, tried } = standing;
@@ -36,16 +36,16 @@ function standingSet({
 }
 
 /** What happens to the pods of the app that stands; `undefined` where nothing does. */
-function podsAtStake(facts: PreflightFacts): StandingSet | undefined {
-  const standing = standingSet(facts);
+function podsAtStake(facts: PreflightFacts): ExistingSet | undefined {
+  const standing = existingSet(facts);
   if (!standing || standing.set.replicas === 0) return undefined;
   const { replaces, removes } = standing.change;
   return replaces || removes > 0 ? standing : undefined;
 }
 
 /** Whether the app stands and no pod of it has to be placed for what is asked. @internal */
-export function placesNoPod(facts: PreflightFacts): boolean {
-  const standing = standingSet(facts);
+export function schedulesNoPod(facts: PreflightFacts): boolean {
+  const standing = existingSet(facts);
   return (
     standing !== undefined &&
     !standing.change.replaces &&
@@ -55,7 +55,7 @@ export function placesNoPod(facts: PreflightFacts): boolean {
 
 /** Whether the app exists and the request does not scale it up. @internal */
 export function addsNoPod(facts: PreflightFacts): boolean {
-  return standingSet(facts)?.change.adds === 0;
+  return existingSet(facts)?.change.adds === 0;
 }
 
 /**
@@ -111,7 +111,7 @@ function paceFindings(
   if (!replaces || set.replicas === 1 || minReadySeconds >= VOTER_SECONDS) {
     return [];
   }
-  const command = mergeSpec(set, { minReadySeconds: 30 });
+  const command = patchSpecCommand(set, { minReadySeconds: 30 });
   return [
     {
       check,
@@ -156,7 +156,7 @@ function dataFindings(
       },
     ];
   }
-  if (set.replicas === 1 || !leavesFirst(set)) {
+  if (set.replicas === 1 || !leavesOnShutdown(set)) {
     return [
       {
         check,

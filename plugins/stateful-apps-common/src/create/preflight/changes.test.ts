@@ -2,7 +2,7 @@ import { PreflightFinding } from '../../model';
 import {
   nodeFacts,
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { parseConsulInput, parseNginxInput } from '../input';
 import { assessPreflight } from './assessPreflight';
@@ -29,7 +29,7 @@ function factsOf(
       known: true,
       items: ['a', 'b', 'c', 'd', 'e'].map(name => nodeFacts(name)),
     },
-    objects: standingObjects(before, set => {
+    objects: existingObjects(before, set => {
       if (ready !== undefined) set.status.readyReplicas = ready;
     }),
     ...changes,

@@ -1,7 +1,7 @@
 import { PreflightFinding, stringifyAppRef } from '../../model';
 import { ORIGIN_PREFIX } from '../ownership';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
-import { standsAlready } from './standsAlready';
+import { statefulSetExists } from './standsAlready';
 
 const check = 'entity';
 
@@ -49,7 +49,7 @@ function describedElsewhere(
 ): PreflightFinding {
   const whose = owners.length > 0 ? owners.join(', ') : 'nobody';
   const sentence = `The catalog has ${entityRef}, which belongs to ${whose}`;
-  return standsAlready(facts)
+  return statefulSetExists(facts)
     ? { check, level: 'pass', sentence: `${sentence}.` }
     : {
         check,

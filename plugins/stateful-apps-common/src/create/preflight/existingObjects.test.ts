@@ -2,7 +2,7 @@ import { PodFacts, PreflightCheckName, PreflightFinding } from '../../model';
 import {
   nodeFacts,
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { parseConsulInput, parseNginxInput } from '../input';
 import { assessPreflight } from './assessPreflight';
@@ -24,7 +24,7 @@ function find(
 describe('a preflight among objects that exist', () => {
   it('goes on with what was created here', () => {
     const facts = preflightFacts(consul(), {
-      objects: standingObjects(consul()),
+      objects: existingObjects(consul()),
     });
     expect(assessPreflight(facts).allowed).toBe(true);
     expect(find(facts, 'names')).toMatchObject([
@@ -63,7 +63,7 @@ describe('a preflight among objects that exist', () => {
 
   it('does not take an object for its own that is of another app created here', () => {
     const facts = preflightFacts(consul(), {
-      objects: standingObjects(consul()).map(each =>
+      objects: existingObjects(consul()).map(each =>
         each.state === 'present'
           ? {
               ...each,
@@ -117,7 +117,7 @@ describe('a preflight among objects that exist', () => {
       ),
       next: 'Choose another name for the app.',
     });
-    facts.objects = standingObjects(consul());
+    facts.objects = existingObjects(consul());
     expect(find(facts, 'names')).toMatchObject([{ level: 'pass' }]);
     const hidden = { known: false as const, message: 'They cannot be read.' };
     expect(
@@ -230,7 +230,7 @@ describe('a preflight among objects that exist', () => {
     'refuses to change %s of a running cluster',
     (_, wanted, before, words) => {
       const facts = preflightFacts(consul(wanted), {
-        objects: standingObjects(consul(before)),
+        objects: existingObjects(consul(before)),
         nodes: {
           known: true,
           items: ['a', 'b', 'c', 'd', 'e'].map(n => nodeFacts(n)),
@@ -253,7 +253,7 @@ describe('a preflight among objects that exist', () => {
     const nextOf = (wanted: object, before: object) =>
       find(
         preflightFacts(consul(wanted), {
-          objects: standingObjects(consul(before)),
+          objects: existingObjects(consul(before)),
         }),
         'names',
       ).map(({ next }) => next);
@@ -278,7 +278,7 @@ describe('a preflight among objects that exist', () => {
     ['another image', { image: 'hashicorp/consul:1.21' }, {}],
   ])('allows %s', (_, wanted, before) => {
     const facts = preflightFacts(consul(wanted), {
-      objects: standingObjects(consul(before)),
+      objects: existingObjects(consul(before)),
       nodes: {
         known: true,
         items: ['a', 'b', 'c', 'd', 'e'].map(n => nodeFacts(n)),
@@ -288,7 +288,7 @@ describe('a preflight among objects that exist', () => {
   });
 
   it('does not make a Consul cluster of a web app', () => {
-    const objects = standingObjects(consul(), set => {
+    const objects = existingObjects(consul(), set => {
       set.metadata.labels['app.kubernetes.io/name'] = 'nginx';
     });
     expect(find(preflightFacts(consul(), { objects }), 'names')).toMatchObject([
@@ -300,7 +300,7 @@ describe('a preflight among objects that exist', () => {
   });
 
   it('does not change a set that it cannot read', () => {
-    const objects = standingObjects(consul(), set => delete set.spec);
+    const objects = existingObjects(consul(), set => delete set.spec);
     expect(find(preflightFacts(consul(), { objects }), 'names')[0].level).toBe(
       'refusal',
     );

@@ -14,7 +14,7 @@ import {
 import { buildApp } from '../buildApp';
 import { describedEntity } from '../describedEntity';
 import { LABEL_NAME } from '../marks';
-import { leavesFirst } from './leavesFirst';
+import { leavesOnShutdown } from './leavesFirst';
 
 interface SetProblem {
   sentence: string;
@@ -116,7 +116,7 @@ function shrinkProblems(
       },
     ];
   }
-  if (leavesFirst(standing)) return [];
+  if (leavesOnShutdown(standing)) return [];
   return [
     {
       sentence:
@@ -198,7 +198,7 @@ function kindProblems(
 }
 
 /** The set that would be written, seen as one that stands. */
-function projectWanted(request: CreateAppRequest): StatefulSetFacts {
+function projectDesired(request: CreateAppRequest): StatefulSetFacts {
   const set = buildApp(request).objects.find(
     ({ kind }) => kind === 'StatefulSet',
   )!;
@@ -228,7 +228,7 @@ export function findSetProblems(
   }
   const other = kindProblems(standing, request);
   if (other.length > 0) return other;
-  const wanted = projectWanted(request);
+  const wanted = projectDesired(request);
   const strange = entityProblems(standing, request);
   return [
     ...(strange.length > 0 ? strange : ownerProblems(standing, request)),

@@ -3,8 +3,8 @@ import { PreflightFinding } from '../../model';
 import { gossipSecret } from '../consul/consulSecrets';
 import { isOurs } from './isOurs';
 import { PreflightFacts } from './PreflightFacts';
-import { standsAlready } from './standsAlready';
-import { stays } from './stays';
+import { statefulSetExists } from './standsAlready';
+import { isNotTerminating } from './stays';
 
 const check = 'secrets';
 
@@ -21,9 +21,9 @@ export function gossipKeyFindings(facts: PreflightFacts): PreflightFinding[] {
   if (options.kind !== 'consul' || options.persistence.type !== 'claim') {
     return [];
   }
-  if (!claims?.known || standsAlready(facts)) return [];
+  if (!claims?.known || statefulSetExists(facts)) return [];
   const keeping = claims.items
-    .filter(stays)
+    .filter(isNotTerminating)
     .filter(
       ({ labels }) =>
         LABEL_GOSSIP_KEY in labels &&

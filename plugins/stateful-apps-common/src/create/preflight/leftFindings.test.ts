@@ -1,10 +1,10 @@
 import {
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
 import { parseConsulInput } from '../input';
-import { leftFindings } from './leftFindings';
+import { leftoverFindings } from './leftFindings';
 
 const request = (servers: number) =>
   parseConsulInput({
@@ -17,9 +17,9 @@ const request = (servers: number) =>
 
 describe('scaling up an app', () => {
   const findings = (servers: number, labels: Record<string, string>) =>
-    leftFindings(
+    leftoverFindings(
       preflightFacts(request(servers), {
-        objects: standingObjects(request(3)),
+        objects: existingObjects(request(3)),
         claims: { known: true, items: [{ name: 'data-web-4', labels }] },
       }),
     );

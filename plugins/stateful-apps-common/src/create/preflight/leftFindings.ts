@@ -4,8 +4,8 @@ import { Ownership, readOwnership } from '../ownership';
 import { isOurs } from './isOurs';
 import { nameObject } from './nameObject';
 import { PreflightFacts } from './PreflightFacts';
-import { standsAlready } from './standsAlready';
-import { stays } from './stays';
+import { statefulSetExists } from './standsAlready';
+import { isNotTerminating } from './stays';
 
 /** Whether the app that is asked for will belong to whom the object belongs. */
 function isTheirs(
@@ -39,7 +39,7 @@ function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
     }
   }
   return claims.items
-    .filter(stays)
+    .filter(isNotTerminating)
     .filter(it => added.has(it.name) && !isOurs({ metadata: it }, ref.name))
     .map(({ name }) => ({
       check: 'names',
@@ -55,9 +55,9 @@ function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
  *
  * @internal
  */
-export function leftFindings(facts: PreflightFacts): PreflightFinding[] {
+export function leftoverFindings(facts: PreflightFacts): PreflightFinding[] {
   const { request, objects, claims } = facts;
-  if (standsAlready(facts)) return scaleUpFindings(facts);
+  if (statefulSetExists(facts)) return scaleUpFindings(facts);
   const { name: app, namespace } = request.ref;
   const left = [
     ...objects.flatMap(each =>
@@ -65,15 +65,17 @@ export function leftFindings(facts: PreflightFacts): PreflightFinding[] {
         ? { name: nameObject(each.object), found: each.found }
         : [],
     ),
-    ...(claims?.known ? claims.items.filter(stays) : []).map(metadata => ({
-      name: nameObject({
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        namespace,
-        name: metadata.name,
+    ...(claims?.known ? claims.items.filter(isNotTerminating) : []).map(
+      metadata => ({
+        name: nameObject({
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
+          namespace,
+          name: metadata.name,
+        }),
+        found: { metadata },
       }),
-      found: { metadata },
-    })),
+    ),
   ].filter(({ found }) => isOurs(found, app));
   const owners = new Map<string, string[]>();
   for (const { name, found } of left) {

@@ -1,7 +1,7 @@
 import { PreflightFinding } from '../../model';
 import {
   preflightFacts,
-  standingObjects,
+  existingObjects,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
 import { parseConsulInput } from '../input';
@@ -92,7 +92,7 @@ describe('a preflight of a component', () => {
     ]);
     const again = preflightFacts(request(), {
       catalog: known,
-      objects: standingObjects(request()),
+      objects: existingObjects(request()),
     });
     expect(assessPreflight(again).findings).toContainEqual(
       expect.objectContaining({ check: 'entity', level: 'pass' }),
@@ -133,7 +133,7 @@ describe('what an earlier app has left', () => {
         : [];
     const { labels = {}, annotations } = template.metadata!;
     return {
-      objects: standingObjects(before).map(each =>
+      objects: existingObjects(before).map(each =>
         each.object.kind === 'StatefulSet'
           ? { object: each.object, state: 'absent' }
           : each,

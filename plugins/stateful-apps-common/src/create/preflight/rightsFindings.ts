@@ -17,7 +17,9 @@ function describe(rights: NeededRight[]): string {
 }
 
 /** @internal */
-export function rightsFindings({ rights }: PreflightFacts): PreflightFinding[] {
+export function permissionFindings({
+  rights,
+}: PreflightFacts): PreflightFinding[] {
   const lacking = rights.filter(({ allowed }) => allowed === false);
   const unasked = rights.filter(({ allowed }) => allowed === undefined);
   const findings: PreflightFinding[] = [];

@@ -4,7 +4,7 @@
  *
  * @internal
  */
-export function stays({
+export function isNotTerminating({
   deletionTimestamp,
 }: {
   deletionTimestamp?: string;

@@ -5,8 +5,8 @@ import {
 } from '../../model';
 import { isOurs } from './isOurs';
 import { PreflightFacts } from './PreflightFacts';
-import { standsAlready } from './standsAlready';
-import { stays } from './stays';
+import { statefulSetExists } from './standsAlready';
+import { isNotTerminating } from './stays';
 
 const check = 'storage';
 
@@ -90,7 +90,7 @@ function withoutClaim(
 function leftovers(facts: PreflightFacts): PreflightFinding[] {
   const { request, claims } = facts;
   const { ref, options } = request;
-  if (standsAlready(facts) || !claims) return [];
+  if (statefulSetExists(facts) || !claims) return [];
   if (!claims.known) {
     return [
       {
@@ -107,7 +107,7 @@ function leftovers(facts: PreflightFacts): PreflightFinding[] {
     Array.from({ length: count }, (_, n) => `${volume}-${ref.name}-${n}`),
   );
   const found = claims.items
-    .filter(stays)
+    .filter(isNotTerminating)
     .filter(({ name }) => expected.has(name))
     .sort((a, b) => a.name.localeCompare(b.name));
   const namesOf = (ours: boolean) =>

@@ -2,8 +2,8 @@ import { listFirst } from '../../assess/listFirst';
 import { PreflightFinding } from '../../model';
 import { isOurs } from './isOurs';
 import { PreflightFacts } from './PreflightFacts';
-import { standsAlready } from './standsAlready';
-import { stays } from './stays';
+import { statefulSetExists } from './standsAlready';
+import { isNotTerminating } from './stays';
 
 const check = 'names';
 
@@ -17,9 +17,11 @@ const ENDED: readonly string[] = ['Succeeded', 'Failed'];
  *
  * @internal
  */
-export function strangerFindings(facts: PreflightFacts): PreflightFinding[] {
+export function foreignObjectFindings(
+  facts: PreflightFacts,
+): PreflightFinding[] {
   const { request, pods } = facts;
-  if (!pods || standsAlready(facts)) return [];
+  if (!pods || statefulSetExists(facts)) return [];
   const { name: app } = request.ref;
   if (!pods.known) {
     return [
@@ -32,7 +34,7 @@ export function strangerFindings(facts: PreflightFacts): PreflightFinding[] {
     ];
   }
   const strangers = pods.items
-    .filter(stays)
+    .filter(isNotTerminating)
     .filter(
       ({ labels, phase }) =>
         labels.app === app &&

@@ -1,9 +1,14 @@
 import { ForecastOutcome } from '../../model';
-import { Course } from '../course';
+import { Simulation } from '../course';
 import { hasQuorum, quorumOf } from '../raft';
 
 /** Whether the app ends with less than it had: pods, or losses that it bears. */
-function endsWithLess({ raft, waiting, replicas, subject }: Course): boolean {
+function endsWithLess({
+  raft,
+  waiting,
+  replicas,
+  subject,
+}: Simulation): boolean {
   const { quorum, set } = subject.view;
   const bore = quorum?.canLose ?? 0;
   const bears = raft && (quorumOf(raft).view.canLose ?? 0);
@@ -15,7 +20,7 @@ function endsWithLess({ raft, waiting, replicas, subject }: Course): boolean {
 }
 
 /** How it would go; the worst that holds is said. @internal */
-export function outcomeOf(course: Course): ForecastOutcome {
+export function classifyOutcome(course: Simulation): ForecastOutcome {
   const { marks, raft, replicas, steps, subject } = course;
   if (steps.length === 0) return 'unaffected';
   if (marks.has('emptied')) return 'data-lost';

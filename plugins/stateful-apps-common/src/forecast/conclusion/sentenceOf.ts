@@ -1,34 +1,34 @@
 import { LEAVE_SECONDS } from '../../assess/consul';
 import { ForecastOutcome } from '../../model';
-import { agree } from '../agree';
-import { Course } from '../course';
+import { pluralizeVerb } from '../agree';
+import { Simulation } from '../course';
 import { keepsData } from '../facts';
-import { nameAll } from '../nameAll';
+import { joinNames } from '../nameAll';
 import { hasQuorum, quorumOf } from '../raft';
-import { staysAway } from '../staysAway';
+import { reportNoReturn } from '../staysAway';
 
 /** Pods that stay away. */
-function absentees(course: Course): string[] {
+function absentees(course: Simulation): string[] {
   const names = [...course.waiting.keys()].map(each => course.nameOf(each));
-  return names.length === 0 ? [] : [staysAway(names)];
+  return names.length === 0 ? [] : [reportNoReturn(names)];
 }
 
 /** Those that it happens to, where all of them come back. */
-function backSoon({ steps }: Course): string {
+function backSoon({ steps }: Simulation): string {
   const names = steps[0].identities;
-  return `${nameAll(names)} ${agree(
+  return `${joinNames(names)} ${pluralizeVerb(
     names,
     'is',
     'are',
-  )} away for some seconds, and ${agree(
+  )} away for some seconds, and ${pluralizeVerb(
     names,
     'comes',
     'come',
-  )} back with ${agree(names, 'its', 'their')} data.`;
+  )} back with ${pluralizeVerb(names, 'its', 'their')} data.`;
 }
 
 /** Servers that have the data alone, and lose them with their pods. */
-function lastCopies(course: Course): string[] {
+function lastCopies(course: Simulation): string[] {
   const names = (course.raft?.servers ?? []).flatMap(
     ({ ordinal, voter, alive }) => {
       const view = ordinal !== undefined && course.identity(ordinal);
@@ -41,21 +41,21 @@ function lastCopies(course: Course): string[] {
   return names.length === 0
     ? []
     : [
-        `Do not delete or restart ${nameAll(
+        `Do not delete or restart ${joinNames(
           names,
         )}: no other copy of the data is left.`,
       ];
 }
 
 /** Said only of a Consul that has a leader in the end. */
-function writesOf({ marks, raft }: Course): string[] {
+function writesOf({ marks, raft }: Simulation): string[] {
   if (!raft || !hasQuorum(raft)) return [];
   return marks.has('stopped')
     ? ['Writes stop for a while and go on by themselves.']
     : ['Writes go on.'];
 }
 
-function whyAtRisk({ marks, remedy, set }: Course): string[] {
+function whyAtRisk({ marks, remedy, set }: Simulation): string[] {
   if (marks.has('narrow')) {
     return [
       'Writes go on only if nothing takes longer than usual: the last vote leaves in the seconds in which another one comes.',
@@ -69,7 +69,10 @@ function whyAtRisk({ marks, remedy, set }: Course): string[] {
   ];
 }
 
-function consulSentences(course: Course, outcome: ForecastOutcome): string[] {
+function consulSentences(
+  course: Simulation,
+  outcome: ForecastOutcome,
+): string[] {
   const quorum = course.raft
     ? quorumOf(course.raft).view
     : course.subject.view.quorum;
@@ -102,7 +105,10 @@ function consulSentences(course: Course, outcome: ForecastOutcome): string[] {
   }
 }
 
-function otherSentences(course: Course, outcome: ForecastOutcome): string[] {
+function otherSentences(
+  course: Simulation,
+  outcome: ForecastOutcome,
+): string[] {
   switch (outcome) {
     case 'continues':
       return ['The others go on all the time.'];
@@ -120,7 +126,10 @@ function otherSentences(course: Course, outcome: ForecastOutcome): string[] {
 }
 
 /** How it ends. @internal */
-export function sentenceOf(course: Course, outcome: ForecastOutcome): string {
+export function describeOutcome(
+  course: Simulation,
+  outcome: ForecastOutcome,
+): string {
   const { isConsul, steps, subject } = course;
   const blocker = steps.flatMap(step => step.blockers).at(0);
   const sentences = (isConsul ? consulSentences : otherSentences)(

@@ -1,5 +1,5 @@
 import { FailureMode, ForecastBlocker, ForecastOutcome } from '../../model';
-import { Course } from '../course';
+import { Simulation } from '../course';
 
 const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
   AntiAffinity: 'PendingByAntiAffinity',
@@ -10,8 +10,8 @@ const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
 };
 
 /** The verdict that the assessment would then give; `undefined` where it hangs on more than is forecast. @internal */
-export function verdictOf(
-  { isConsul, replicas, waiting, pods, set }: Course,
+export function predictVerdict(
+  { isConsul, replicas, waiting, pods, set }: Simulation,
   outcome: ForecastOutcome,
 ): FailureMode | undefined {
   switch (outcome) {

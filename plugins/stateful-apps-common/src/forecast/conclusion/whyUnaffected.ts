@@ -1,9 +1,9 @@
 import { ForecastQuestion } from '../../model';
 import { ForecastCase } from '../ForecastCase';
-import { nameAll } from '../nameAll';
+import { joinNames } from '../nameAll';
 
 /** Why nothing would happen. @internal */
-export function whyUnaffected(
+export function describeNoEffect(
   { view, context }: ForecastCase,
   question: ForecastQuestion,
 ): string {
@@ -12,7 +12,7 @@ export function whyUnaffected(
     case 'lose-pods':
     case 'delete-pods': {
       const names = question.ordinals.map(ordinal => `${name}-${ordinal}`);
-      return `There is no pod ${nameAll(names)}.`;
+      return `There is no pod ${joinNames(names)}.`;
     }
     case 'lose-node':
     case 'drain-node':

@@ -4,9 +4,9 @@ import {
   IdentityView,
   StatefulSetFacts,
 } from '../../model';
-import { Answer } from '../facts';
+import { Tristate } from '../facts';
 import { ForecastCase } from '../ForecastCase';
-import { hasQuorum, quorumOf, Raft, raftOfNow } from '../raft';
+import { hasQuorum, quorumOf, RaftState, currentRaftState } from '../raft';
 
 /**
  * - `stopped`: writes, or what an identity serves, stopped for a while.
@@ -17,12 +17,17 @@ import { hasQuorum, quorumOf, Raft, raftOfNow } from '../raft';
  *
  * @internal
  */
-export type Mark = 'stopped' | 'narrow' | 'hurried' | 'emptied' | 'held';
+export type SimulationFlag =
+  | 'stopped'
+  | 'narrow'
+  | 'hurried'
+  | 'emptied'
+  | 'held';
 
 /** How the app would stand at one moment of a forecast, and what has happened until then. @internal */
-export class Course {
+export class Simulation {
   readonly steps: ForecastStep[] = [];
-  readonly marks = new Set<Mark>();
+  readonly marks = new Set<SimulationFlag>();
   /** What was taken at its best or worst, for want of knowledge. */
   readonly notKnown = new Set<string>();
   /** Nodes of the pods that are ready or will be, by ordinal. */
@@ -34,7 +39,7 @@ export class Course {
   /** Number of pods that are wanted. */
   replicas: number;
   /** Left out where it is not known, and for apps without a quorum. */
-  raft?: Raft;
+  raft?: RaftState;
   /** What would make it safer. */
   remedy?: string;
   /** Ordinal of the server that leads; left out once it is lost. */
@@ -47,7 +52,7 @@ export class Course {
       if (pod && comes) this.pods.set(ordinal, place?.node ?? '');
     }
     this.replicas = subject.view.set.replicas;
-    this.raft = raftOfNow(subject);
+    this.raft = currentRaftState(subject);
     const leads = [...subject.identities.values()].find(
       ({ member }) => member?.raft === 'leader',
     );
@@ -71,14 +76,17 @@ export class Course {
   }
 
   /** Takes an answer as it is; one that is not known at its best or worst, and notes why. */
-  assume(answer: Answer, why: string): boolean {
+  assume(answer: Tristate, why: string): boolean {
     if (answer !== 'unknown') return answer === 'yes';
     this.notKnown.add(why);
     return this.hopes;
   }
 
   /** Adds what happens; the quorum is the one of this moment. */
-  tell(step: Partial<ForecastStep> & { sentence: string }, ordinals: number[]) {
+  addStep(
+    step: Partial<ForecastStep> & { sentence: string },
+    ordinals: number[],
+  ) {
     const quorum = this.raft && quorumOf(this.raft);
     const canWrite = this.raft && hasQuorum(this.raft) ? 'yes' : 'no';
     const isCounted = quorum?.view.canLose !== undefined;

@@ -1,5 +1,5 @@
-import { TYPICAL } from '../TYPICAL';
-import { Course } from './Course';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { Simulation } from './Course';
 
 /**
  * No server with data is left, and none returns: empty ones that are as many as
@@ -7,7 +7,7 @@ import { Course } from './Course';
  *
  * @internal
  */
-export function bootstrap(course: Course): void {
+export function simulateBootstrap(course: Simulation): void {
   const { replicas, app } = course.set;
   const expected = app.bootstrapExpect ?? replicas;
   const ordinals = [...course.pods.keys()].sort((a, b) => a - b);
@@ -15,7 +15,7 @@ export function bootstrap(course: Course): void {
   course.marks.add('emptied');
   if (ordinals.length < expected) {
     const sentence = `No server has data. They wait until there are ${expected}, and then form an empty cluster.`;
-    course.tell({ sentence, lost }, ordinals);
+    course.addStep({ sentence, lost }, ordinals);
     return;
   }
   course.raft = {
@@ -27,5 +27,8 @@ export function bootstrap(course: Course): void {
   };
   const sentence =
     'No server has data. They form a new, empty cluster, which looks healthy.';
-  course.tell({ sentence, seconds: [...TYPICAL.bootstrap], lost }, ordinals);
+  course.addStep(
+    { sentence, seconds: [...TYPICAL_DURATIONS.bootstrap], lost },
+    ordinals,
+  );
 }

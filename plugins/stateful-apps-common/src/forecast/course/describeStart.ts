@@ -1,10 +1,10 @@
-import { agree } from '../agree';
-import { nameAll } from '../nameAll';
+import { pluralizeVerb } from '../agree';
+import { joinNames } from '../nameAll';
 import { hasQuorum } from '../raft';
-import { Course } from './Course';
+import { Simulation } from './Course';
 
 /** Claims that are there before the pod is, from a time when there were more. */
-function leftClaims({ set, subject }: Course, names: readonly string[]) {
+function leftClaims({ set, subject }: Simulation, names: readonly string[]) {
   return names.flatMap(name =>
     set.claimTemplates
       .map(template => `${template.name}-${name}`)
@@ -12,20 +12,26 @@ function leftClaims({ set, subject }: Course, names: readonly string[]) {
   );
 }
 
-function describeNew(course: Course, names: readonly string[]): string {
+function describeNew(course: Simulation, names: readonly string[]): string {
   const { raft } = course;
   const joins =
-    raft && hasQuorum(raft) ? ` and ${agree(names, 'joins', 'join')}` : '';
-  const made = `${nameAll(names)} ${agree(names, 'is', 'are')} made${joins}.`;
+    raft && hasQuorum(raft)
+      ? ` and ${pluralizeVerb(names, 'joins', 'join')}`
+      : '';
+  const made = `${joinNames(names)} ${pluralizeVerb(
+    names,
+    'is',
+    'are',
+  )} made${joins}.`;
   const claims = leftClaims(course, names);
   return claims.length > 0
-    ? `${made} What is still on ${nameAll(claims)} is used again.`
+    ? `${made} What is still on ${joinNames(claims)} is used again.`
     : made;
 }
 
 /** How pods come, and with what. @internal */
 export function describeStart(
-  course: Course,
+  course: Simulation,
   ordinals: readonly number[],
   keep: boolean,
 ): string {
@@ -34,18 +40,22 @@ export function describeStart(
   if (ordinals.every(ordinal => !course.identity(ordinal))) {
     return describeNew(course, names);
   }
-  const come = `${nameAll(names)} ${agree(names, 'comes', 'come')} back`;
-  const their = agree(names, 'its', 'their');
+  const come = `${joinNames(names)} ${pluralizeVerb(
+    names,
+    'comes',
+    'come',
+  )} back`;
+  const their = pluralizeVerb(names, 'its', 'their');
   if (keep) return `${come} with ${their} data.`;
   if (!isConsul) return `${come} without ${their} data.`;
   if (!raft) return `${come} empty.`;
   return hasQuorum(raft)
-    ? `${come} empty, and ${agree(
+    ? `${come} empty, and ${pluralizeVerb(
         names,
         'copies',
         'copy',
       )} the data from the others.`
-    : `${come} empty. Without a leader nobody takes ${agree(
+    : `${come} empty. Without a leader nobody takes ${pluralizeVerb(
         names,
         'it',
         'them',

@@ -1,23 +1,23 @@
 import { ForecastStep } from '../../model';
-import { agree } from '../agree';
-import { leavesInOrder } from '../facts';
-import { nameAll } from '../nameAll';
+import { pluralizeVerb } from '../agree';
+import { leavesGracefully } from '../facts';
+import { joinNames } from '../nameAll';
 import { advance, hasQuorum, leaveServers, loseServers } from '../raft';
-import { TYPICAL } from '../TYPICAL';
-import { Course } from './Course';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { Simulation } from './Course';
 import { hangsOnLeave } from './hangsOnLeave';
 
 type How = 'lost' | 'deleted';
-type Told = Pick<ForecastStep, 'sentence' | 'seconds' | 'writes'>;
+type TerminationReport = Pick<ForecastStep, 'sentence' | 'seconds' | 'writes'>;
 
 const LEAVING_NOT_KNOWN =
   'It is not known whether servers leave Consul when their pods are deleted.';
 
 /** Whether the others take the servers out of raft; else they are lost to it. */
-function leave(course: Course, ordinals: number[], how: How): boolean {
+function leave(course: Simulation, ordinals: number[], how: How): boolean {
   const leaves =
     how === 'deleted' &&
-    course.assume(leavesInOrder(course.set), LEAVING_NOT_KNOWN);
+    course.assume(leavesGracefully(course.set), LEAVING_NOT_KNOWN);
   if (!course.raft) return leaves;
   if (!leaves) {
     course.raft = loseServers(course.raft, ordinals);
@@ -32,26 +32,34 @@ function leave(course: Course, ordinals: number[], how: How): boolean {
   return leaving.how !== 'lost';
 }
 
-function endServers(course: Course, ordinals: number[], how: How): Told {
+function endServers(
+  course: Simulation,
+  ordinals: number[],
+  how: How,
+): TerminationReport {
   const names = ordinals.map(ordinal => course.nameOf(ordinal));
   const leads = ordinals.some(ordinal => ordinal === course.leader);
   if (leads) course.leader = undefined;
   if (leave(course, ordinals, how)) {
-    const left = `${nameAll(names)} ${agree(names, 'leaves', 'leave')} Consul`;
-    const them = agree(names, 'it', 'them');
+    const left = `${joinNames(names)} ${pluralizeVerb(
+      names,
+      'leaves',
+      'leave',
+    )} Consul`;
+    const them = pluralizeVerb(names, 'it', 'them');
     return {
       // Of a raft that is not known nobody can tell whether it lets them go.
       sentence: course.raft
         ? `${left}, and the quorum is counted without ${them}.`
         : `${left}.`,
-      seconds: [...TYPICAL.leave],
+      seconds: [...TYPICAL_DURATIONS.leave],
     };
   }
-  const sentence = `${nameAll(names)} ${agree(
+  const sentence = `${joinNames(names)} ${pluralizeVerb(
     names,
     'ends',
     'end',
-  )} without leaving Consul, and still ${agree(
+  )} without leaving Consul, and still ${pluralizeVerb(
     names,
     'counts',
     'count',
@@ -59,11 +67,14 @@ function endServers(course: Course, ordinals: number[], how: How): Told {
   if (leads && course.raft && hasQuorum(course.raft)) {
     return {
       sentence: `${sentence} Writes wait until the others have a new leader.`,
-      seconds: [...TYPICAL.elect],
+      seconds: [...TYPICAL_DURATIONS.elect],
       writes: 'no',
     };
   }
-  return { sentence, ...(how === 'deleted' && { seconds: [...TYPICAL.end] }) };
+  return {
+    sentence,
+    ...(how === 'deleted' && { seconds: [...TYPICAL_DURATIONS.end] }),
+  };
 }
 
 /**
@@ -72,17 +83,21 @@ function endServers(course: Course, ordinals: number[], how: How): Told {
  * @param how - `lost`: at once; `deleted`: as they are told to.
  * @internal
  */
-export function endPods(course: Course, ordinals: number[], how: How): void {
+export function terminatePods(
+  course: Simulation,
+  ordinals: number[],
+  how: How,
+): void {
   const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  const told: Told = course.isConsul
+  const told: TerminationReport = course.isConsul
     ? endServers(course, ordinals, how)
     : {
-        sentence: `${nameAll(names)} ${agree(names, 'ends', 'end')}.`,
-        ...(how === 'deleted' && { seconds: [...TYPICAL.end] }),
+        sentence: `${joinNames(names)} ${pluralizeVerb(names, 'ends', 'end')}.`,
+        ...(how === 'deleted' && { seconds: [...TYPICAL_DURATIONS.end] }),
       };
   for (const ordinal of ordinals) course.pods.delete(ordinal);
   if (!course.isConsul) course.marks.add('stopped');
-  course.tell(told, ordinals);
+  course.addStep(told, ordinals);
   if (course.raft && told.seconds) {
     // What follows comes as soon as it can; what heals takes as long as it may.
     course.raft = advance(course.raft, course.raft.at + told.seconds[0]);

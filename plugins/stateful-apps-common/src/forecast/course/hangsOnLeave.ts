@@ -1,10 +1,10 @@
 import { LEAVE_SECONDS } from '../../assess/consul';
 import { keepsData } from '../facts';
 import { hasQuorum, loseServers } from '../raft';
-import { Course } from './Course';
+import { Simulation } from './Course';
 
 /** Whether the next pod of a server has its data, and with them its vote. */
-function returns(course: Course, ordinal: number): boolean {
+function returns(course: Simulation, ordinal: number): boolean {
   const { set, replicas } = course;
   const view = course.identity(ordinal);
   return (
@@ -21,7 +21,7 @@ function returns(course: Course, ordinal: number): boolean {
  * @internal
  */
 export function hangsOnLeave(
-  course: Course,
+  course: Simulation,
   ordinals: readonly number[],
 ): boolean {
   const { raft, replicas, set } = course;

@@ -1,10 +1,10 @@
 import { ForecastBlocker } from '../../model';
-import { findPlace } from '../places';
-import { Course } from './Course';
+import { findPlacement } from '../places';
+import { Simulation } from './Course';
 
 /** With `OrderedReady` a pod is made when all before it are ready. */
 function whyNotItsTurn(
-  course: Course,
+  course: Simulation,
   ordinal: number,
 ): ForecastBlocker | undefined {
   const { set, pods } = course;
@@ -23,10 +23,10 @@ function whyNotItsTurn(
 }
 
 function whyNoPlace(
-  course: Course,
+  course: Simulation,
   ordinal: number,
 ): ForecastBlocker | undefined {
-  const place = findPlace(course.subject.context, ordinal, course);
+  const place = findPlacement(course.subject.context, ordinal, course);
   if (place.found === 'no') return place.blocker;
   if (place.found === 'yes') {
     course.pods.set(ordinal, place.node);
@@ -48,7 +48,7 @@ function whyNoPlace(
  * @internal
  */
 export function placePods(
-  course: Course,
+  course: Simulation,
   ordinals: readonly number[],
 ): number[] {
   return ordinals.filter(ordinal => {

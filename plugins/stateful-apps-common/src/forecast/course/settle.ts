@@ -1,9 +1,9 @@
 import { advance, hasQuorum, quorumOf } from '../raft';
-import { TYPICAL } from '../TYPICAL';
-import { Course } from './Course';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { Simulation } from './Course';
 
 /** Lets time pass until nothing changes any more by itself. @internal */
-export function settle(course: Course): void {
+export function settle(course: Simulation): void {
   const { raft } = course;
   if (!raft) return;
   const before = quorumOf(raft).view;
@@ -18,7 +18,7 @@ export function settle(course: Course): void {
     server => server.voter && server.votesAt !== undefined,
   );
   const seconds = Math.max(later.at - raft.at, 1);
-  course.tell(
+  course.addStep(
     {
       sentence:
         aliveVoters === voters && hasQuorum(later)
@@ -26,7 +26,7 @@ export function settle(course: Course): void {
           : `${aliveVoters} of ${voters} voters are there.`,
       // The figures that time passes by are the greatest of their ranges.
       seconds: returns
-        ? [...TYPICAL.return]
+        ? [...TYPICAL_DURATIONS.return]
         : [Math.ceil(seconds / 2), Math.ceil(seconds)],
     },
     [],

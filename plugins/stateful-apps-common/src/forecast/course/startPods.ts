@@ -1,25 +1,28 @@
 import { IdentityView } from '../../model';
 import { keepsData } from '../facts';
 import { advance, hasNoData, hasQuorum, quorumOf, startServers } from '../raft';
-import { staysAway } from '../staysAway';
-import { TYPICAL } from '../TYPICAL';
-import { bootstrap } from './bootstrap';
-import { Course } from './Course';
+import { reportNoReturn } from '../staysAway';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { simulateBootstrap } from './bootstrap';
+import { Simulation } from './Course';
 import { describeStart } from './describeStart';
 import { placePods } from './placePods';
-import { lostOnDisk } from '../lostOnDisk';
+import { describeDataLoss } from '../lostOnDisk';
 import { isReadReplica } from '../../assess/consul';
 
-const [START] = TYPICAL.start;
+const [START] = TYPICAL_DURATIONS.start;
 
 /** Whether the next pod of an identity is on another node, as far as both are known. */
-function hasMoved({ pods }: Course, { ordinal, place }: IdentityView): boolean {
+function hasMoved(
+  { pods }: Simulation,
+  { ordinal, place }: IdentityView,
+): boolean {
   const node = pods.get(ordinal);
   return Boolean(place && node && node !== place.node);
 }
 
 /** Whether new pods have the data of those before them; one that is new has nothing to keep. */
-function haveData(course: Course, ordinals: readonly number[]): boolean {
+function haveData(course: Simulation, ordinals: readonly number[]): boolean {
   return ordinals.every(ordinal => {
     const identity = course.identity(ordinal);
     if (!identity) return true;
@@ -34,12 +37,12 @@ function haveData(course: Course, ordinals: readonly number[]): boolean {
 
 /** What new pods do not have that the ones before them had, and nobody else. */
 function lostWithOldPods(
-  { isConsul, raft }: Course,
+  { isConsul, raft }: Simulation,
   names: readonly string[],
   keep: boolean,
 ): string[] {
   if (keep) return [];
-  if (!isConsul) return [lostOnDisk(names)];
+  if (!isConsul) return [describeDataLoss(names)];
   if (!raft || hasNoData(raft)) return [];
   const { aliveVoters, needed } = quorumOf(raft).view;
   // A write is acknowledged by a majority, which may have been these alone.
@@ -49,18 +52,18 @@ function lostWithOldPods(
 }
 
 /** Whether pods are ready though no leader comes; else those that wait for them wait for ever. */
-function becomeReady({ raft, set }: Course): boolean {
+function becomeReady({ raft, set }: Simulation): boolean {
   const needsLeader = set.app.consul?.readyBy !== undefined;
   return !needsLeader || !raft || hasQuorum(advance(raft, Infinity));
 }
 
 /** Tells of those that find no place, or whose turn has not come. */
-function tellWaiting(course: Course, ordinals: number[]): void {
+function reportWaiting(course: Simulation, ordinals: number[]): void {
   if (ordinals.length === 0) return;
   const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  course.tell(
+  course.addStep(
     {
-      sentence: staysAway(names),
+      sentence: reportNoReturn(names),
       blockers: ordinals.flatMap(each => course.waiting.get(each) ?? []),
     },
     ordinals,
@@ -68,7 +71,10 @@ function tellWaiting(course: Course, ordinals: number[]): void {
 }
 
 /** The StatefulSet makes pods, the lowest ordinal first, as far as they find places. @internal */
-export function startPods(course: Course, ordinals: readonly number[]): void {
+export function startPods(
+  course: Simulation,
+  ordinals: readonly number[],
+): void {
   const sorted = [...ordinals].sort((a, b) => a - b);
   const isOrdered = course.set.podManagementPolicy === 'OrderedReady';
   // One that does not get ready is the last one that is made.
@@ -79,7 +85,7 @@ export function startPods(course: Course, ordinals: readonly number[]): void {
   for (const turn of turns) startTogether(course, turn);
 }
 
-function startTogether(course: Course, sorted: readonly number[]): void {
+function startTogether(course: Simulation, sorted: readonly number[]): void {
   const started = placePods(course, sorted);
   if (started.length > 0) {
     const keep = haveData(course, started);
@@ -89,23 +95,23 @@ function startTogether(course: Course, sorted: readonly number[]): void {
     );
     if (course.raft) course.raft = startServers(course.raft, voting, keep);
     if (!keep && !course.isConsul) course.marks.add('emptied');
-    course.tell(
+    course.addStep(
       {
         sentence: describeStart(course, started, keep),
-        seconds: [...TYPICAL.start],
+        seconds: [...TYPICAL_DURATIONS.start],
         lost: lostWithOldPods(course, names, keep),
       },
       started,
     );
     if (course.raft) {
       course.raft = advance(course.raft, course.raft.at + START);
-      if (!keep && hasNoData(course.raft)) bootstrap(course);
+      if (!keep && hasNoData(course.raft)) simulateBootstrap(course);
       if (!becomeReady(course)) {
         for (const ordinal of started) course.pods.delete(ordinal);
       }
     }
   }
-  tellWaiting(
+  reportWaiting(
     course,
     sorted.filter(ordinal => !started.includes(ordinal)),
   );

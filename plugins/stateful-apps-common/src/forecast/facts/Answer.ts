@@ -1,2 +1,2 @@
 /** What is known of something that is or is not so. @internal */
-export type Answer = 'yes' | 'no' | 'unknown';
+export type Tristate = 'yes' | 'no' | 'unknown';

@@ -1,9 +1,9 @@
 import { IdentityView, StatefulSetFacts } from '../../model';
 import { dataSurvival } from '../../assess/dataSurvival';
-import { Answer } from './Answer';
+import { Tristate } from './Answer';
 
 /** Pages that a web server has anew with each pod: of its image, or made by an init container. */
-function areMadeAnew(
+function areRecreated(
   { app, initVolumes }: StatefulSetFacts,
   view: IdentityView,
 ) {
@@ -26,8 +26,8 @@ export function keepsData(
   set: StatefulSetFacts,
   view: IdentityView,
   loses: 'pod' | 'node',
-): Answer {
-  if (areMadeAnew(set, view)) return 'yes';
+): Tristate {
+  if (areRecreated(set, view)) return 'yes';
   const survival = dataSurvival([view]);
   switch (survival) {
     case 'survives-pod':

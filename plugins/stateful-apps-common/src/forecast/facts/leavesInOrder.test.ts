@@ -1,11 +1,11 @@
 import { askedInputs } from '../../advise/__testUtils__/askedInputs';
 import { createContext } from '../../assess/context';
 import { ConsulConfigFacts } from '../../model';
-import { leavesInOrder } from './leavesInOrder';
+import { leavesGracefully } from './leavesInOrder';
 
 const OFF = { acl: false, minQuorum: 0, leavesOnTerminate: false };
 
-describe('leavesInOrder', () => {
+describe('leavesGracefully', () => {
   it.each<[string, string, ConsulConfigFacts]>([
     ['unknown', 'consul-k8s', {}],
     ['yes', 'consul-k8s', { leavesOnTerminate: true }],
@@ -15,6 +15,6 @@ describe('leavesInOrder', () => {
     ['no', 'kelseyhightower', { ...OFF, acl: true }],
   ])('is %s of %s whose servers tell %j', (answer, manifest, config) => {
     const { set } = createContext(askedInputs(manifest, config));
-    expect(leavesInOrder(set)).toBe(answer);
+    expect(leavesGracefully(set)).toBe(answer);
   });
 });

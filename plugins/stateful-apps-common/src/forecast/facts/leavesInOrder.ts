@@ -1,12 +1,12 @@
 import { StatefulSetFacts } from '../../model';
-import { whyLeaveFails } from '../../assess/consul';
-import { Answer } from './Answer';
+import { leaveFailureReason } from '../../assess/consul';
+import { Tristate } from './Answer';
 
 /** Within this time a leaving server is out of raft, in seconds. */
 const OUT_OF_RAFT = 5;
 
 /** Whether a Consul server leaves the others when its pod is deleted. @internal */
-export function leavesInOrder(set: StatefulSetFacts): Answer {
+export function leavesGracefully(set: StatefulSetFacts): Tristate {
   const { app, terminationGracePeriodSeconds } = set;
   const { consul, endpoint } = app;
   if (!consul) return 'unknown';
@@ -15,7 +15,7 @@ export function leavesInOrder(set: StatefulSetFacts): Answer {
   if (consul.leavesOnTerminate) return 'yes';
   // A configuration that is not read may say leave_on_terminate.
   const otherwise = unread.length > 0 ? 'unknown' : 'no';
-  if (!preStop || whyLeaveFails(set).length > 0) return otherwise;
+  if (!preStop || leaveFailureReason(set).length > 0) return otherwise;
   const needsToken = acl !== false && preStop.token !== 'yes';
   const needsAddress =
     endpoint?.scheme === 'https' && preStop.httpsAddress !== 'yes';

@@ -6,7 +6,8 @@ import { forecast } from '../forecast';
 
 const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);
-const scale = (replicas: number) => ({ type: 'scale', replicas } as const);
+const simulateScale = (replicas: number) =>
+  ({ type: 'scale', replicas } as const);
 const drain = (node: string) => ({ type: 'drain-node', node } as const);
 
 /** The recorded app with the pod template that a manifest gives it. */
@@ -39,9 +40,9 @@ describe('the place of the next pod', () => {
       const inputs = dedicated();
       const added = { ...inputs.nodes[0], name: 'node-4', hostname: 'node-4' };
       inputs.nodes.push(added);
-      expect(forecast(inputs, scale(4)).outcome).toBe('continues');
+      expect(forecast(inputs, simulateScale(4)).outcome).toBe('continues');
       added.taints = [taint, { key: 'gpu', effect: 'NoSchedule' }];
-      const { sentence } = forecast(inputs, scale(4));
+      const { sentence } = forecast(inputs, simulateScale(4));
       expect(sentence).toMatch(/consul-3 stays away/);
     });
 
@@ -69,7 +70,7 @@ describe('the place of the next pod', () => {
     });
 
     it('is beside another one where each zone has one', () => {
-      const result = forecast(inputs, scale(5));
+      const result = forecast(inputs, simulateScale(5));
       expect(result.outcome).toBe('continues');
       expect(result.sentence).toMatch(/Can lose 2 more servers/);
     });
@@ -91,7 +92,7 @@ describe('the place of the next pod', () => {
     inputs.statefulSet.replicas = 1;
     inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
     for (const node of inputs.nodes) node.hostname = `host-of-${node.name}`;
-    expect(forecast(inputs, scale(2)).outcome).toBe('continues');
+    expect(forecast(inputs, simulateScale(2)).outcome).toBe('continues');
   });
 
   describe('away from the disk that has its data', () => {

@@ -1,9 +1,9 @@
-import { AssessContext, hasData, whyUnknown } from '../../assess/context';
-import { keptApart } from './keptApart';
-import { Occupied } from './Occupied';
-import { openNodes } from './openNodes';
-import { Place } from './Place';
-import { withVolumes } from './withVolumes';
+import { AssessContext, hasData, unknownReason } from '../../assess/context';
+import { applySeparationRules } from './keptApart';
+import { Occupancy } from './Occupied';
+import { schedulableNodes } from './openNodes';
+import { Placement } from './Place';
+import { filterByVolumes } from './withVolumes';
 
 /**
  * Looks for a node for the next pod of an identity: one that takes pods, can
@@ -12,17 +12,17 @@ import { withVolumes } from './withVolumes';
  *
  * @internal
  */
-export function findPlace(
+export function findPlacement(
   context: AssessContext,
   ordinal: number,
-  { pods, closed }: Occupied,
-): Place {
+  { pods, closed }: Occupancy,
+): Placement {
   if (!hasData(context, 'nodes')) {
-    return { found: 'unknown', why: whyUnknown(context, 'nodes') };
+    return { found: 'unknown', why: unknownReason(context, 'nodes') };
   }
   const name = `${context.set.name}-${ordinal}`;
   const slot = { ordinal, name, role: 'replica' as const };
-  const open = openNodes(context, closed);
+  const open = schedulableNodes(context, closed);
   if (open.length === 0) {
     return {
       found: 'no',
@@ -38,12 +38,12 @@ export function findPlace(
   const again = open.find(node => node.name === home?.nodeName);
   if (again) return { found: 'yes', node: again.name };
 
-  const able = withVolumes(context, slot, open);
+  const able = filterByVolumes(context, slot, open);
   if ('found' in able) return able;
   const siblings = [...pods].flatMap(([other, node]) =>
     other === ordinal ? [] : [node],
   );
-  const free = keptApart(context, slot, able, siblings);
+  const free = applySeparationRules(context, slot, able, siblings);
   if ('found' in free) return free;
   const unused = free.find(node => !siblings.includes(node.name));
   return { found: 'yes', node: (unused ?? free[0]).name };

@@ -1,7 +1,7 @@
 import { ForecastBlocker, NodeFacts, SeparationFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { placeOf } from '../../assess/places';
-import { NoPlace } from './Place';
+import { UnschedulableReason } from './Place';
 
 type Rule = SeparationFacts['rules'][number];
 
@@ -56,12 +56,12 @@ function blockerOf(
  * @param siblings - the node of each of them.
  * @internal
  */
-export function keptApart(
+export function applySeparationRules(
   { set, nodes: known }: AssessContext,
   { name }: IdentitySlot,
   nodes: readonly NodeFacts[],
   siblings: readonly string[],
-): readonly NodeFacts[] | NoPlace {
+): readonly NodeFacts[] | UnschedulableReason {
   if (!set.separation) {
     // Where none of them is, none keeps it away.
     const free = nodes.filter(node => !siblings.includes(node.name));

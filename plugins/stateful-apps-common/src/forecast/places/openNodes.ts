@@ -9,7 +9,7 @@ import { tolerates } from './tolerates';
  *
  * @internal
  */
-export function openNodes(
+export function schedulableNodes(
   { inputs, slots }: AssessContext,
   closed: ReadonlySet<string>,
 ): NodeFacts[] {

@@ -1,15 +1,15 @@
 import { NodeFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { identityVolumes, isPinnedTo } from '../../assess/volumes';
-import { nameAll } from '../nameAll';
-import { NoPlace } from './Place';
+import { joinNames } from '../nameAll';
+import { UnschedulableReason } from './Place';
 
 /** The nodes on which the volumes of an identity can be used. @internal */
-export function withVolumes(
+export function filterByVolumes(
   context: AssessContext,
   slot: IdentitySlot,
   nodes: readonly NodeFacts[],
-): readonly NodeFacts[] | NoPlace {
+): readonly NodeFacts[] | UnschedulableReason {
   let able = nodes;
   for (const { claimName } of identityVolumes(context, slot).volumes) {
     const bound = context.claims.get(claimName ?? '')?.volumeName;
@@ -22,7 +22,7 @@ export function withVolumes(
         (pinnedToZones?.includes(node.zone ?? '') ?? true),
     );
     if (able.length > 0) continue;
-    const where = nameAll(pinnedToNodes ?? pinnedToZones ?? []);
+    const where = joinNames(pinnedToNodes ?? pinnedToZones ?? []);
     return {
       found: 'no',
       blocker: {

@@ -1,8 +1,8 @@
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
-import { hasData, whyUnknown } from '../../assess/context';
+import { hasData, unknownReason } from '../../assess/context';
 import { matchesLabels } from '../../labels';
-import { Course, endPods, settle, startPods } from '../course';
-import { nameAll } from '../nameAll';
+import { Simulation, terminatePods, settle, startPods } from '../course';
+import { joinNames } from '../nameAll';
 import { podsOn } from './podsOn';
 
 function refusal(
@@ -16,7 +16,7 @@ function refusal(
     object,
     sentence:
       budgets.length > 1
-        ? `${names}: Kubernetes evicts no pod that several budgets cover (${nameAll(
+        ? `${names}: Kubernetes evicts no pod that several budgets cover (${joinNames(
             budgets.map(each => each.name),
           )}). Leave one of them.`
         : `${object} allows no more disruption: the eviction of ${names} is tried again until it does.`,
@@ -25,12 +25,12 @@ function refusal(
 
 /** How many pods may be evicted before others are ready again. */
 function allowed(
-  course: Course,
+  course: Simulation,
   budgets: readonly DisruptionBudgetFacts[],
 ): number {
   const { context } = course.subject;
   if (!hasData(context, 'poddisruptionbudgets')) {
-    const why = `It is not known whether a disruption budget holds evictions up: ${whyUnknown(
+    const why = `It is not known whether a disruption budget holds evictions up: ${unknownReason(
       context,
       'poddisruptionbudgets',
     )}.`;
@@ -41,7 +41,7 @@ function allowed(
 }
 
 /** `kubectl drain` refuses pods with such volumes before it evicts any. */
-function needsFlag(course: Course, ordinals: readonly number[]) {
+function needsFlag(course: Simulation, ordinals: readonly number[]) {
   return ordinals.flatMap((ordinal): ForecastBlocker[] => {
     const { name, volumes } = course.identity(ordinal)!;
     if (!volumes.some(({ source }) => source === 'emptyDir')) return [];
@@ -61,7 +61,7 @@ function needsFlag(course: Course, ordinals: readonly number[]) {
  *
  * @internal
  */
-export function drainNode(course: Course, node: string): void {
+export function simulateDrain(course: Simulation, node: string): void {
   const { context } = course.subject;
   const budgets = context.inputs.disruptionBudgets.filter(budget =>
     matchesLabels(budget, course.set.templateLabels),
@@ -73,10 +73,10 @@ export function drainNode(course: Course, node: string): void {
   const most = allowed(course, budgets);
   while (left.length > 0) {
     const now = Math.max(most - course.waiting.size, 0);
-    const names = nameAll(left.map(ordinal => course.nameOf(ordinal)));
+    const names = joinNames(left.map(ordinal => course.nameOf(ordinal)));
     if (now === 0) {
       course.marks.add('held');
-      course.tell(
+      course.addStep(
         {
           sentence: `The drain waits: ${names} may not be evicted.`,
           blockers: [refusal(budgets, names)],
@@ -87,7 +87,7 @@ export function drainNode(course: Course, node: string): void {
     }
     const evicted = left.slice(0, now);
     left = left.slice(now);
-    endPods(course, evicted, 'deleted');
+    terminatePods(course, evicted, 'deleted');
     startPods(course, evicted);
   }
   course.steps[0].blockers.push(...flags);

@@ -1,9 +1,9 @@
 import { ForecastBlocker } from '../../model';
-import { Course } from '../course';
+import { Simulation } from '../course';
 
 /** With `OrderedReady` nothing is removed or updated while a pod is not ready. @internal */
-export function heldUpBy(
-  course: Course,
+export function blockedByUnreadyPod(
+  course: Simulation,
   replicas: number,
 ): ForecastBlocker | undefined {
   const { set } = course;

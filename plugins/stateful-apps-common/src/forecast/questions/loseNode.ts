@@ -1,12 +1,15 @@
-import { Course, endPods, settle } from '../course';
+import { Simulation, terminatePods, settle } from '../course';
 import { keepsData } from '../facts';
-import { nameAll } from '../nameAll';
+import { joinNames } from '../nameAll';
 import { hasNoData } from '../raft';
 import { podsOn } from './podsOn';
-import { lostOnDisk } from '../lostOnDisk';
+import { describeDataLoss } from '../lostOnDisk';
 
 /** What would be gone with the machine: for Consul only what no other server has. */
-function lostWithNode(course: Course, ordinals: readonly number[]): string[] {
+function lostWithNode(
+  course: Simulation,
+  ordinals: readonly number[],
+): string[] {
   const { raft, isConsul, set } = course;
   if (isConsul && (!raft || !hasNoData(raft))) return [];
   const emptied = ordinals.filter(ordinal => {
@@ -18,16 +21,16 @@ function lostWithNode(course: Course, ordinals: readonly number[]): string[] {
   course.marks.add('emptied');
   return isConsul
     ? ['All that Consul held: keys, services, sessions, tokens.']
-    : [lostOnDisk(emptied.map(each => course.nameOf(each)))];
+    : [describeDataLoss(emptied.map(each => course.nameOf(each)))];
 }
 
 /** A machine is gone for good. Its pods are not replaced before somebody says so. @internal */
-export function loseNode(course: Course, node: string): void {
+export function simulateNodeLoss(course: Simulation, node: string): void {
   const ordinals = podsOn(course, node);
   if (ordinals.length === 0) return;
   course.closed.add(node);
-  endPods(course, ordinals, 'lost');
-  const names = nameAll(ordinals.map(ordinal => course.nameOf(ordinal)));
+  terminatePods(course, ordinals, 'lost');
+  const names = joinNames(ordinals.map(ordinal => course.nameOf(ordinal)));
   for (const ordinal of ordinals) {
     course.waiting.set(ordinal, {
       reason: 'NodeLost',
@@ -37,7 +40,7 @@ export function loseNode(course: Course, node: string): void {
       )} still runs on ${node}, so that no other pod is made. Delete the node if the machine is off for good.`,
     });
   }
-  course.tell(
+  course.addStep(
     {
       sentence: `Kubernetes calls ${node} not ready, and some minutes later deletes its pods. It makes no others for ${names}.`,
       lost: lostWithNode(course, ordinals),

@@ -1,8 +1,8 @@
-import { Course, endPods, settle, startPods } from '../course';
+import { Simulation, terminatePods, settle, startPods } from '../course';
 
 /** Pods of these identities end together, and the StatefulSet makes others. @internal */
-export function losePods(
-  course: Course,
+export function simulatePodLoss(
+  course: Simulation,
   ordinals: readonly number[],
   how: 'lost' | 'deleted',
 ): void {
@@ -10,7 +10,7 @@ export function losePods(
     .filter(ordinal => course.identity(ordinal)?.pod)
     .sort((a, b) => a - b);
   if (there.length === 0) return;
-  endPods(course, there, how);
+  terminatePods(course, there, how);
   startPods(
     course,
     there.filter(ordinal => course.identity(ordinal)?.role === 'replica'),

@@ -1,7 +1,7 @@
-import { Course } from '../course';
+import { Simulation } from '../course';
 
 /** Ordinals of the identities whose pods are on a node. @internal */
-export function podsOn({ subject }: Course, node: string): number[] {
+export function podsOn({ subject }: Simulation, node: string): number[] {
   return [...subject.identities.values()]
     .filter(({ pod, place }) => pod && place?.node === node)
     .map(({ ordinal }) => ordinal);

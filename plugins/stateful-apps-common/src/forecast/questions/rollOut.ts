@@ -1,20 +1,20 @@
 import { ForecastBlocker } from '../../model';
 import { advance } from '../raft';
-import { Course, endPods, settle, startPods } from '../course';
-import { nameAll } from '../nameAll';
-import { heldUpBy } from './heldUpBy';
+import { Simulation, terminatePods, settle, startPods } from '../course';
+import { joinNames } from '../nameAll';
+import { blockedByUnreadyPod } from './heldUpBy';
 import { updatesAtOnce } from '../../assess/identities';
 
 function hold(
-  course: Course,
+  course: Simulation,
   ordinals: number[],
   blocker: Omit<ForecastBlocker, 'object'>,
 ): void {
   if (ordinals.length === 0) return;
-  const names = nameAll(ordinals.map(ordinal => course.nameOf(ordinal)));
+  const names = joinNames(ordinals.map(ordinal => course.nameOf(ordinal)));
   const object = `StatefulSet/${course.set.name}`;
   course.marks.add('held');
-  course.tell(
+  course.addStep(
     {
       sentence: `No new pods for ${names} yet.`,
       blockers: [{ object, ...blocker }],
@@ -23,7 +23,7 @@ function hold(
   );
 }
 
-function notReady({ set }: Course, ordinal: number): ForecastBlocker {
+function notReady({ set }: Simulation, ordinal: number): ForecastBlocker {
   const name = `${set.name}-${ordinal}`;
   return {
     reason: 'NotReady',
@@ -33,14 +33,14 @@ function notReady({ set }: Course, ordinal: number): ForecastBlocker {
 }
 
 /** Servers are replaced `maxUnavailable` at a time: each that is ready lets the next one go, whether it votes or not (consul-k8s#1929). */
-function replaceServers(course: Course, ordinals: readonly number[]): void {
+function replaceServers(course: Simulation, ordinals: readonly number[]): void {
   const atOnce = updatesAtOnce(course.set);
   course.remedy = `With ${
     atOnce > 1 ? 'maxUnavailable: 1 and ' : ''
   }minReadySeconds: 30 each server votes before the next one goes.`;
   for (let index = 0; index < ordinals.length; index += atOnce) {
     const batch = ordinals.slice(index, index + atOnce);
-    endPods(course, batch, 'deleted');
+    terminatePods(course, batch, 'deleted');
     startPods(course, batch);
     const stuck = batch.findLast(
       it => course.waiting.has(it) || !course.pods.has(it),
@@ -58,7 +58,7 @@ function replaceServers(course: Course, ordinals: readonly number[]): void {
 }
 
 /** All pods are replaced, the highest ordinal first, as `kubectl rollout restart` does. @internal */
-export function rollOut(course: Course): void {
+export function simulateRollout(course: Simulation): void {
   const { set, subject } = course;
   const all = [...subject.identities.values()]
     .filter(({ role }) => role === 'replica')
@@ -70,7 +70,7 @@ export function rollOut(course: Course): void {
     hold(course, all, { reason: 'OnDelete', sentence });
     return;
   }
-  const blocker = heldUpBy(course, set.replicas);
+  const blocker = blockedByUnreadyPod(course, set.replicas);
   if (blocker) {
     hold(course, all, blocker);
     return;
@@ -79,14 +79,14 @@ export function rollOut(course: Course): void {
   const moving = all.filter(ordinal => ordinal >= lowest);
   if (course.isConsul) replaceServers(course, moving);
   else if (moving.length > 0) {
-    const names = nameAll(moving.map(ordinal => course.nameOf(ordinal)));
+    const names = joinNames(moving.map(ordinal => course.nameOf(ordinal)));
     const atOnce = updatesAtOnce(set);
     const pace =
       atOnce > 1
         ? `${atOnce} at a time (maxUnavailable)`
         : 'one after the other';
     course.marks.add('stopped');
-    course.tell({ sentence: `${names} are replaced, ${pace}.` }, moving);
+    course.addStep({ sentence: `${names} are replaced, ${pace}.` }, moving);
     startPods(course, moving);
   }
   hold(

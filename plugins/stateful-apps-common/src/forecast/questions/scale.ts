@@ -1,11 +1,11 @@
-import { Course, settle, startPods } from '../course';
-import { scaleDown } from './scaleDown';
+import { Simulation, settle, startPods } from '../course';
+import { simulateScaleDown } from './scaleDown';
 
 /** Another number of replicas. @internal */
-export function scale(course: Course, replicas: number): void {
+export function simulateScale(course: Simulation, replicas: number): void {
   const { startOrdinal } = course.set;
   course.replicas = replicas;
-  scaleDown(course, replicas);
+  simulateScaleDown(course, replicas);
   const added = Array.from(
     { length: replicas },
     (_, i) => startOrdinal + i,

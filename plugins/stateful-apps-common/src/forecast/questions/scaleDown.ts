@@ -1,9 +1,9 @@
-import { Course, endPods, settle } from '../course';
+import { Simulation, terminatePods, settle } from '../course';
 import { keepsData } from '../facts';
-import { agree } from '../agree';
-import { nameAll } from '../nameAll';
-import { heldUpBy } from './heldUpBy';
-import { lostOnDisk } from '../lostOnDisk';
+import { pluralizeVerb } from '../agree';
+import { joinNames } from '../nameAll';
+import { blockedByUnreadyPod } from './heldUpBy';
+import { describeDataLoss } from '../lostOnDisk';
 import { StatefulSetFacts } from '../../model';
 
 /** The PVCs that Kubernetes deletes when these replicas are removed. @internal */
@@ -18,15 +18,19 @@ export function claimsDeletedByScaling(
 }
 
 /** What becomes of the data of pods that are not made again. */
-function tellData(course: Course, ordinals: number[], replicas: number): void {
+function reportDataLoss(
+  course: Simulation,
+  ordinals: number[],
+  replicas: number,
+): void {
   const { set, isConsul } = course;
   const hasOtherCopy =
     isConsul && (replicas > 0 || course.subject.outside.some(it => it.isAlive));
   const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
   if (claims.length > 0) {
-    const pvcs = `${agree(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;
+    const pvcs = `${pluralizeVerb(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;
     if (!hasOtherCopy) course.marks.add('emptied');
-    course.tell(
+    course.addStep(
       {
         sentence: `Kubernetes deletes ${pvcs}, because persistentVolumeClaimRetentionPolicy.whenScaled is Delete.`,
         lost: [`The data on ${pvcs} is deleted.`],
@@ -43,7 +47,7 @@ function tellData(course: Course, ordinals: number[], replicas: number): void {
   });
   const names = gone.map(ordinal => course.nameOf(ordinal));
   if (gone.length === 0) {
-    course.tell(
+    course.addStep(
       {
         sentence:
           'Their claims stay, with what is on them, and are used again when there are as many replicas again.',
@@ -52,18 +56,18 @@ function tellData(course: Course, ordinals: number[], replicas: number): void {
     );
   } else if (!hasOtherCopy) {
     course.marks.add('emptied');
-    course.tell(
+    course.addStep(
       {
-        sentence: `${nameAll(names)} ${agree(
+        sentence: `${joinNames(names)} ${pluralizeVerb(
           names,
           'keeps',
           'keep',
-        )} nothing: what was on disk goes with the ${agree(
+        )} nothing: what was on disk goes with the ${pluralizeVerb(
           names,
           'pod',
           'pods',
         )}.`,
-        lost: [lostOnDisk(names)],
+        lost: [describeDataLoss(names)],
       },
       gone,
     );
@@ -71,7 +75,7 @@ function tellData(course: Course, ordinals: number[], replicas: number): void {
 }
 
 /** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. @internal */
-export function scaleDown(course: Course, replicas: number): void {
+export function simulateScaleDown(course: Simulation, replicas: number): void {
   const { set } = course;
   const end = set.startOrdinal + replicas;
   const removed = [...course.subject.identities.values()]
@@ -79,10 +83,10 @@ export function scaleDown(course: Course, replicas: number): void {
     .map(({ ordinal }) => ordinal)
     .sort((a, b) => b - a);
   if (removed.length === 0) return;
-  const blocker = heldUpBy(course, replicas);
+  const blocker = blockedByUnreadyPod(course, replicas);
   if (blocker) {
     course.marks.add('held');
-    course.tell(
+    course.addStep(
       { sentence: 'Kubernetes removes no pod yet.', blockers: [blocker] },
       removed,
     );
@@ -91,7 +95,7 @@ export function scaleDown(course: Course, replicas: number): void {
   const isOrdered = set.podManagementPolicy === 'OrderedReady';
   const turns =
     isOrdered && course.isConsul ? removed.map(each => [each]) : [removed];
-  for (const ordinals of turns) endPods(course, ordinals, 'deleted');
-  tellData(course, removed, replicas);
+  for (const ordinals of turns) terminatePods(course, ordinals, 'deleted');
+  reportDataLoss(course, removed, replicas);
   settle(course);
 }

@@ -1,7 +1,7 @@
 import { RaftServer } from './RaftServer';
 
 /** Consul's raft as it would be at one moment. @internal */
-export interface Raft {
+export interface RaftState {
   /** Seconds from the beginning of what is forecast. */
   at: number;
   servers: readonly RaftServer[];

@@ -1,16 +1,16 @@
-import { TYPICAL } from '../TYPICAL';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { hasQuorum } from './hasQuorum';
-import { Raft } from './Raft';
+import { RaftState } from './Raft';
 import { RaftServer } from './RaftServer';
 
-const [CLEAN_UP] = TYPICAL.cleanUp;
+const [CLEAN_UP] = TYPICAL_DURATIONS.cleanUp;
 
 function isDue({ votesAt }: RaftServer, at: number): boolean {
   return votesAt !== undefined && votesAt <= at;
 }
 
 /** What is due at an instant: voters that return need nobody, all else needs a leader. */
-function turn(raft: Raft, at: number): RaftServer[] {
+function turn(raft: RaftState, at: number): RaftServer[] {
   const vote = ({ ordinal }: RaftServer): RaftServer => ({
     ordinal,
     voter: true,
@@ -31,7 +31,7 @@ function turn(raft: Raft, at: number): RaftServer[] {
 }
 
 /** Lets time pass: servers return, join and are removed. `Infinity` is until nothing happens any more. @internal */
-export function advance(raft: Raft, to: number): Raft {
+export function advance(raft: RaftState, to: number): RaftState {
   const instants = raft.servers
     .flatMap(({ votesAt, lostAt }) => [
       votesAt,

@@ -1,14 +1,14 @@
-import { TYPICAL } from '../TYPICAL';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { advance } from './advance';
 import { hasQuorum } from './hasQuorum';
 import { loseServers } from './loseServers';
-import { Raft } from './Raft';
+import { RaftState } from './Raft';
 
-const [, LEAVE] = TYPICAL.leave;
+const [, LEAVE] = TYPICAL_DURATIONS.leave;
 
 /** @internal */
 export interface Leaving {
-  raft: Raft;
+  raft: RaftState;
   /**
    * - `left`: the others have taken them out of raft.
    * - `narrowly`: as `left`, but only because another server became a voter in the same seconds.
@@ -17,7 +17,7 @@ export interface Leaving {
   how: 'left' | 'narrowly' | 'lost';
 }
 
-function without(raft: Raft, ordinals: readonly number[]): Raft {
+function without(raft: RaftState, ordinals: readonly number[]): RaftState {
   const servers = raft.servers.filter(
     ({ ordinal }) => ordinal === undefined || !ordinals.includes(ordinal),
   );
@@ -30,7 +30,10 @@ function without(raft: Raft, ordinals: readonly number[]): Raft {
  *
  * @internal
  */
-export function leaveServers(raft: Raft, ordinals: readonly number[]): Leaving {
+export function leaveServers(
+  raft: RaftState,
+  ordinals: readonly number[],
+): Leaving {
   const rest = without(raft, ordinals);
   if (hasQuorum(raft) && hasQuorum(rest)) return { raft: rest, how: 'left' };
   const later = advance(raft, raft.at + LEAVE);

@@ -1,7 +1,10 @@
-import { Raft } from './Raft';
+import { RaftState } from './Raft';
 
 /** Servers that end without leaving: they still count as voters. @internal */
-export function loseServers(raft: Raft, ordinals: readonly number[]): Raft {
+export function loseServers(
+  raft: RaftState,
+  ordinals: readonly number[],
+): RaftState {
   return {
     ...raft,
     servers: raft.servers

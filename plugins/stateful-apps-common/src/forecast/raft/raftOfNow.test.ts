@@ -1,14 +1,14 @@
 import { loadFixture } from '../../__fixtures__';
 import { renameNodes } from '../../assess/__testUtils__/renameNodes';
-import { createCase } from '../createCase';
-import { raftOfNow } from './raftOfNow';
+import { createForecastCase } from '../createCase';
+import { currentRaftState } from './raftOfNow';
 
 it.each<[string, (name: string) => string]>([
   ['their pods', name => name],
   ['their hosts', name => `${name}.consul.course.svc.cluster.local`],
 ])('has voters back that keep their data, named by %s', (_, rename) => {
   const inputs = renameNodes(loadFixture('consul-quorum-away'), rename);
-  const { servers } = raftOfNow(createCase(inputs))!;
+  const { servers } = currentRaftState(createForecastCase(inputs))!;
   const returning = servers.flatMap(({ ordinal, voter, votesAt }) =>
     voter && votesAt !== undefined ? [ordinal] : [],
   );

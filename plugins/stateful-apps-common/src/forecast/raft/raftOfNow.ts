@@ -1,14 +1,14 @@
 import { ConsulFinding, isReadReplica } from '../../assess/consul';
-import { isNamedAs } from '../../assess/consul/isNamedAs';
-import { TYPICAL } from '../TYPICAL';
+import { matchesNodeName } from '../../assess/consul/isNamedAs';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { keepsData } from '../facts';
 import { ForecastCase } from '../ForecastCase';
-import { Raft } from './Raft';
+import { RaftState } from './Raft';
 import { RaftServer } from './RaftServer';
 
-const [, VOTE] = TYPICAL.vote;
-const [, REJOIN] = TYPICAL.rejoin;
-const [, RETURN] = TYPICAL.return;
+const [, VOTE] = TYPICAL_DURATIONS.vote;
+const [, REJOIN] = TYPICAL_DURATIONS.rejoin;
+const [, RETURN] = TYPICAL_DURATIONS.return;
 
 /** A leader that went with the quorum has a successor once enough voters are back. */
 function isLed({
@@ -28,7 +28,7 @@ function isLed({
  * @returns `undefined` where its configuration is not known.
  * @internal
  */
-export function raftOfNow(subject: ForecastCase): Raft | undefined {
+export function currentRaftState(subject: ForecastCase): RaftState | undefined {
   const { consul, context, identities } = subject;
   if (!consul || consul.voters.size === 0) return undefined;
   const { set } = context;
@@ -46,7 +46,8 @@ export function raftOfNow(subject: ForecastCase): Raft | undefined {
     }
     if (slot) return { ordinal: slot.ordinal, voter: true, alive };
     const owner = [...identities.values()].find(
-      ({ name, role }) => isNamedAs(entry.name, name) && role === 'replica',
+      ({ name, role }) =>
+        matchesNodeName(entry.name, name) && role === 'replica',
     );
     // It runs without a pod, and ends once its node's kubelet hears of that.
     if (owner && alive) return { voter: true, alive: undefined };

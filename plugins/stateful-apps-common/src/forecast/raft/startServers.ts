@@ -1,11 +1,11 @@
-import { TYPICAL } from '../TYPICAL';
-import { Raft } from './Raft';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { RaftState } from './Raft';
 import { RaftServer } from './RaftServer';
 
-const [START] = TYPICAL.start;
-const [, VOTE] = TYPICAL.vote;
-const [, REJOIN] = TYPICAL.rejoin;
-const [, RETURN] = TYPICAL.return;
+const [START] = TYPICAL_DURATIONS.start;
+const [, VOTE] = TYPICAL_DURATIONS.vote;
+const [, REJOIN] = TYPICAL_DURATIONS.rejoin;
+const [, RETURN] = TYPICAL_DURATIONS.return;
 
 /**
  * New pods of servers. One that has its data is still the server that it was;
@@ -14,10 +14,10 @@ const [, RETURN] = TYPICAL.return;
  * @internal
  */
 export function startServers(
-  raft: Raft,
+  raft: RaftState,
   ordinals: readonly number[],
   keepData: boolean,
-): Raft {
+): RaftState {
   const runs = raft.at + START;
   const started = ordinals.flatMap((ordinal): RaftServer[] => {
     const before = raft.servers.find(server => server.ordinal === ordinal);

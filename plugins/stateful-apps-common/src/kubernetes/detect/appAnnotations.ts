@@ -94,8 +94,8 @@ export class AppAnnotations {
       },
       settings: [
         ...app.settings.filter(it => !replaced.includes(it.name)),
-        annotated('scheme', scheme),
-        annotated(`${scheme}-port`, String(port)),
+        annotationSetting('scheme', scheme),
+        annotationSetting(`${scheme}-port`, String(port)),
       ],
     };
   }
@@ -117,7 +117,7 @@ export class AppAnnotations {
     return {
       ...app,
       endpoint: { ...app.endpoint, path },
-      settings: [...app.settings, annotated('web-path', path)],
+      settings: [...app.settings, annotationSetting('web-path', path)],
     };
   }
 
@@ -134,6 +134,9 @@ export class AppAnnotations {
 }
 
 /** A setting that an annotation made. @internal */
-export function annotated(name: string, value: string): DetectedSetting {
+export function annotationSetting(
+  name: string,
+  value: string,
+): DetectedSetting {
   return { name, value, source: 'annotation' };
 }

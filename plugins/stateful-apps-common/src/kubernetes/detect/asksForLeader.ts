@@ -64,7 +64,9 @@ function leaderPath(path: string): string | undefined {
  * for nothing of the kind.
  * @internal
  */
-export function asksForLeader(probe: ProbeQuestion): string | undefined {
+export function leaderDependentRequest(
+  probe: ProbeQuestion,
+): string | undefined {
   if (probe.httpPath !== undefined) return leaderPath(probe.httpPath);
   const { words } = probe;
   const command = leaderCommand(words);

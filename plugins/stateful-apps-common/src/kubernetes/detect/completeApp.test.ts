@@ -1,6 +1,6 @@
 import { loadManifest } from '../../__fixtures__/loadManifest';
 import { ConsulConfigFacts, DetectedApp } from '../../model';
-import { completeApp, withoutStated } from './completeApp';
+import { completeApp, withoutTemplateSettings } from './completeApp';
 import { detectApp } from './detectApp';
 
 /** As the config map of the consul-k8s chart has it. */
@@ -84,9 +84,9 @@ describe('completeApp', () => {
 
     const app = detected('course-3');
     expect(completeApp(app, [moved]).data?.path).toBe('/srv/consul');
-    expect(completeApp(app, [withoutStated(app, moved)]).data).toEqual(
-      app.data,
-    );
+    expect(
+      completeApp(app, [withoutTemplateSettings(app, moved)]).data,
+    ).toEqual(app.data);
   });
 
   it('says who signs certificates where only a configuration file does', () => {

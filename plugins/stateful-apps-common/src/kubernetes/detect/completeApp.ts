@@ -5,7 +5,7 @@ import {
   DetectedSetting,
 } from '../../model';
 import { cleanText } from '../../raw';
-import { switched } from './switched';
+import { formatEnabled } from './switched';
 
 type Configs = readonly ConsulConfigFacts[];
 
@@ -16,7 +16,7 @@ function served(port: number | undefined): string | undefined {
 }
 
 /** Settings that servers tell, by their names in the arguments, and as those are shown. */
-const TOLD: ReadonlyArray<
+const REPORTED: ReadonlyArray<
   [name: string, tell: (config: ConsulConfigFacts) => string | undefined]
 > = [
   ['data-dir', ({ dataDir }) => dataDir],
@@ -26,16 +26,16 @@ const TOLD: ReadonlyArray<
   ['bootstrap-expect', ({ bootstrapExpect }) => bootstrapExpect?.toString()],
   ['retry-join', ({ retryJoin }) => retryJoin],
   ['encrypt', ({ encrypt }) => (encrypt ? 'set' : undefined)],
-  ['acl', ({ acl }) => switched(acl)],
+  ['acl', ({ acl }) => formatEnabled(acl)],
   ['client', ({ client }) => client],
-  ['dev', ({ devMode }) => switched(devMode)],
+  ['dev', ({ devMode }) => formatEnabled(devMode)],
 ];
 
 /** Defaults that are not worth a row, unless the template says or may say otherwise. */
 const DEFAULTS = new Set(['acl off', 'dev off']);
 
 /** One setting as all servers tell it, or what each says where they differ. */
-function toldSetting(
+function reportedSetting(
   name: string,
   values: ReadonlyArray<string | undefined>,
 ): DetectedSetting[] {
@@ -78,8 +78,8 @@ function completeSettings(
     const mayBeSet = name !== 'dev' && app.consul?.unread.length !== 0;
     return mayBeSet || !DEFAULTS.has(`${name} ${value}`);
   };
-  const told = TOLD.flatMap(([name, tell]) =>
-    toldSetting(name, configs.map(tell)),
+  const told = REPORTED.flatMap(([name, tell]) =>
+    reportedSetting(name, configs.map(tell)),
   ).filter(isNews);
   return [
     ...app.settings.filter(({ name }) => !told.some(it => it.name === name)),
@@ -118,7 +118,7 @@ function completeTraits(
  *
  * @internal
  */
-export function withoutStated(
+export function withoutTemplateSettings(
   { settings, consul }: DetectedApp,
   config: ConsulConfigFacts,
 ): ConsulConfigFacts {

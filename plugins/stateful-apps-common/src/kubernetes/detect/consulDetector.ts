@@ -12,7 +12,7 @@ import {
 } from './readConsulFlags';
 import { hclFlag, readHcl } from './readHcl';
 import { TemplateContainer } from './TemplateContainer';
-import { unreadPlaces } from './unreadPlaces';
+import { unreadableConfigSources } from './unreadPlaces';
 import { wrongPortProbes } from './wrongPortProbes';
 
 /** Flags that only a server is given. */
@@ -80,7 +80,7 @@ function roleOf(container: TemplateContainer): Role | undefined {
       : server !== 'false';
   if (isServer !== undefined) return isServer ? 'server' : 'client';
   if (SERVER_FLAGS.some(name => flags.has(name))) return 'server';
-  const unread = unreadPlaces(container, found, config, false);
+  const unread = unreadableConfigSources(container, found, config, false);
   return unread.length > 0 ? 'open' : 'client';
 }
 
@@ -109,7 +109,7 @@ export function readConsulApp(
   const config = readConsulConfig(container);
   const flags = found?.flags ?? new Map<string, readonly string[]>();
   const endpoint = consulEndpoint(container, flags, config);
-  const unread = unreadPlaces(container, found, config, bitnami);
+  const unread = unreadableConfigSources(container, found, config, bitnami);
   const { settings, dataDir, bootstrapExpect, serverName } = consulSettings({
     container,
     flags,

@@ -1,11 +1,11 @@
-import { showJoin } from '../../consul/showJoin';
+import { redactJoinAddress } from '../../consul/showJoin';
 import { DetectedSetting } from '../../model';
 import { cleanText } from '../../raw';
 import { ConsulEndpoint } from './consulEndpoint';
 import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
 import { hasToken } from './hasToken';
 import { aclInHcl, readHcl } from './readHcl';
-import { switched } from './switched';
+import { formatEnabled } from './switched';
 
 type Source = DetectedSetting['source'];
 type Candidate = [Source, string | number | boolean | undefined];
@@ -116,10 +116,10 @@ export function consulSettings(options: ConsulSettingsOptions): {
   ];
   add('bootstrap-expect', [...expects, ['args', expectFlag && COMPUTED]]);
   add('retry-join', [
-    ['args', showJoin(flags.get('retry-join') ?? [])],
-    ['config', showJoin(config.retryJoin ?? [])],
-    ['env', showJoin(join(env('CONSUL_RETRY_JOIN')) ?? [])],
-    ['env', showJoin(join(env('CONSUL_RETRY_JOIN_ADDRESS')) ?? [])],
+    ['args', redactJoinAddress(flags.get('retry-join') ?? [])],
+    ['config', redactJoinAddress(config.retryJoin ?? [])],
+    ['env', redactJoinAddress(join(env('CONSUL_RETRY_JOIN')) ?? [])],
+    ['env', redactJoinAddress(join(env('CONSUL_RETRY_JOIN_ADDRESS')) ?? [])],
   ]);
   add('encrypt', [
     ['args', flags.has('encrypt') ? 'set' : undefined],
@@ -127,8 +127,8 @@ export function consulSettings(options: ConsulSettingsOptions): {
     ['env', hasEnv('CONSUL_GOSSIP_ENCRYPTION_KEY') ? 'set' : undefined],
   ]);
   add('acl', [
-    ['args', switched(aclInHcl(hcl))],
-    ['config', switched(config.acl)],
+    ['args', formatEnabled(aclInHcl(hcl))],
+    ['config', formatEnabled(config.acl)],
   ]);
   const isTokenInHcl = [...hcl].some(
     ([path, value]) => path.startsWith('acl.tokens.') && value !== '',

@@ -1,6 +1,6 @@
 import { ArgumentFacts, ConsulCommandAccess, ConsulTraits } from '../../model';
 import { cleanText } from '../../raw';
-import { asksForLeader } from './asksForLeader';
+import { leaderDependentRequest } from './asksForLeader';
 import { baseName } from './baseName';
 import { hasToken } from './hasToken';
 import { ConsulConfig } from './readConsulConfig';
@@ -121,7 +121,7 @@ export function consulTraits(options: {
   const append = appendTo(container);
   const expect = flagWords(container, 'bootstrap-expect').at(-1)?.argument;
   const { readinessProbe, preStop } = container;
-  const readyBy = readinessProbe && asksForLeader(readinessProbe);
+  const readyBy = readinessProbe && leaderDependentRequest(readinessProbe);
   const snapshotAgent = containers.find(({ words }) =>
     words.some((word, i) => word === 'snapshot' && words[i + 1] === 'agent'),
   );
@@ -139,7 +139,7 @@ export function consulTraits(options: {
     joins: joins(container, config),
     leaderProbes: containers.flatMap(({ name, killingProbes }) =>
       killingProbes.flatMap(each => {
-        const asks = asksForLeader(each);
+        const asks = leaderDependentRequest(each);
         return asks ? [{ container: name, probe: each.probe, asks }] : [];
       }),
     ),

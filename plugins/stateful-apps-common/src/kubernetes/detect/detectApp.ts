@@ -1,5 +1,5 @@
 import { AppKindName, DetectedApp } from '../../model';
-import { annotated, AppAnnotations } from './appAnnotations';
+import { annotationSetting, AppAnnotations } from './appAnnotations';
 import { AppDetector } from './AppDetector';
 import {
   consulDetector,
@@ -65,8 +65,8 @@ export function detectApp(
   return {
     ...app,
     settings: [
-      ...(kind ? [annotated('kind', kind)] : []),
-      ...(container ? [annotated('container', container.name)] : []),
+      ...(kind ? [annotationSetting('kind', kind)] : []),
+      ...(container ? [annotationSetting('container', container.name)] : []),
       ...app.settings,
     ],
     ...(given.errors.length > 0 && { annotationErrors: given.errors }),

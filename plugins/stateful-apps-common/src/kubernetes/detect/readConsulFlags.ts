@@ -49,9 +49,7 @@ function parseFlags(words: readonly string[]): Map<string, string[]> {
 }
 
 /** @param before - the words before `agent`; none where the image's entry point is left to begin. */
-function toldToEntryPoint(
-  before: readonly string[],
-): ConsulFlags['entryPoint'] {
+function entryPointFlags(before: readonly string[]): ConsulFlags['entryPoint'] {
   const names = before.map(baseName);
   if (names.length === 0 || names.at(-1) === ENTRY_POINT) return 'agent';
   return names.includes(ENTRY_POINT) ? 'consul agent' : undefined;
@@ -80,7 +78,7 @@ export function readConsulFlags(
     if (!starts) continue;
     return {
       flags: parseFlags(words.slice(index + 1)),
-      entryPoint: toldToEntryPoint(words.slice(0, index)),
+      entryPoint: entryPointFlags(words.slice(0, index)),
     };
   }
   return undefined;

@@ -1,5 +1,5 @@
 /** A switch as settings show it. @internal */
-export function switched(on: boolean | undefined): string | undefined {
+export function formatEnabled(on: boolean | undefined): string | undefined {
   if (on === undefined) return undefined;
   return on ? 'enabled' : 'off';
 }

@@ -9,7 +9,7 @@ const VALUE_LENGTH = 256;
 const MAX_PLACES = 16;
 
 /** Where the agent may get settings that the pod template does not show. @internal */
-export function unreadPlaces(
+export function unreadableConfigSources(
   container: TemplateContainer,
   found: ConsulFlags | undefined,
   config: ConsulConfig,

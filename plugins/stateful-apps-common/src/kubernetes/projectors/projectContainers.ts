@@ -1,7 +1,7 @@
 import { ContainerFacts } from '../../model';
 import {
   asCount,
-  asInstant,
+  asTimestamp,
   asInteger,
   asList,
   asName,
@@ -13,7 +13,7 @@ import {
  * Reasons whose message comes from the container's own output (its
  * termination log), which may hold anything, secrets too.
  */
-const REASONS_WITH_OWN_WORDS = new Set(['Error', 'Completed', 'OOMKilled']);
+const REASONS_WITH_MESSAGE = new Set(['Error', 'Completed', 'OOMKilled']);
 
 const STATES = ['waiting', 'running', 'terminated'] as const;
 
@@ -35,13 +35,13 @@ function addState(facts: ContainerFacts, status: Record<string, unknown>) {
   const details = asRecord(states?.[state]);
   const reason = asText(details?.reason, 128);
   if (reason) facts.reason = reason;
-  if (!reason || !REASONS_WITH_OWN_WORDS.has(reason)) {
+  if (!reason || !REASONS_WITH_MESSAGE.has(reason)) {
     const message = asText(details?.message, 256);
     if (message) facts.message = message;
   }
   const exitCode = asInteger(details?.exitCode);
   if (exitCode !== undefined) facts.exitCode = exitCode;
-  const startedAt = asInstant(details?.startedAt);
+  const startedAt = asTimestamp(details?.startedAt);
   if (startedAt) facts.startedAt = startedAt;
 }
 
@@ -53,7 +53,7 @@ function addLastTermination(
   if (!last) return;
   const reason = asText(last.reason, 128);
   const exitCode = asInteger(last.exitCode);
-  const finishedAt = asInstant(last.finishedAt);
+  const finishedAt = asTimestamp(last.finishedAt);
   facts.lastTermination = {
     ...(reason && { reason }),
     ...(exitCode !== undefined && { exitCode }),

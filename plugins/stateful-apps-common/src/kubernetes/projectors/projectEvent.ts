@@ -1,5 +1,5 @@
 import { EventFacts } from '../../model';
-import { asCount, asInstant, asName, asRecord, asText } from '../../raw';
+import { asCount, asTimestamp, asName, asRecord, asText } from '../../raw';
 import { projectMeta } from './projectMeta';
 
 const MESSAGE_LENGTH = 1024;
@@ -22,12 +22,12 @@ export function projectEvent(raw: unknown): EventFacts | undefined {
     message: asText(object.message, MESSAGE_LENGTH) ?? '',
     count: asCount(series?.count, asCount(object.count, 1)),
   };
-  const eventTime = asInstant(object.eventTime);
-  const first = asInstant(object.firstTimestamp) ?? eventTime;
+  const eventTime = asTimestamp(object.eventTime);
+  const first = asTimestamp(object.firstTimestamp) ?? eventTime;
   if (first) facts.firstTimestamp = first;
   const last =
-    asInstant(series?.lastObservedTime) ??
-    asInstant(object.lastTimestamp) ??
+    asTimestamp(series?.lastObservedTime) ??
+    asTimestamp(object.lastTimestamp) ??
     first;
   if (last) facts.lastTimestamp = last;
   return facts;

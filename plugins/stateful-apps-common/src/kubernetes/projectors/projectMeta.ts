@@ -1,5 +1,5 @@
 import { ObjectFacts } from '../../model';
-import { asInstant, asName, asRecord } from '../../raw';
+import { asTimestamp, asName, asRecord } from '../../raw';
 
 /**
  * Names of Kubernetes objects are DNS subdomains, at most 253 characters.
@@ -37,9 +37,9 @@ export function projectMeta(
     resourceVersion: asName(metadata.resourceVersion, 128) ?? '',
   };
   if (namespaced) facts.namespace = namespace;
-  const created = asInstant(metadata.creationTimestamp);
+  const created = asTimestamp(metadata.creationTimestamp);
   if (created) facts.creationTimestamp = created;
-  const deleted = asInstant(metadata.deletionTimestamp);
+  const deleted = asTimestamp(metadata.deletionTimestamp);
   if (deleted) facts.deletionTimestamp = deleted;
   return { facts, metadata, object };
 }

@@ -1,5 +1,5 @@
 import { NodeFacts } from '../../model';
-import { asInstant, asList, asName, asRecord, asTextMap } from '../../raw';
+import { asTimestamp, asList, asName, asRecord, asTextMap } from '../../raw';
 import { projectMeta } from './projectMeta';
 
 const READY_STATES = ['True', 'False', 'Unknown'] as const;
@@ -42,7 +42,7 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
   if (zone) facts.zone = zone;
   const region = asName(labels?.['topology.kubernetes.io/region'], 63);
   if (region) facts.region = region;
-  const since = asInstant(ready?.lastTransitionTime);
+  const since = asTimestamp(ready?.lastTransitionTime);
   if (since) facts.readySince = since;
   return facts;
 }

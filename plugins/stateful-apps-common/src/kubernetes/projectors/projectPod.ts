@@ -1,7 +1,7 @@
 import { PodFacts } from '../../model';
 import {
   asCount,
-  asInstant,
+  asTimestamp,
   asInteger,
   asList,
   asName,
@@ -67,7 +67,7 @@ function addStatus(facts: PodFacts, status: Record<string, unknown>) {
   if (message) facts.message = message;
   const podIP = asName(status.podIP, 45);
   if (podIP) facts.podIP = podIP;
-  const startTime = asInstant(status.startTime);
+  const startTime = asTimestamp(status.startTime);
   if (startTime) facts.startTime = startTime;
 }
 

@@ -1,5 +1,5 @@
 import { PodFacts } from '../../model';
-import { asInstant, asList, asName, asRecord, asText } from '../../raw';
+import { asTimestamp, asList, asName, asRecord, asText } from '../../raw';
 
 /** `.status.conditions` of a pod. @internal */
 export function projectPodConditions(
@@ -16,7 +16,7 @@ export function projectPodConditions(
     if (reason) facts.reason = reason;
     const message = asText(condition.message, 256);
     if (message) facts.message = message;
-    const at = asInstant(condition.lastTransitionTime);
+    const at = asTimestamp(condition.lastTransitionTime);
     if (at) facts.lastTransitionTime = at;
     conditions.push(facts);
   }

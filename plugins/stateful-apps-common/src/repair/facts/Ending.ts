@@ -1,4 +1,4 @@
 import { IdentityChange } from '../../model';
 
 /** A pod that is there no more, and when that was seen. @internal */
-export type Ending = Omit<IdentityChange, 'to'>;
+export type PodTermination = Omit<IdentityChange, 'to'>;

@@ -1,4 +1,4 @@
-import { Ending } from './Ending';
+import { PodTermination } from './Ending';
 
 /** A server that was in raft, or may have been. @internal */
 export interface KnownServer {
@@ -8,7 +8,7 @@ export interface KnownServer {
   /** Where raft or gossip had it last, without the port. */
   host?: string;
   /** Of its pod, where nothing else tells of it. */
-  ending?: Ending;
+  ending?: PodTermination;
   /** Set where only gossip tells of it. */
   isGossip?: true;
 }

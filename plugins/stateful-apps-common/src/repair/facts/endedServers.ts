@@ -1,6 +1,6 @@
 import { AssessContext } from '../../assess/context';
-import { Ending } from './Ending';
-import { endingsOf } from './endingsOf';
+import { PodTermination } from './Ending';
+import { podTerminationsOf } from './endingsOf';
 import { KnownServer } from './KnownServer';
 import { lossSeenSince } from './lossSeenSince';
 
@@ -8,7 +8,10 @@ import { lossSeenSince } from './lossSeenSince';
 const SECOND_MS = 1_000;
 
 /** Without a leader nobody is taken into raft. */
-function cameAfterLoss(context: AssessContext, { from }: Ending): boolean {
+function cameAfterLoss(
+  context: AssessContext,
+  { from }: PodTermination,
+): boolean {
   const change = context.inputs.history.find(
     ({ to }) => to.podUid === from.podUid,
   );
@@ -24,14 +27,14 @@ function cameAfterLoss(context: AssessContext, { from }: Ending): boolean {
  * @param told - raft's ids of the servers that are told of.
  * @internal
  */
-export function endedServers(
+export function terminatedServers(
   context: AssessContext,
   told: ReadonlySet<string>,
 ): KnownServer[] {
   const { inputs, set } = context;
   const isTold = (nodeId = '') => told.has(nodeId);
   const past = new Set<number>();
-  return endingsOf(context).flatMap((ending): KnownServer[] => {
+  return podTerminationsOf(context).flatMap((ending): KnownServer[] => {
     const { ordinal, from } = ending;
     const last = inputs.incarnations?.[ordinal];
     if (isTold(from.nodeId) || isTold(last?.nodeId)) past.add(ordinal);

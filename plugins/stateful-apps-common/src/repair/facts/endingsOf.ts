@@ -1,5 +1,5 @@
 import { AssessContext } from '../../assess/context';
-import { Ending } from './Ending';
+import { PodTermination } from './Ending';
 
 /**
  * The pods of the set that are there no more, the latest first. With
@@ -8,7 +8,10 @@ import { Ending } from './Ending';
  *
  * @internal
  */
-export function endingsOf({ inputs, slots }: AssessContext): Ending[] {
+export function podTerminationsOf({
+  inputs,
+  slots,
+}: AssessContext): PodTermination[] {
   const missing = slots.flatMap(({ ordinal, pod }) => {
     const from = inputs.incarnations?.[ordinal];
     return from && !pod

@@ -5,7 +5,7 @@ import { shellCommand } from '../../shell';
 import { Fence } from './Fence';
 import { isOnLostNode } from './isOnLostNode';
 import { KnownServer } from './KnownServer';
-import { lostMachine } from './lostMachine';
+import { findLostHost } from './lostMachine';
 
 /**
  * Kubernetes keeps a pod whose node cannot say that it has ended. It takes two
@@ -17,7 +17,7 @@ function fenceOnLostNode(
 ): Fence | undefined {
   if (!pod?.nodeName || !isOnLostNode(context, pod)) return undefined;
   const { nodeName, uid } = pod;
-  const { saidBy, advice, ...machine } = lostMachine(context, nodeName, uid);
+  const { saidBy, advice, ...machine } = findLostHost(context, nodeName, uid);
   const release = `let ${name} go from its lost node`;
   return saidBy
     ? {

@@ -1,27 +1,27 @@
 import { evidence } from '../../assess/checks';
 import { ServerView, wasSeenIn } from '../../assess/consul';
-import { isNamedAs } from '../../assess/consul/isNamedAs';
+import { matchesNodeName } from '../../assess/consul/isNamedAs';
 import { AssessContext, identityAt, IdentitySlot } from '../../assess/context';
-import { Ending } from './Ending';
-import { endingsOf } from './endingsOf';
+import { PodTermination } from './Ending';
+import { podTerminationsOf } from './endingsOf';
 import { Fence } from './Fence';
 import { fenceInPod } from './fenceInPod';
 import { fenceOfData } from './fenceOfData';
 import { fenceOfNode } from './fenceOfNode';
-import { fenceOfStranger } from './fenceOfStranger';
+import { fenceOfUnknownServer } from './fenceOfStranger';
 import { KnownServer } from './KnownServer';
 
 /** The end of the pod that ran it, the latest first. */
 function endingOf(
   context: AssessContext,
   { nodeId, name }: KnownServer,
-): Ending | undefined {
-  const endings = endingsOf(context);
+): PodTermination | undefined {
+  const endings = podTerminationsOf(context);
   return (
     endings.find(({ from }) => from.nodeId === nodeId) ??
     endings.find(
       ({ from, ordinal }) =>
-        !from.nodeId && isNamedAs(name, `${context.set.name}-${ordinal}`),
+        !from.nodeId && matchesNodeName(name, `${context.set.name}-${ordinal}`),
     )
   );
 }
@@ -38,7 +38,7 @@ function holderOf(
 function fenceAfter(
   context: AssessContext,
   views: readonly ServerView[],
-  ending: Ending,
+  ending: PodTermination,
   nodeId: string | undefined,
 ): Fence {
   const slot = identityAt(context, ending.ordinal);
@@ -137,7 +137,7 @@ export function fenceOf(
   if (ending) return fenceAfter(context, views, ending, nodeId);
   const present =
     holder ?? slots.find(({ pod }) => pod?.podIP && pod.podIP === host);
-  if (!present) return fenceOfStranger(context, views, server);
+  if (!present) return fenceOfUnknownServer(context, views, server);
   const view = views.find(({ slot }) => slot === present);
   return fenceInPod(context, present, view, server);
 }

@@ -1,12 +1,12 @@
 import { evidence } from '../../assess/checks';
-import { leftData, ServerView } from '../../assess/consul';
-import { keepsData } from '../../assess/consul/keepsData';
+import { leftoverData, ServerView } from '../../assess/consul';
+import { keepsRaftData } from '../../assess/consul/keepsData';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { shellCommand } from '../../shell';
 import { dataVolumeOf } from './dataVolumeOf';
-import { Ending } from './Ending';
+import { PodTermination } from './Ending';
 import { Fence } from './Fence';
-import { isNewcomer } from './isNewcomer';
+import { isEmptyServer } from './isNewcomer';
 import { isOnUsedVolume } from './isOnUsedVolume';
 
 /**
@@ -15,11 +15,11 @@ import { isOnUsedVolume } from './isOnUsedVolume';
  * by its own id in the configuration, and one that began on the log of another
  * is not in it.
  */
-function hasBegunAnew(view: ServerView | undefined): boolean {
+function hasStartedEmpty(view: ServerView | undefined): boolean {
   if (!view) return false;
   const { nodeId, raftServers = [] } = view.probe;
   const hasJoined = raftServers.some(it => it.nodeId === nodeId);
-  return hasJoined || isNewcomer(view);
+  return hasJoined || isEmptyServer(view);
 }
 
 /**
@@ -36,10 +36,10 @@ export function fenceOfData(
   context: AssessContext,
   slot: IdentitySlot,
   nodeId: string | undefined,
-  { from }: Ending,
+  { from }: PodTermination,
   now: ServerView | undefined,
 ): Fence | undefined {
-  const left = leftData(context, slot, nodeId);
+  const left = leftoverData(context, slot, nodeId);
   if (left) {
     return {
       state: 'open',
@@ -48,10 +48,10 @@ export function fenceOfData(
     };
   }
   const volume = dataVolumeOf(context, slot);
-  const isAnew = volume?.claimName !== undefined && hasBegunAnew(now);
+  const isAnew = volume?.claimName !== undefined && hasStartedEmpty(now);
   // One that does not tell its id may be the same on the same claim.
   if (isAnew && now?.probe.nodeId) return undefined;
-  if (keepsData(context, slot, nodeId, 'pod')) {
+  if (keepsRaftData(context, slot, nodeId, 'pod')) {
     return {
       state: 'open',
       why: `still has its data on a volume, and ${slot.name} may come back with them`,

@@ -3,13 +3,13 @@ import {
   AssessContext,
   isLive,
   timeSince,
-  whyUnknown,
+  unknownReason,
 } from '../../assess/context';
 import { NodeFacts } from '../../model';
 import { shellCommand } from '../../shell';
-import { Ending } from './Ending';
+import { PodTermination } from './Ending';
 import { Fence } from './Fence';
-import { lostMachine } from './lostMachine';
+import { findLostHost } from './lostMachine';
 
 /**
  * By default a node stays ready that is cut off for less than 50 s, and its
@@ -30,7 +30,7 @@ const SILENT_MS = 60_000;
 function fenceOfReady(
   context: AssessContext,
   node: NodeFacts,
-  { at, ordinal }: Ending,
+  { at, ordinal }: PodTermination,
 ): Fence {
   const { inputs, set, slots } = context;
   const { name, readySince } = node;
@@ -92,18 +92,25 @@ function fenceOfReady(
 }
 
 /** Whether a node has ended a pod that Kubernetes has no more. @internal */
-export function fenceOfNode(context: AssessContext, ending: Ending): Fence {
+export function fenceOfNode(
+  context: AssessContext,
+  ending: PodTermination,
+): Fence {
   const { podUid, nodeName = '' } = ending.from;
   const node = context.nodes.get(nodeName);
   if (!isLive(context, 'nodes')) {
     return {
       state: 'waiting',
-      why: `ran on ${nodeName}, and ${whyUnknown(context, 'nodes')}`,
+      why: `ran on ${nodeName}, and ${unknownReason(context, 'nodes')}`,
       evidence: [],
     };
   }
   if (node?.ready === 'True') return fenceOfReady(context, node, ending);
-  const { saidBy, advice, ...machine } = lostMachine(context, nodeName, podUid);
+  const { saidBy, advice, ...machine } = findLostHost(
+    context,
+    nodeName,
+    podUid,
+  );
   return saidBy
     ? {
         state: 'fenced',

@@ -1,13 +1,13 @@
 import { ServerView } from '../../assess/consul';
 import { AssessContext } from '../../assess/context';
 import { Fence } from './Fence';
-import { isNewcomer } from './isNewcomer';
+import { isEmptyServer } from './isNewcomer';
 import { isOnLostNode } from './isOnLostNode';
 import { KnownServer } from './KnownServer';
 import { leaveCommand } from './leaveCommand';
-import { machineOffCommand } from './machineOffCommand';
-import { offEvidence } from './offEvidence';
-import { offWords } from './offWords';
+import { hostOffCommand } from './machineOffCommand';
+import { hostOffEvidence } from './offEvidence';
+import { hostOffConfirmations } from './offWords';
 
 /** Without a leader nothing is written: the end of the log tells this outage from any other. */
 function outageOf(views: readonly ServerView[]): string {
@@ -21,7 +21,7 @@ function silentServer(
   views: readonly ServerView[],
 ): string | undefined {
   const telling = views.filter(
-    view => view.probe.raft?.lastLogIndex !== undefined || isNewcomer(view),
+    view => view.probe.raft?.lastLogIndex !== undefined || isEmptyServer(view),
   );
   return context.slots.find(
     slot =>
@@ -38,7 +38,7 @@ function silentServer(
  *
  * @internal
  */
-export function fenceOfStranger(
+export function fenceOfUnknownServer(
   context: AssessContext,
   views: readonly ServerView[],
   { name, nodeId = name, isGossip }: KnownServer,
@@ -65,19 +65,19 @@ export function fenceOfStranger(
     };
   }
   const server = { node: nodeId, outage: outageOf(views) };
-  const word = offWords(context).find(
+  const word = hostOffConfirmations(context).find(
     ({ node, outage }) => node === server.node && outage === server.outage,
   );
   return word
     ? {
         state: 'fenced',
         why: `is off, and its data are deleted, by the word of ${word.who}`,
-        evidence: [offEvidence(context, word)],
+        evidence: [hostOffEvidence(context, word)],
       }
     : {
         state: 'open',
         why: `${why}, and then say so by the command`,
         evidence: [],
-        command: machineOffCommand(context, server),
+        command: hostOffCommand(context, server),
       };
 }

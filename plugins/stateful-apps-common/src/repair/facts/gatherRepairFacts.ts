@@ -4,18 +4,18 @@ import {
   serverContainer,
 } from '../../assess/context';
 import { advertisedHost, assessConsul, ServerView } from '../../assess/consul';
-import { keepsData } from '../../assess/consul/keepsData';
+import { keepsRaftData } from '../../assess/consul/keepsData';
 import { isAhead } from '../../assess/history/isAhead';
 import { planRollout } from '../../assess/identities';
 import { locateData } from '../../assess/volumes';
 import { findSource } from '../../advise/source';
 import { AppInputs } from '../../model';
 import { fenceOf } from './fenceOf';
-import { isNewcomer } from './isNewcomer';
+import { isEmptyServer } from './isNewcomer';
 import { knownServers } from './knownServers';
 import { RepairFacts } from './RepairFacts';
 import { Survivor } from './Survivor';
-import { withEveryMachine } from './withEveryMachine';
+import { withDeletedNodes } from './withEveryMachine';
 
 const RAFT_PORT = '8300';
 
@@ -60,14 +60,14 @@ function survivorOf(
     },
     image: container.image,
     // A restart in place is safe only if the data is certain to survive it.
-    keepsData: isCertain && keepsData(context, slot, nodeId, 'container'),
+    keepsData: isCertain && keepsRaftData(context, slot, nodeId, 'container'),
     askedAt: at,
   };
 }
 
 /** @returns `undefined` for an app that is not Consul. @internal */
 export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
-  const context = createContext(withEveryMachine(inputs));
+  const context = createContext(withDeletedNodes(inputs));
   if (context.set.app.kind !== 'consul') return undefined;
   const consul = assessConsul(context);
   const source = findSource(context.set)?.source;
@@ -75,7 +75,7 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
     .flatMap(view => survivorOf(context, view) ?? [])
     .sort((a, b) => Number(isAhead(b, a)) - Number(isAhead(a, b)));
   const newcomers = consul.views
-    .filter(isNewcomer)
+    .filter(isEmptyServer)
     .map(({ slot }) => slot.name);
   const told = new Set([...survivors.map(({ name }) => name), ...newcomers]);
   const alive = new Set(consul.views.map(({ probe }) => probe.nodeId));

@@ -1,6 +1,6 @@
 import { ConsulFinding } from '../../assess/consul';
 import { AssessContext } from '../../assess/context';
-import { endingsOf } from './endingsOf';
+import { podTerminationsOf } from './endingsOf';
 import { KnownServer } from './KnownServer';
 
 /**
@@ -13,11 +13,13 @@ import { KnownServer } from './KnownServer';
  */
 export function gossipedServers(
   context: AssessContext,
-  { fates }: ConsulFinding,
+  { serverStatuses }: ConsulFinding,
   told: ReadonlySet<string>,
 ): KnownServer[] {
-  const asked = new Set(endingsOf(context).map(({ from }) => from.nodeId));
-  return [...fates.keys()].flatMap((entry): KnownServer[] => {
+  const asked = new Set(
+    podTerminationsOf(context).map(({ from }) => from.nodeId),
+  );
+  return [...serverStatuses.keys()].flatMap((entry): KnownServer[] => {
     const { nodeId, name, address: host, role, gossip, slot } = entry;
     if (!nodeId || told.has(nodeId) || asked.has(nodeId)) return [];
     // What runs in a pod of now answers, or is silent there.

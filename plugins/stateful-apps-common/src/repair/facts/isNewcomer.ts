@@ -1,5 +1,5 @@
 import { ServerView } from '../../assess/consul';
-import { isHidden } from '../../assess/consul/isHidden';
+import { isHiddenByAcl } from '../../assess/consul/isHidden';
 
 /**
  * Whether a server is empty. One that access control hides tells its peers all
@@ -7,10 +7,10 @@ import { isHidden } from '../../assess/consul/isHidden';
  *
  * @internal
  */
-export function isNewcomer(view: ServerView): boolean {
+export function isEmptyServer(view: ServerView): boolean {
   const { raft, peers, raftServers } = view.probe;
   return (
-    (raft ? raft.lastLogIndex === 0 : isHidden(view)) &&
+    (raft ? raft.lastLogIndex === 0 : isHiddenByAcl(view)) &&
     peers?.length === 0 &&
     !raftServers?.length
   );

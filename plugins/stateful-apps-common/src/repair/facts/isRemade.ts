@@ -7,7 +7,7 @@ import { PodVolumeFacts, StatefulSetFacts } from '../../model';
  *
  * @internal
  */
-export function isRemade(
+export function isClaimRecreated(
   { claimTemplates }: Pick<StatefulSetFacts, 'claimTemplates'>,
   pod: string,
   { source, claimName }: Pick<PodVolumeFacts, 'source' | 'claimName'>,

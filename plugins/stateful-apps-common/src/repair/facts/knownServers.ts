@@ -1,7 +1,7 @@
 import { ConsulFinding } from '../../assess/consul';
 import { hostOf } from '../../assess/consul/hostOf';
 import { AssessContext } from '../../assess/context';
-import { endedServers } from './endedServers';
+import { terminatedServers } from './endedServers';
 import { gossipedServers } from './gossipedServers';
 import { KnownServer } from './KnownServer';
 
@@ -44,7 +44,7 @@ export function knownServers(
   const told = new Set([...configured.keys(), ...former]);
   return [
     ...configured.values(),
-    ...endedServers(context, told),
+    ...terminatedServers(context, told),
     ...gossipedServers(context, consul, told),
   ];
 }

@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execCommand, quote } from '../../shell';
 
 /**
  * The line by which a person tells gossip that a member is gone for good.
@@ -12,5 +12,5 @@ export function leaveCommand(
   pod: string,
   member: string,
 ): string {
-  return execIn(set, pod, `consul force-leave ${quote(member)}`);
+  return execCommand(set, pod, `consul force-leave ${quote(member)}`);
 }

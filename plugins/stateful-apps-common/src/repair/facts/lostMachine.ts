@@ -1,15 +1,15 @@
 import { evidence } from '../../assess/checks';
 import { AssessContext } from '../../assess/context';
 import { Evidence } from '../../model';
-import { machineOffCommand } from './machineOffCommand';
-import { offEvidence } from './offEvidence';
-import { offWords } from './offWords';
+import { hostOffCommand } from './machineOffCommand';
+import { hostOffEvidence } from './offEvidence';
+import { hostOffConfirmations } from './offWords';
 
 /** By which an administrator tells Kubernetes the same for all pods of a node. */
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /** What is known of a machine whose node is not ready, or gone. @internal */
-export interface LostMachine {
+export interface LostHost {
   /** Who has said that it is off for good; only a person can know. */
   saidBy?: string;
   evidence: Evidence[];
@@ -26,14 +26,14 @@ export interface LostMachine {
  * @param podUid - of the pod that it ran.
  * @internal
  */
-export function lostMachine(
+export function findLostHost(
   context: AssessContext,
   name: string,
   podUid: string,
-): LostMachine {
+): LostHost {
   const node = context.nodes.get(name);
   const outage = node?.readySince ?? podUid;
-  const word = offWords(context).find(
+  const word = hostOffConfirmations(context).find(
     it => it.node === name && it.outage === outage,
   );
   const taint = node?.taints.find(({ key }) => key === OUT_OF_SERVICE);
@@ -48,11 +48,11 @@ export function lostMachine(
         node?.readySince,
       ),
       ...(taint ? [evidence(object, 'spec.taints', taint.key)] : []),
-      ...(word ? [offEvidence(context, word)] : []),
+      ...(word ? [hostOffEvidence(context, word)] : []),
     ],
     advice: `${
       node ? 'does not answer' : 'Kubernetes does not have any more'
     }. Once you have made sure that this machine is off for good, say so by the command`,
-    command: machineOffCommand(context, { node: name, outage }),
+    command: hostOffCommand(context, { node: name, outage }),
   };
 }

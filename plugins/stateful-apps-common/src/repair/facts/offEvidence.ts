@@ -2,12 +2,12 @@ import { ANNOTATION_MACHINES_OFF } from '../../annotations';
 import { evidence } from '../../assess/checks';
 import { AssessContext } from '../../assess/context';
 import { Evidence } from '../../model';
-import { OffWord } from './offWords';
+import { HostOffConfirmation } from './offWords';
 
 /** Where a person's word stands. @internal */
-export function offEvidence(
+export function hostOffEvidence(
   { set }: AssessContext,
-  { node, outage, who }: OffWord,
+  { node, outage, who }: HostOffConfirmation,
 ): Evidence {
   return evidence(
     `StatefulSet/${set.name}`,

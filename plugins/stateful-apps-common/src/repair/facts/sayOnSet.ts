@@ -10,7 +10,7 @@ const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}'
  * @param words - as a shell reads them; the name follows.
  * @internal
  */
-export function sayOnSet(
+export function annotateCommand(
   { namespace, name }: StatefulSetFacts,
   annotation: string,
   words: string,

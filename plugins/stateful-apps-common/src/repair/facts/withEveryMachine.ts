@@ -7,7 +7,7 @@ import { AppInputs } from '../../model';
  * @returns the same, as if every disk could be reached whose volume is claimed.
  * @internal
  */
-export function withEveryMachine(inputs: AppInputs): AppInputs {
+export function withDeletedNodes(inputs: AppInputs): AppInputs {
   const claimed = new Set(inputs.claims.map(({ volumeName }) => volumeName));
   const persistentVolumes = inputs.persistentVolumes.map(volume =>
     claimed.has(volume.name) ? { ...volume, pinnedToNodes: undefined } : volume,

@@ -1,9 +1,9 @@
 import { evidence } from '../../assess/checks';
-import { execIn } from '../../shell';
+import { execCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { Guard } from './Guard';
-import { leftOutBefore } from './leftOutBefore';
-import { showSet } from './showSet';
+import { previouslyExcludedLog } from './leftOutBefore';
+import { showStatefulSetCommand } from './showSet';
 import { isReadReplica } from '../../assess/consul';
 
 /** Before it, `peers.json` has addresses and no ids. */
@@ -12,14 +12,14 @@ const RAFT_PROTOCOL = 3;
 /** The lines that show the end of each server's log, which may lie in a snapshot. */
 function showLogs({ set, slots }: RepairFacts['context']): string {
   const pods = slots.flatMap(({ pod, name }) => (pod ? [name] : []));
-  const info = execIn(set, '$pod', 'consul info');
+  const info = execCommand(set, '$pod', 'consul info');
   return `for pod in ${pods.join(
     ' ',
   )}; do echo $pod; ${info} | grep last_; done`;
 }
 
 /** @internal */
-export const bestSurvivor: Guard = {
+export const bestSurvivorGuard: Guard = {
   name: 'BestSurvivor',
   check(subject) {
     const { survivors, silent, rollout, context } = subject;
@@ -62,7 +62,7 @@ export const bestSurvivor: Guard = {
         ...found,
       };
     }
-    const leftOut = leftOutBefore(subject);
+    const leftOut = previouslyExcludedLog(subject);
     if (leftOut) return leftOut;
     const older = survivors.find(
       ({ protocolVersion = RAFT_PROTOCOL }) =>
@@ -70,7 +70,7 @@ export const bestSurvivor: Guard = {
     );
     if (older) {
       const { name, protocolVersion, askedAt } = older;
-      const info = execIn(context.set, name, 'consul info');
+      const info = execCommand(context.set, name, 'consul info');
       return {
         outcome: 'fail',
         sentence: `${name} speaks version ${protocolVersion} of raft’s protocol, and would not read the peers.json of this repair, which is of version ${RAFT_PROTOCOL}. Follow Consul’s guide for a lost quorum.`,
@@ -95,7 +95,7 @@ export const bestSurvivor: Guard = {
         outcome: 'fail',
         sentence: `${leaving.name} has data and is on its way out, as the StatefulSet asks for ${context.set.replicas} replicas. Ask for as many as there are pods first.`,
         ...found,
-        command: showSet(context.set),
+        command: showStatefulSetCommand(context.set),
       };
     }
     return {

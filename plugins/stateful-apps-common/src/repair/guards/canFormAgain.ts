@@ -1,15 +1,15 @@
 import { evidence } from '../../assess/checks';
 import { locateData } from '../../assess/volumes';
-import { execIn } from '../../shell';
+import { execCommand } from '../../shell';
 import { usesAcls } from '../facts/usesAcls';
 import { changedTemplate } from './changedTemplate';
 import { Guard } from './Guard';
-import { showSet } from './showSet';
-import { whyAway } from './whyAway';
+import { showStatefulSetCommand } from './showSet';
+import { describeAbsentServers } from './whyAway';
 import { outsideJoins } from '../../assess/consul';
 
 /** Asked only where the survivors' data go with their containers. @internal */
-export const canFormAgain: Guard = {
+export const canFormAgainGuard: Guard = {
   name: 'CanFormAgain',
   check(found) {
     const { context, survivors, newcomers, consul } = found;
@@ -24,13 +24,20 @@ export const canFormAgain: Guard = {
       evidence(object, 'bootstrap-expect', bootstrapExpect),
       evidence(object, 'empty servers', newcomers.join(', ') || 'none'),
     ];
-    const refuse = (sentence: string, command = showSet(context.set)) => ({
+    const refuse = (
+      sentence: string,
+      command = showStatefulSetCommand(context.set),
+    ) => ({
       outcome: 'fail' as const,
       sentence,
       evidence: facts,
       command,
     });
-    const members = execIn(context.set, survivors[0].name, 'consul members');
+    const members = execCommand(
+      context.set,
+      survivors[0].name,
+      'consul members',
+    );
     const { inputs } = context;
     // A server that comes back with its data would keep the new cluster from forming.
     const uncertain = context.slots.find(slot => {
@@ -126,7 +133,7 @@ export const canFormAgain: Guard = {
           `${missing} of ${replicas} servers do not run. Without them no new cluster forms: have their pods run first.`,
           members,
         ),
-        evidence: [...facts, ...whyAway(found)],
+        evidence: [...facts, ...describeAbsentServers(found)],
       };
     }
     return {

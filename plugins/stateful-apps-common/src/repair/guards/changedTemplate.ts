@@ -4,7 +4,7 @@ import { StatefulSetFacts } from '../../model';
 import { shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { Guard } from './Guard';
-import { showSet } from './showSet';
+import { showStatefulSetCommand } from './showSet';
 
 /** The revision of the pod that is made next under an ordinal. */
 function nextRevision(
@@ -53,6 +53,6 @@ export function changedTemplate({
     ),
     command: before
       ? shellCommand`kubectl -n ${set.namespace} rollout undo statefulset/${set.name} --to-revision=${before.revision}`
-      : showSet(set),
+      : showStatefulSetCommand(set),
   };
 }

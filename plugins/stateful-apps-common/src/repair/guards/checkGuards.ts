@@ -1,20 +1,20 @@
 import { GuardResult } from '../../model';
 import { RepairFacts } from '../facts';
-import { bestSurvivor } from './bestSurvivor';
-import { canFormAgain } from './canFormAgain';
+import { bestSurvivorGuard } from './bestSurvivor';
+import { canFormAgainGuard } from './canFormAgain';
 import { Guard } from './Guard';
-import { lostServersFenced } from './lostServersFenced';
-import { noWayBack } from './noWayBack';
-import { nobodyElseActs } from './nobodyElseActs';
-import { quorumLost } from './quorumLost';
+import { lostServersFencedGuard } from './lostServersFenced';
+import { noWayBackGuard } from './noWayBack';
+import { nobodyElseActsGuard } from './nobodyElseActs';
+import { quorumLostGuard } from './quorumLost';
 
 const GUARDS: readonly Guard[] = [
-  quorumLost,
-  noWayBack,
-  lostServersFenced,
-  bestSurvivor,
-  nobodyElseActs,
-  canFormAgain,
+  quorumLostGuard,
+  noWayBackGuard,
+  lostServersFencedGuard,
+  bestSurvivorGuard,
+  nobodyElseActsGuard,
+  canFormAgainGuard,
 ];
 
 /** What every guard that applies has found. @internal */

@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks';
-import { keepsData } from '../../assess/consul/keepsData';
+import { keepsRaftData } from '../../assess/consul/keepsData';
 import { AssessContext } from '../../assess/context';
 import { shellCommand } from '../../shell';
 import { Survivor } from '../facts';
@@ -26,7 +26,7 @@ export function cordonedSurvivor(
     if (!slot || !node?.unschedulable) continue;
     // A hostPath outlives the pod, too, and the next one may start elsewhere.
     const hasClaim = dataVolumeOf(context, slot)?.claimName !== undefined;
-    if (hasClaim && keepsData(context, slot, nodeId, 'pod')) continue;
+    if (hasClaim && keepsRaftData(context, slot, nodeId, 'pod')) continue;
     return {
       outcome: 'fail',
       sentence: `${name} has data and runs on ${node.name}, which is cordoned: a drain would evict it in the middle of the repair. End the drain, if there is one, and uncordon the node by the command.`,

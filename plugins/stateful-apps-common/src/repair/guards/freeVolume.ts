@@ -6,6 +6,6 @@ const FREE = JSON.stringify({
 });
 
 /** The line that takes the uid of the former claim off a volume, so that the next one of its name is bound to it. @internal */
-export function freeVolume(name: string): string {
+export function releaseVolumeCommand(name: string): string {
   return shellCommand`kubectl patch pv ${name} --type=merge -p ${FREE}`;
 }

@@ -1,10 +1,10 @@
-import { LeftBehind } from '../../assess/consul';
+import { LeftoverMember } from '../../assess/consul';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { locateData } from '../../assess/volumes';
 import { quote, shellCommand } from '../../shell';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
 import { isOnLostNode } from '../facts/isOnLostNode';
-import { isRemade } from '../facts/isRemade';
+import { isClaimRecreated } from '../facts/isRemade';
 
 /**
  * The line by which a person gives up what servers have, so that none of them
@@ -19,10 +19,10 @@ import { isRemade } from '../facts/isRemade';
  * others may have theirs on the same claim.
  * @internal
  */
-export function giveUpCommand(
+export function discardDataCommand(
   context: AssessContext,
   slots: readonly IdentitySlot[],
-  left: readonly LeftBehind[] = [],
+  left: readonly LeftoverMember[] = [],
 ): string | undefined {
   // Without a known data directory the PVC is a guess, and may hold other data.
   if (slots.some(slot => !locateData(context, slot).data)) return undefined;
@@ -37,7 +37,7 @@ export function giveUpCommand(
     ({ slot, volume }) =>
       volume &&
       volume.source !== 'emptyDir' &&
-      !isRemade(context.set, slot.name, volume),
+      !isClaimRecreated(context.set, slot.name, volume),
   );
   if (stays) return undefined;
   const claims = volumes.flatMap(({ volume }) => volume?.claimName ?? []);

@@ -10,7 +10,7 @@ import { leaveCommand } from '../facts/leaveCommand';
  * @returns nothing where all of them are of the set.
  * @internal
  */
-export function haveLeave(
+export function forceLeaveHint(
   { context, survivors }: Pick<RepairFacts, 'context' | 'survivors'>,
   away: readonly RosterEntry[],
 ): string {

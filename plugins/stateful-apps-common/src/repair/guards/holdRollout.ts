@@ -1,4 +1,4 @@
-import { keepsData } from '../../assess/consul/keepsData';
+import { keepsRaftData } from '../../assess/consul/keepsData';
 import { IdentitySlot, serverContainer } from '../../assess/context';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
@@ -6,10 +6,10 @@ import { shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { partitionCommand } from './partitionCommand';
 
-type Subject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;
+type RolloutSubject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;
 
 /** Identities whose pods do not get to run a later template. */
-function brokenSlots({ context }: Subject): IdentitySlot[] {
+function brokenSlots({ context }: RolloutSubject): IdentitySlot[] {
   const { currentRevision } = context.set.status;
   return context.slots.filter(slot => {
     const { pod, role } = slot;
@@ -20,11 +20,14 @@ function brokenSlots({ context }: Subject): IdentitySlot[] {
 }
 
 /** Whether no data go with a pod that raft counts on. */
-function isFree({ context, consul }: Subject, slot: IdentitySlot): boolean {
-  const isInRaft = [...consul.fates.keys()].some(
+function isFree(
+  { context, consul }: RolloutSubject,
+  slot: IdentitySlot,
+): boolean {
+  const isInRaft = [...consul.serverStatuses.keys()].some(
     entry => entry.raft && entry.slot === slot,
   );
-  return !isInRaft || keepsData(context, slot, undefined, 'pod');
+  return !isInRaft || keepsRaftData(context, slot, undefined, 'pod');
 }
 
 /**
@@ -35,8 +38,8 @@ function isFree({ context, consul }: Subject, slot: IdentitySlot): boolean {
  *
  * @internal
  */
-export function holdRollout(
-  subject: Subject,
+export function pauseRolloutHint(
+  subject: RolloutSubject,
 ): Required<Pick<GuardResult, 'sentence' | 'command'>> {
   const { set } = subject.context;
   const { namespace, startOrdinal, partition } = set;

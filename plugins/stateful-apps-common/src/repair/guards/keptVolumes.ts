@@ -1,13 +1,13 @@
-import { LeftBehind } from '../../assess/consul';
+import { LeftoverMember } from '../../assess/consul';
 import { isReachable } from '../../assess/consul/keepsData';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
 import { quote } from '../../shell';
 import { RepairFacts } from '../facts';
-import { freeVolume } from './freeVolume';
-import { giveUpCommand } from './giveUpCommand';
+import { releaseVolumeCommand } from './freeVolume';
+import { discardDataCommand } from './giveUpCommand';
 
-function namesOf(left: readonly LeftBehind[]): string {
+function namesOf(left: readonly LeftoverMember[]): string {
   return listNames(left.map(({ slot }) => slot.name));
 }
 
@@ -19,9 +19,9 @@ function namesOf(left: readonly LeftBehind[]): string {
  * @returns `undefined` where no volume was kept.
  * @internal
  */
-export function keptVolumes(
+export function retainedVolumesHint(
   { context, newcomers }: Pick<RepairFacts, 'context' | 'newcomers'>,
-  left: readonly LeftBehind[],
+  left: readonly LeftoverMember[],
 ): Pick<GuardResult, 'outcome' | 'sentence' | 'command'> | undefined {
   const found = left.filter(({ volume }) => volume);
   if (found.length === 0) return undefined;
@@ -56,11 +56,14 @@ export function keptVolumes(
       command: `kubectl get pv ${all}`,
     };
   }
-  const giveUp = giveUpCommand(
+  const giveUp = discardDataCommand(
     context,
     replaced.map(({ slot }) => slot),
   );
-  const commands = [...volumes.map(freeVolume), ...(giveUp ? [giveUp] : [])];
+  const commands = [
+    ...volumes.map(releaseVolumeCommand),
+    ...(giveUp ? [giveUp] : []),
+  ];
   return {
     outcome: 'fail',
     sentence: `${where} Have them bound again by the command, rather than go on without them. ${last}`,

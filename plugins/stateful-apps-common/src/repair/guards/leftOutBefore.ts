@@ -1,7 +1,7 @@
 import { evidence } from '../../assess/checks';
-import { execIn, quote } from '../../shell';
+import { execCommand, quote } from '../../shell';
 import { RepairFacts } from '../facts';
-import { giveUpCommand } from './giveUpCommand';
+import { discardDataCommand } from './giveUpCommand';
 import { Guard } from './Guard';
 
 /**
@@ -11,7 +11,7 @@ import { Guard } from './Guard';
  * @returns `undefined` where no server that is left is such a one.
  * @internal
  */
-export function leftOutBefore({
+export function previouslyExcludedLog({
   context,
   survivors,
 }: RepairFacts): ReturnType<Guard['check']> {
@@ -21,7 +21,7 @@ export function leftOutBefore({
   );
   if (!found) return undefined;
   const { name, ordinal, nodeId, pin, askedAt } = found;
-  const giveUp = giveUpCommand(
+  const giveUp = discardDataCommand(
     context,
     slots.filter(slot => slot.ordinal === ordinal),
   );
@@ -32,6 +32,6 @@ export function leftOutBefore({
     evidence: [
       evidence(`Consul/${name}`, '/v1/agent/self NodeID', nodeId, askedAt),
     ],
-    command: execIn(set, name, `cat ${quote(`${pin.dataPath}/node-id`)}`),
+    command: execCommand(set, name, `cat ${quote(`${pin.dataPath}/node-id`)}`),
   };
 }

@@ -1,15 +1,15 @@
-import { execIn } from '../../shell';
+import { execCommand } from '../../shell';
 import { Guard } from './Guard';
 
 /** @internal */
-export const lostServersFenced: Guard = {
+export const lostServersFencedGuard: Guard = {
   name: 'LostServersFenced',
   check({ lost, survivors: [survivor], context }) {
-    const evidence = lost.flatMap(({ fence }) => fence.evidence);
+    const fenceEvidence = lost.flatMap(({ fence }) => fence.evidence);
     // Voters that nobody reaches are called “(unknown)” there.
     const peers =
       survivor &&
-      execIn(
+      execCommand(
         context.set,
         survivor.name,
         'consul operator raft list-peers -stale',
@@ -24,7 +24,7 @@ export const lostServersFenced: Guard = {
       return {
         outcome: open.length > 0 ? 'fail' : 'unknown',
         sentence: `${name}${id} ${fence.why}.`,
-        evidence,
+        evidence: fenceEvidence,
         ...(command && { command }),
       };
     }
@@ -34,7 +34,7 @@ export const lostServersFenced: Guard = {
         lost.length > 0
           ? lost.map(({ name, fence }) => `${name} ${fence.why}.`).join(' ')
           : 'No other server was ever in raft.',
-      evidence,
+      evidence: fenceEvidence,
       ...(peers && { command: peers }),
     };
   },

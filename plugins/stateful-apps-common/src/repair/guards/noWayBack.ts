@@ -1,27 +1,27 @@
 import {
   configurationFact,
   formerIdentity,
-  leftBehind,
+  findLeftoverMembers,
 } from '../../assess/consul';
 import { listNames } from '../../assess/listNames';
 import { isOnLostNode } from '../facts/isOnLostNode';
 import { Guard } from './Guard';
-import { giveUpCommand } from './giveUpCommand';
-import { haveLeave } from './haveLeave';
-import { keptVolumes } from './keptVolumes';
-import { showPods } from './showPods';
+import { discardDataCommand } from './giveUpCommand';
+import { forceLeaveHint } from './haveLeave';
+import { retainedVolumesHint } from './keptVolumes';
+import { showPodsCommand } from './showPods';
 
 /** @internal */
-export const noWayBack: Guard = {
+export const noWayBackGuard: Guard = {
   name: 'NoWayBack',
   check({ consul, context, newcomers, survivors }) {
-    const fates = [...consul.voters.keys()].map(entry => ({
+    const serverStatuses = [...consul.voters.keys()].map(entry => ({
       entry,
       name: entry.name,
       nodeId: entry.nodeId,
-      fate: consul.fates.get(entry) ?? 'unknown',
+      fate: consul.serverStatuses.get(entry) ?? 'unknown',
     }));
-    const facts = fates.map(({ name, nodeId, fate }) =>
+    const facts = serverStatuses.map(({ name, nodeId, fate }) =>
       configurationFact(
         context,
         consul,
@@ -30,12 +30,12 @@ export const noWayBack: Guard = {
     );
     const found = {
       evidence: facts,
-      command: showPods(context.set),
+      command: showPodsCommand(context.set),
     };
-    const away = fates.filter(({ fate }) => fate === 'away');
+    const away = serverStatuses.filter(({ fate }) => fate === 'away');
     const entries = away.map(({ entry }) => entry);
-    const left = leftBehind(context, entries);
-    const kept = keptVolumes({ context, newcomers }, left);
+    const left = findLeftoverMembers(context, entries);
+    const kept = retainedVolumesHint({ context, newcomers }, left);
     if (kept) return { ...found, ...kept };
     if (consul.canReturn || away.length > 0) {
       const names =
@@ -57,18 +57,18 @@ export const noWayBack: Guard = {
       const moved = claims
         ? ` The pod template no longer has the data directory where it was, on ${claims}: correct it.`
         : '';
-      const giveUp = giveUpCommand(context, slots, left);
+      const giveUp = discardDataCommand(context, slots, left);
       const last = giveUp
         ? ` Only if ${its} data can never be read again, give them up for good: “${giveUp}”.`
         : '';
-      const leave = haveLeave({ context, survivors }, entries);
+      const leave = forceLeaveHint({ context, survivors }, entries);
       return {
         outcome: 'fail',
         sentence: `${names} may come back with ${its} data. Bring ${it} back rather than go on without ${it}.${moved}${release}${last}${leave}`,
         ...found,
       };
     }
-    const unknown = fates.filter(({ fate }) => fate === 'unknown');
+    const unknown = serverStatuses.filter(({ fate }) => fate === 'unknown');
     if (unknown.length > 0) {
       return {
         outcome: 'unknown',

@@ -1,13 +1,13 @@
 import { evidence } from '../../assess/checks';
 import { describeSource, findSource, pauseCommand } from '../../advise/source';
-import { isTakenIn } from '../../assess/identities/isTakenIn';
+import { hasJoinedCluster } from '../../assess/identities/isTakenIn';
 import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
 import { RepairFacts } from '../facts';
-import { pausedSource } from '../facts/pausedSource';
+import { findSourcePause } from '../facts/pausedSource';
 import { cordonedSurvivor } from './cordonedSurvivor';
 import { Guard } from './Guard';
-import { holdRollout } from './holdRollout';
-import { showSet } from './showSet';
+import { pauseRolloutHint } from './holdRollout';
+import { showStatefulSetCommand } from './showSet';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
@@ -57,7 +57,7 @@ function markersOf(set: StatefulSetFacts): string {
 }
 
 /** @internal */
-export const nobodyElseActs = {
+export const nobodyElseActsGuard = {
   name: 'NobodyElseActs',
   check({
     context,
@@ -68,7 +68,7 @@ export const nobodyElseActs = {
   }: Subject): Omit<GuardResult, 'guard'> {
     const { name, deletionTimestamp, status } = context.set;
     const object = `StatefulSet/${name}`;
-    const command = showSet(context.set);
+    const command = showStatefulSetCommand(context.set);
     if (deletionTimestamp) {
       return {
         outcome: 'fail',
@@ -82,7 +82,7 @@ export const nobodyElseActs = {
     // Helm changes objects only when a person runs it.
     const active = source && source.tool !== 'Helm' ? source : undefined;
     const tool = active && describeSource(active);
-    const paused = active && pausedSource(context, active);
+    const paused = active && findSourcePause(context, active);
     if (active && paused && !paused.saidBy) {
       return {
         outcome: active.isInferred ? 'unknown' : 'fail',
@@ -93,10 +93,10 @@ export const nobodyElseActs = {
         command: paused.command,
       };
     }
-    const isChanging = !isTakenIn(context.set);
+    const isChanging = !hasJoinedCluster(context.set);
     if (rollout.moving || isChanging) {
       const held =
-        consul && !isChanging && holdRollout({ context, consul, rollout });
+        consul && !isChanging && pauseRolloutHint({ context, consul, rollout });
       const sentence =
         rollout.sentence ?? 'A change of the StatefulSet is being taken up.';
       const wayOn = held

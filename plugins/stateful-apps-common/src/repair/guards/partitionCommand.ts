@@ -1,10 +1,12 @@
 import { StatefulSetFacts } from '../../model';
-import { mergeSpec } from '../../shell';
+import { patchSpecCommand } from '../../shell';
 
 /** The line that keeps a roll-out from all pods below an ordinal, or lets it go on. @internal */
 export function partitionCommand(
   set: StatefulSetFacts,
   partition: number,
 ): string {
-  return mergeSpec(set, { updateStrategy: { rollingUpdate: { partition } } });
+  return patchSpecCommand(set, {
+    updateStrategy: { rollingUpdate: { partition } },
+  });
 }

@@ -1,6 +1,6 @@
 import { timeSince } from '../../assess/context';
 import { evidence } from '../../assess/checks';
-import { askServer } from '../../shell';
+import { serverRequestCommand } from '../../shell';
 import { lossSeenSince } from '../facts/lossSeenSince';
 import { Guard } from './Guard';
 
@@ -10,7 +10,7 @@ const SEEN_MS = 30_000;
 const FRESH_MS = 30_000;
 
 /** @internal */
-export const quorumLost: Guard = {
+export const quorumLostGuard: Guard = {
   name: 'QuorumLost',
   check({ context, consul, survivors }) {
     const facts = survivors.map(({ name, leader, askedAt }) =>
@@ -23,7 +23,7 @@ export const quorumLost: Guard = {
     );
     const [first] = survivors;
     const command =
-      first && askServer(context.set, first.name, 'status/leader');
+      first && serverRequestCommand(context.set, first.name, 'status/leader');
     const found = { evidence: facts, ...(command && { command }) };
     const leading = survivors.find(
       ({ leader, isLeader }) => leader || isLeader,

@@ -2,6 +2,9 @@ import { StatefulSetFacts } from '../../model';
 import { shellCommand } from '../../shell';
 
 /** The line that shows all that a StatefulSet says of itself. @internal */
-export function showSet({ namespace, name }: StatefulSetFacts): string {
+export function showStatefulSetCommand({
+  namespace,
+  name,
+}: StatefulSetFacts): string {
   return shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`;
 }

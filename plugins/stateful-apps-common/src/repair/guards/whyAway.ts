@@ -4,7 +4,7 @@ import { Evidence } from '../../model';
 import { RepairFacts } from '../facts';
 
 /** What Kubernetes says of servers that do not run: of a quota that is used up, or of an image that is not to be had. @internal */
-export function whyAway({
+export function describeAbsentServers({
   context,
   survivors,
   newcomers,

@@ -1,11 +1,11 @@
 import { RepairAction, RepairPlan } from '../../model';
-import { bestSurvivor } from '../guards/bestSurvivor';
-import { canFormAgain } from '../guards/canFormAgain';
+import { bestSurvivorGuard } from '../guards/bestSurvivor';
+import { canFormAgainGuard } from '../guards/canFormAgain';
 import { Guard } from '../guards/Guard';
-import { lostServersFenced } from '../guards/lostServersFenced';
-import { nobodyElseActs } from '../guards/nobodyElseActs';
-import { noWayBack } from '../guards/noWayBack';
-import { quorumLost } from '../guards/quorumLost';
+import { lostServersFencedGuard } from '../guards/lostServersFenced';
+import { nobodyElseActsGuard } from '../guards/nobodyElseActs';
+import { noWayBackGuard } from '../guards/noWayBack';
+import { quorumLostGuard } from '../guards/quorumLost';
 import { planRepair } from '../planRepair';
 import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';
@@ -21,8 +21,8 @@ import {
   whole,
   withoutInfo,
   withoutPlace,
-  wronglyCalledOff,
-  wronglySaidOff,
+  outsideVoterWronglyOff,
+  wronglyConfirmedOff,
 } from './__testUtils__/situations';
 import { Invariant } from './__testUtils__/Violation';
 import { World } from './__testUtils__/World';
@@ -132,27 +132,37 @@ function findWithout(
 describe('every guard is needed', () => {
   /** What happens without a guard, from where, and what it breaks. */
   const needed: Array<[string, Guard, World, Invariant]> = [
-    ['data that still change are given up', quorumLost, whole('claim'), 'I8'],
+    [
+      'data that still change are given up',
+      quorumLostGuard,
+      whole('claim'),
+      'I8',
+    ],
     [
       'a voter outside of the set is given up by one wrong word',
-      noWayBack,
-      wronglyCalledOff(),
+      noWayBackGuard,
+      outsideVoterWronglyOff(),
       'I1',
     ],
     [
       'servers go on behind a cut',
-      lostServersFenced,
+      lostServersFencedGuard,
       lost('emptyDir', 1, 'replaced while cut', 'replaced while cut'),
       'I1',
     ],
-    ['a log that is further ahead is left out', bestSurvivor, unseen(), 'I2'],
+    [
+      'a log that is further ahead is left out',
+      bestSurvivorGuard,
+      unseen(),
+      'I2',
+    ],
     [
       'a roll-out takes the server that was kept',
-      nobodyElseActs,
+      nobodyElseActsGuard,
       rollingOut(),
       'I4',
     ],
-    ['no new cluster forms', canFormAgain, withoutPlace(), 'I5'],
+    ['no new cluster forms', canFormAgainGuard, withoutPlace(), 'I5'],
   ];
 
   it.each(needed)('else %s', (_what, guard, start, invariant) => {
@@ -171,12 +181,12 @@ describe('every guard is needed', () => {
   it.each<[string, Guard[], () => World]>([
     [
       'two that see claims which wait for servers to be asked for again',
-      [noWayBack, lostServersFenced],
+      [noWayBackGuard, lostServersFencedGuard],
       scaledToOne,
     ],
     [
       'three that see servers which may come back with their data',
-      [noWayBack, lostServersFenced, bestSurvivor],
+      [noWayBackGuard, lostServersFencedGuard, bestSurvivorGuard],
       () => lost('claim', 1, 'off', 'off'),
     ],
   ])('has %s', (_what, guards, start) => {
@@ -192,7 +202,7 @@ describe('every guard is needed', () => {
     // What a wrong word costs by itself is not what is looked for.
     const ignores: Invariant[] = ['I2', 'I3', 'I4', 'I5'];
     mockMissing = 'whoReturned';
-    expect(findWithout([], wronglySaidOff(), { ignores })).toBe('G12');
+    expect(findWithout([], wronglyConfirmedOff(), { ignores })).toBe('G12');
   });
 
   it('else it is called done on a new cluster without the data, which were lost in the middle', () => {

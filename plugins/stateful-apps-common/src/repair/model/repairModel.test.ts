@@ -14,8 +14,8 @@ import {
   whole,
   withoutInfo,
   withoutPlace,
-  wronglyCalledOff,
-  wronglySaidOff,
+  outsideVoterWronglyOff,
+  wronglyConfirmedOff,
 } from './__testUtils__/situations';
 import { World } from './__testUtils__/World';
 import { Invariant } from './__testUtils__/Violation';
@@ -61,12 +61,12 @@ describe('every way that the repair of a lost quorum can go', () => {
     lost('emptyDir', 2, 'cut', 'cut'),
     lost('emptyDir', 1, 'cut', 'cut'),
     lost('emptyDir', 1, 'cut', 'replaced'),
-    wronglyCalledOff(),
+    outsideVoterWronglyOff(),
   ])('changes nothing before it is safe: $trace.0', start => {
     expect(outcomeOf(start)).toEqual({ isRepaired: false });
   });
 
-  it.each([wronglySaidOff(), apart()])(
+  it.each([wronglyConfirmedOff(), apart()])(
     'is never called done on two histories: $trace.0',
     start => {
       const ignores: Invariant[] = ['I2', 'I3', 'I4', 'I5'];

@@ -1,10 +1,10 @@
 import { AppInputs, RepairMove, RepairRun } from '../../model';
 import { CONDITIONS } from './conditions';
-import { formAnew } from './formAnew';
-import { goOnWithout } from './goOnWithout';
-import { dueSince, hasWaited } from './hasWaited';
-import { joinAnew } from './joinAnew';
-import { unseenEffect } from './unseenEffect';
+import { bootstrapInstructions } from './formAnew';
+import { continueWithoutInstructions } from './goOnWithout';
+import { dueSince, hasTimedOut } from './hasWaited';
+import { rejoinInstructions } from './joinAnew';
+import { pendingEffect } from './unseenEffect';
 
 /** A change of a moment ago may not be seen yet. */
 const SEEN_MS = 2_000;
@@ -31,7 +31,7 @@ export function awaitNext(
   const now = { ...inputs, probes };
   // A lost quorum is known by what comes after it alone.
   const isSmall = run.request.repair !== 'quorum';
-  const unseen = isSmall ? unseenEffect(run, step, now) : undefined;
+  const unseen = isSmall ? pendingEffect(run, step, now) : undefined;
   const { isMet, isHopeless, sentence } = unseen
     ? { isMet: false, isHopeless: false, sentence: unseen }
     : check(now, run);
@@ -41,12 +41,12 @@ export function awaitNext(
       ? { move: 'do', step }
       : { move: 'pass', step, found: sentence };
   }
-  if (!hasWaited(run, step, inputs, limitMs, workedMs)) {
+  if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
     return { move: 'wait', step, why: sentence };
   }
   const wayOn =
     until === 'leader'
-      ? goOnWithout(run, now) || formAnew(run)
-      : joinAnew(run, now);
+      ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
+      : rejoinInstructions(run, now);
   return `${sentence} It has taken too long.${wayOn}`;
 }

@@ -8,7 +8,7 @@ const CHANGES_NOTHING = new Set<RepairAction['type'] | undefined>([
 ]);
 
 /** What a small repair has begun to change, in the words of its steps. */
-export function begunChanges({ plan, steps }: RepairRun): string[] {
+export function startedChanges({ plan, steps }: RepairRun): string[] {
   return plan.steps.flatMap(({ action, sentence }, index) =>
     steps[index].startedAt && !CHANGES_NOTHING.has(action?.type)
       ? [sentence]

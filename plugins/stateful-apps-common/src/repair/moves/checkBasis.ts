@@ -1,11 +1,11 @@
 import { AppInputs, RepairPlan, RepairRun } from '../../model';
 import { planRepair } from '../planRepair';
 import { isForwardOnly } from './isForwardOnly';
-import { movedPin } from './movedPin';
-import { refusedNow } from './refusedNow';
+import { findChangedPin } from './movedPin';
+import { recheckGuards } from './refusedNow';
 
 /** What has come between a plan and its next step. */
-export interface Basis {
+export interface PlanDrift {
   /** It is no longer the right plan. */
   stop?: string;
   /** Whether it is cannot be told at this moment. */
@@ -22,14 +22,14 @@ function choiceOf({ strategy, survivors, leftOut }: RepairPlan): string {
  * and processes that it still means have to be there, and its guards have to
  * pass for what is left.
  */
-function restHolds(run: RepairRun, step: number, inputs: AppInputs): Basis {
+function restHolds(run: RepairRun, step: number, inputs: AppInputs): PlanDrift {
   const { plan, steps } = run;
   const left = plan.steps
     .filter((_, index) => !steps[index].startedAt)
     .map(({ action }) => action);
-  const moved = isForwardOnly(run) ? undefined : movedPin(inputs, left);
+  const moved = isForwardOnly(run) ? undefined : findChangedPin(inputs, left);
   if (moved) return { stop: moved };
-  const refusal = refusedNow(run, step, inputs);
+  const refusal = recheckGuards(run, step, inputs);
   return refusal ? { wait: refusal } : {};
 }
 
@@ -38,11 +38,11 @@ function restHolds(run: RepairRun, step: number, inputs: AppInputs): Basis {
  * pod and process that it means, the guards with the fences among them, and what
  * was chosen by them.
  */
-export function checkBasis(
+export function checkPlanDrift(
   run: RepairRun,
   step: number,
   inputs: AppInputs,
-): Basis {
+): PlanDrift {
   const { plan, steps, setUid, request } = run;
   const hasBegun = steps.some(({ startedAt }) => startedAt);
   if (!hasBegun && Date.parse(inputs.now) > Date.parse(plan.expiresAt)) {
@@ -58,7 +58,7 @@ export function checkBasis(
   if (plan.revision && plan.revision !== status.updateRevision) {
     return { stop: 'The pod template of the StatefulSet was changed.' };
   }
-  const moved = movedPin(
+  const moved = findChangedPin(
     inputs,
     plan.steps.map(({ action }) => action),
   );

@@ -1,5 +1,5 @@
 import { RepairAction, RepairMove, RepairRun } from '../../model';
-import { needsPerson } from './needsPerson';
+import { requireOperator } from './needsPerson';
 
 /** What takes back what a step changed, by the type of its action. */
 const TAKES_BACK: Partial<Record<RepairAction['type'], RepairAction['type']>> =
@@ -9,7 +9,7 @@ const TAKES_BACK: Partial<Record<RepairAction['type'], RepairAction['type']>> =
   };
 
 /** Whether a later step was begun out of turn: the repair is ending. */
-export function isGivingUp({ steps }: RepairRun, step: number): boolean {
+export function isAborting({ steps }: RepairRun, step: number): boolean {
   return steps.slice(step + 1).some(({ startedAt }) => startedAt !== undefined);
 }
 
@@ -17,13 +17,14 @@ export function isGivingUp({ steps }: RepairRun, step: number): boolean {
  * Ends a repair before its point of no return, once all that it changed is as it
  * was. A step that began counts, whether it was done or not.
  */
-export function endEarly(run: RepairRun, why: string): RepairMove {
+export function abortEarly(run: RepairRun, why: string): RepairMove {
   const { plan, steps } = run;
   for (const [index, { action }] of plan.steps.entries()) {
     const back = action && TAKES_BACK[action.type];
     if (!back || !steps[index].startedAt) continue;
     const step = plan.steps.findIndex(it => it.action?.type === back);
-    if (steps[step]?.outcome === 'failed') return needsPerson(run, step, why);
+    if (steps[step]?.outcome === 'failed')
+      return requireOperator(run, step, why);
     if (steps[step]?.outcome !== 'done') return { move: 'do', step, why };
   }
   return { move: 'end', state: 'stopped', why };

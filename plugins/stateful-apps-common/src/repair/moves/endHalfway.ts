@@ -1,9 +1,9 @@
 import { RepairMove, RepairRun } from '../../model';
-import { begunChanges } from './begunChanges';
+import { startedChanges } from './begunChanges';
 
 /** Ends a small repair that has begun. What it did is not taken back, and so it is named. */
-export function endHalfway(run: RepairRun, why: string): RepairMove {
-  const begun = begunChanges(run).join(' ');
+export function abortHalfway(run: RepairRun, why: string): RepairMove {
+  const begun = startedChanges(run).join(' ');
   return {
     move: 'end',
     state: 'stopped',

@@ -7,7 +7,7 @@ import { RepairRun } from '../../model';
  *
  * @returns nothing where no new cluster has to form.
  */
-export function formAnew({ plan: { steps } }: RepairRun): string {
+export function bootstrapInstructions({ plan: { steps } }: RepairRun): string {
   const isRebuilt = steps.some(it => it.action?.type === 'restore-snapshot');
   const step = steps.findIndex(it => it.isPointOfNoReturn) + 1;
   return isRebuilt

@@ -2,7 +2,7 @@ import { createContext } from '../../assess/context';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun, ServerPin } from '../../model';
 import { isOnLostNode } from '../facts/isOnLostNode';
-import { giveUpCommand } from '../guards/giveUpCommand';
+import { discardDataCommand } from '../guards/giveUpCommand';
 import { peersOf } from '../steps/peersOf';
 import { recoverCommands } from '../steps/recoverCommands';
 
@@ -14,7 +14,10 @@ import { recoverCommands } from '../steps/recoverCommands';
  * @param inputs - with what was said since they were told.
  * @returns nothing where none of them answers.
  */
-export function goOnWithout({ plan }: RepairRun, inputs: AppInputs): string {
+export function continueWithoutInstructions(
+  { plan }: RepairRun,
+  inputs: AppInputs,
+): string {
   const [told] = plan.steps.flatMap(({ action }) =>
     action?.type === 'recover-peers' ? [action] : [],
   );
@@ -35,7 +38,7 @@ export function goOnWithout({ plan }: RepairRun, inputs: AppInputs): string {
   const context = createContext(inputs);
   const pods = failed.map(({ pod }) => pod);
   const slots = context.slots.filter(({ name }) => pods.includes(name));
-  const giveUp = giveUpCommand(context, slots);
+  const giveUp = discardDataCommand(context, slots);
   const isHeld = slots.some(({ pod }) => isOnLostNode(context, pod));
   const names = listNames(pods);
   const [its, it] = failed.length > 1 ? ['their', 'them'] : ['its', 'it'];

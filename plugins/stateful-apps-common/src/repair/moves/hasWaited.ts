@@ -9,7 +9,7 @@ export function dueSince({ steps, approvedAt }: RepairRun, step: number) {
  * Whether a step has been due for longer than it takes at most. Time in which
  * nobody worked on the repair does not count.
  */
-export function hasWaited(
+export function hasTimedOut(
   run: RepairRun,
   step: number,
   { now }: AppInputs,

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { movedPin } from './movedPin';
+import { findChangedPin } from './movedPin';
 
 /** Whether a step is the point of no return, and all that it means is still as it was. */
 export function isUntouched(
@@ -8,5 +8,5 @@ export function isUntouched(
   inputs: AppInputs,
 ): boolean {
   const { isPointOfNoReturn, action } = plan.steps[step];
-  return isPointOfNoReturn === true && !movedPin(inputs, [action]);
+  return isPointOfNoReturn === true && !findChangedPin(inputs, [action]);
 }

@@ -3,7 +3,7 @@ import { createContext } from '../../assess/context';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun } from '../../model';
 import { isOnLostNode } from '../facts/isOnLostNode';
-import { giveUpCommand } from '../guards/giveUpCommand';
+import { discardDataCommand } from '../guards/giveUpCommand';
 
 /**
  * What a person does about servers that were kept beside the best one and do not
@@ -12,7 +12,10 @@ import { giveUpCommand } from '../guards/giveUpCommand';
  * @param inputs - with what was said since they could have joined.
  * @returns nothing where all of them answer, or nobody leads.
  */
-export function joinAnew({ plan }: RepairRun, inputs: AppInputs): string {
+export function rejoinInstructions(
+  { plan }: RepairRun,
+  inputs: AppInputs,
+): string {
   const context = createContext(inputs);
   const { views, quorum } = assessConsul(context);
   const kept = plan.steps.flatMap(({ action }) =>
@@ -32,7 +35,7 @@ export function joinAnew({ plan }: RepairRun, inputs: AppInputs): string {
     silent.length > 1
       ? ['do not start', 'their', 'they join']
       : ['does not start', 'its', 'it joins'];
-  const giveUp = giveUpCommand(context, silent);
+  const giveUp = discardDataCommand(context, silent);
   const how = giveUp ? `: “${giveUp}”` : '';
   return ` Nothing was heard of ${names} since, and ${quorum.leader} leads. If ${names} ${start} again, delete ${its} data, and ${joins} anew${how}.`;
 }

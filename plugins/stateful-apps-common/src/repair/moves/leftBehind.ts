@@ -1,7 +1,7 @@
 import { RepairRun } from '../../model';
 
 /** What a repair has put in place and not taken away again, for the person who goes on. */
-export function leftBehind({ plan, steps }: RepairRun): string {
+export function describeLeftovers({ plan, steps }: RepairRun): string {
   const isLeft = (puts: string, takes: string) => {
     const has = (type: string, isSo: (step: number) => boolean) =>
       plan.steps.some(

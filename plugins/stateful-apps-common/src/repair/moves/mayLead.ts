@@ -9,7 +9,7 @@ import { unreadPeers } from './unreadPeers';
  *
  * @returns what is said of it.
  */
-export function mayLead(
+export function mayHaveLeader(
   run: RepairRun,
   step: number,
   inputs: AppInputs,

@@ -15,7 +15,7 @@ export function pinsOf(
  *
  * @param mayEnd - whether it is still the same while its pod is being deleted.
  */
-export function whyMoved(
+export function describePinChange(
   { pods, probes }: AppInputs,
   pin: PodPin | ServerPin,
   mayEnd: boolean,
@@ -37,7 +37,7 @@ export function whyMoved(
 }
 
 /** Whether one of the pods or processes that these actions mean is another by now. */
-export function movedPin(
+export function findChangedPin(
   inputs: AppInputs,
   actions: ReadonlyArray<RepairAction | undefined>,
 ): string | undefined {
@@ -46,7 +46,7 @@ export function movedPin(
     const mayEnd =
       action?.type === 'delete-pods' && action.gracePeriodSeconds === 0;
     for (const pin of pinsOf(action)) {
-      const moved = whyMoved(inputs, pin, mayEnd);
+      const moved = describePinChange(inputs, pin, mayEnd);
       if (moved) return moved;
     }
   }

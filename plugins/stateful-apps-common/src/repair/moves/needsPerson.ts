@@ -1,6 +1,6 @@
 import { AppInputs, RepairMove, RepairRun } from '../../model';
-import { leftBehind } from './leftBehind';
-import { unreadFiles } from './unreadFiles';
+import { describeLeftovers } from './leftBehind';
+import { unreadPeersInstructions } from './unreadFiles';
 
 /**
  * Ends a repair where nothing may be undone and nothing more be done alone, and
@@ -9,7 +9,7 @@ import { unreadFiles } from './unreadFiles';
  *
  * @param inputs - left out where the app is not seen.
  */
-export function needsPerson(
+export function requireOperator(
   run: RepairRun,
   step: number,
   why: string,
@@ -19,7 +19,7 @@ export function needsPerson(
   const isTold = plan.steps[step].action?.type === 'recover-peers';
   const next = isTold ? step + 1 : step;
   const began = steps[next].startedAt !== undefined;
-  const left = leftBehind(run) + unreadFiles(run, inputs);
+  const left = describeLeftovers(run) + unreadPeersInstructions(run, inputs);
   return {
     move: 'end',
     state: 'needs-person',

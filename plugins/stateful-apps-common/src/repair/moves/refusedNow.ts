@@ -1,6 +1,6 @@
 import { AppInputs, RepairAction, RepairRequest, RepairRun } from '../../model';
 import { planRepair } from '../planRepair';
-import { unseen } from './unseen';
+import { pendingChange } from './unseen';
 
 /** Whether there is still something that an action would change. */
 function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
@@ -13,7 +13,7 @@ function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
       ),
     );
   }
-  return unseen(inputs, action) !== undefined;
+  return pendingChange(inputs, action) !== undefined;
 }
 
 /**
@@ -22,7 +22,7 @@ function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
  *
  * @returns what is against it now.
  */
-export function refusedNow(
+export function recheckGuards(
   { plan, request }: RepairRun,
   step: number,
   inputs: AppInputs,

@@ -1,5 +1,5 @@
 import { RepairMove, RepairRun } from '../../model';
-import { leftBehind } from './leftBehind';
+import { describeLeftovers } from './leftBehind';
 
 /**
  * Ends a repair whose point of no return was decided on, and of which nothing
@@ -8,7 +8,7 @@ import { leftBehind } from './leftBehind';
  *
  * @param isTooLate - whether that was tried for long enough.
  */
-export function takeBack(
+export function undoAndAbort(
   run: RepairRun,
   step: number,
   why: string,
@@ -25,6 +25,6 @@ export function takeBack(
   return {
     move: 'end',
     state: 'needs-person',
-    why: `${why} ${todo}${leftBehind(run)}`,
+    why: `${why} ${todo}${describeLeftovers(run)}`,
   };
 }

@@ -20,7 +20,10 @@ function isAwaited(run: RepairRun, inputs: AppInputs): boolean {
  *
  * @param inputs - left out where the app is not seen.
  */
-export function unreadFiles(run: RepairRun, inputs?: AppInputs): string {
+export function unreadPeersInstructions(
+  run: RepairRun,
+  inputs?: AppInputs,
+): string {
   const unread = unreadPeers(run, inputs).map(({ pod }) => pod);
   if (unread.length === 0) return '';
   const [{ name: best }] = run.plan.survivors;

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun, ServerPin } from '../../model';
-import { whyMoved } from './movedPin';
+import { describePinChange } from './movedPin';
 
 /**
  * The servers in which a `peers.json` may lie that was not read: those that
@@ -18,7 +18,7 @@ export function unreadPeers(
     const { startedAt, outcome } = steps[index];
     if (action?.type !== 'recover-peers' || !startedAt) return [];
     return action.servers.filter(server =>
-      inputs ? !whyMoved(inputs, server, true) : outcome !== 'done',
+      inputs ? !describePinChange(inputs, server, true) : outcome !== 'done',
     );
   });
 }

@@ -17,7 +17,7 @@ function isSetChanged(
 }
 
 /** What an action has yet to change, by what is seen. */
-export function unseen(
+export function pendingChange(
   inputs: AppInputs,
   action: RepairAction,
 ): string | undefined {

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { unseen } from './unseen';
+import { pendingChange } from './unseen';
 
 /**
  * What the steps before did and is not seen yet. What was so before looks the
@@ -7,13 +7,14 @@ import { unseen } from './unseen';
  *
  * @returns `undefined` once all of it is seen.
  */
-export function unseenEffect(
+export function pendingEffect(
   { plan, steps }: RepairRun,
   step: number,
   inputs: AppInputs,
 ): string | undefined {
   for (const [index, { action }] of plan.steps.slice(0, step).entries()) {
-    const why = steps[index].startedAt && action && unseen(inputs, action);
+    const why =
+      steps[index].startedAt && action && pendingChange(inputs, action);
     if (why) return why;
   }
   return undefined;

@@ -1,4 +1,4 @@
-import { aliveAmong } from '../../assess/consul';
+import { firstAliveServer } from '../../assess/consul';
 import { AppInputs, RepairRun } from '../../model';
 
 /**
@@ -14,7 +14,7 @@ export function whoReturned(
   const since = Date.parse(steps[point]?.startedAt ?? '');
   for (const probe of probes.values()) {
     if (probe.kind !== 'consul' || !(Date.parse(probe.at) >= since)) continue;
-    const nodeId = aliveAmong(leftOut, probe);
+    const nodeId = firstAliveServer(leftOut, probe);
     if (nodeId) {
       return `A server that was left out is there again (node id ${nodeId}). End it and delete its data at once: two histories would grow under the same numbers.`;
     }

@@ -2,7 +2,7 @@ import { assessConsul } from '../../assess/consul';
 import { createContext } from '../../assess/context';
 import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
 import { awaitNext } from '../moves/awaitNext';
-import { hasWaited } from '../moves/hasWaited';
+import { hasTimedOut } from '../moves/hasWaited';
 import { isForwardOnly } from '../moves/isForwardOnly';
 import { unfinishedWork } from '../moves/unfinishedWork';
 import { planRestore } from './planRestore';
@@ -65,7 +65,8 @@ export function nextRestoreMove(
   if (!hasBegun) {
     const blocker = findBlocker(run, request, inputs);
     if (blocker) {
-      return blocker.isFinal || hasWaited(run, step, inputs, WAIT_MS, workedMs)
+      return blocker.isFinal ||
+        hasTimedOut(run, step, inputs, WAIT_MS, workedMs)
         ? fail(blocker.why)
         : { move: 'wait', step, why: blocker.why };
     }

@@ -1,5 +1,5 @@
-import { isLive, whyUnknown } from '../../assess/context';
-import { createCase } from '../../forecast/createCase';
+import { isLive, unknownReason } from '../../assess/context';
+import { createForecastCase } from '../../forecast/createCase';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import {
   AppInputs,
@@ -11,7 +11,7 @@ import {
   RestoreRequest,
   stringifyAppRef,
 } from '../../model';
-import { showPods } from '../guards/showPods';
+import { showPodsCommand } from '../guards/showPods';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
 import { restoreSteps } from './restoreSteps';
@@ -38,7 +38,7 @@ export function planRestore(
   request: RestoreRequest,
   source: NonNullable<RepairPlan['backup']>,
 ): RepairPlan | undefined {
-  const subject = createCase(inputs);
+  const subject = createForecastCase(inputs);
   if (!subject.consul) return undefined;
   const {
     id,
@@ -69,7 +69,7 @@ export function planRestore(
     checkTarget(subject),
     // Single keys are written through the KV API, which every version accepts.
     ...(isPartial(request) ? [] : [checkCompatibility(backup, servers)]),
-  ].map(guard => ({ ...guard, command: showPods(inputs.statefulSet) }));
+  ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
   const plan = { ...planWithoutSteps(inputs, guards), backup };
   if (plan.refusedBy) return plan;
   return {
@@ -97,7 +97,7 @@ function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
     resource => !isLive(context, resource),
   );
   if (stale) {
-    const why = whyUnknown(context, stale);
+    const why = unknownReason(context, stale);
     return result('unknown', `The state of the app is unknown: ${why}.`);
   }
   const { deletionTimestamp, replicas } = context.set;

@@ -1,7 +1,7 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context';
 import { RepairStep, RestoreRequest } from '../../model';
-import { askServer, quote, shellCommand } from '../../shell';
+import { serverRequestCommand, quote, shellCommand } from '../../shell';
 import { consulCli, execWithToken } from '../steps/consulCli';
 import { describeSelection, isPartial } from './selection';
 
@@ -33,7 +33,7 @@ export function restoreSteps(
     {
       sentence: 'Wait for a leader.',
       commands: [
-        `until ${askServer(
+        `until ${serverRequestCommand(
           set,
           pod,
           'status/leader',

@@ -4,7 +4,7 @@ import { AdviceSource } from '../../model';
 import { Survivor } from '../facts';
 
 /** An app with all that a small repair of it looks at. @internal */
-export interface SmallCase extends ForecastCase {
+export interface OperationCase extends ForecastCase {
   rollout: Rollout;
   /** The tool that makes the objects from a source of its own. */
   source?: AdviceSource;

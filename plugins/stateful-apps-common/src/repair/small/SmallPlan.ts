@@ -1,7 +1,7 @@
 import { GuardResult, RepairPlan, RepairStep } from '../../model';
 
 /** What a small repair comes to. @internal */
-export interface SmallPlan extends Pick<RepairPlan, 'loss' | 'untouched'> {
+export interface OperationPlan extends Pick<RepairPlan, 'loss' | 'untouched'> {
   guards: GuardResult[];
   /** What it is good for. */
   why: string;
@@ -10,4 +10,4 @@ export interface SmallPlan extends Pick<RepairPlan, 'loss' | 'untouched'> {
 }
 
 /** A plan, or the one thing that keeps it from making sense. @internal */
-export type SmallAnswer = SmallPlan | GuardResult;
+export type OperationResult = OperationPlan | GuardResult;

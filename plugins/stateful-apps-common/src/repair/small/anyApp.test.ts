@@ -1,6 +1,6 @@
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
@@ -9,7 +9,7 @@ describe('small repairs of whatever app', () => {
     'say for %s what is refused by which guard, and never throw',
     name => {
       const inputs = loadFixture(name);
-      const requests: SmallRequest[] = [
+      const requests: OperationRequest[] = [
         { repair: 'remove-peer', nodeId: GHOST },
         { repair: 'force-leave', member: 'consul-1' },
         ...(

@@ -1,8 +1,8 @@
 import { PodFacts } from '../../model';
-import { SmallCase } from './SmallCase';
+import { OperationCase } from './SmallCase';
 
 /** Pods that do not get ready by themselves, the lowest ordinal first. @internal */
-export function brokenPods({ context, identities }: SmallCase): PodFacts[] {
+export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
   return context.slots.flatMap(({ ordinal, pod, role }) => {
     const identity = identities.get(ordinal);
     const isBroken =

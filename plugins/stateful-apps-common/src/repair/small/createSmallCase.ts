@@ -1,13 +1,13 @@
 import { findSource } from '../../advise/source';
 import { planRollout } from '../../assess/identities';
-import { createCase } from '../../forecast/createCase';
+import { createForecastCase } from '../../forecast/createCase';
 import { AppInputs } from '../../model';
 import { gatherRepairFacts } from '../facts';
-import { SmallCase } from './SmallCase';
+import { OperationCase } from './SmallCase';
 
 /** @internal */
-export function createSmallCase(inputs: AppInputs): SmallCase {
-  const subject = createCase(inputs);
+export function createOperationCase(inputs: AppInputs): OperationCase {
+  const subject = createForecastCase(inputs);
   const source = findSource(inputs.statefulSet)?.source;
   return {
     ...subject,

@@ -6,13 +6,13 @@ import { withProbe } from '../__testUtils__/quorumLostInputs';
 import { describeRun } from '../describeRun';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 /** A small repair that is carried out, and the cluster as it is seen meanwhile. */
 class Story {
   run: RepairRun;
 
-  constructor(public inputs: AppInputs, request: SmallRequest) {
+  constructor(public inputs: AppInputs, request: OperationRequest) {
     const plan = planRepair(inputs, request)!;
     const setUid = inputs.statefulSet.uid;
     this.run = approvedRun(plan, { request, setUid });
@@ -48,7 +48,7 @@ class Story {
   }
 }
 
-function begin(name: FixtureName, request: SmallRequest): Story {
+function begin(name: FixtureName, request: OperationRequest): Story {
   return new Story(loadFixture(name), request);
 }
 
@@ -259,7 +259,7 @@ describe('a small repair that is carried out', () => {
     expect(deleted).toEqual([2, 1, 0]);
   });
 
-  it.each<[SmallRequest, number]>([
+  it.each<[OperationRequest, number]>([
     [{ repair: 'restart' }, 0],
     [{ repair: 'refresh-volume', ordinal: 2 }, 0],
     [{ repair: 'restart-pod', ordinal: 0 }, 1],

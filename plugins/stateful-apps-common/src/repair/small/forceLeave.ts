@@ -1,20 +1,25 @@
 import { evidence } from '../../assess/checks';
 import { leaveCommand } from '../facts/leaveCommand';
-import { awaitLeader } from '../steps/awaitLeader';
-import { askServers, hasLeader, refuse } from './guards';
-import { serverToAsk } from './serverToAsk';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
+import { awaitLeaderStep } from '../steps/awaitLeader';
+import { listServersCommand, hasLeaderGuard, failedGuard } from './guards';
+import { pickServer } from './serverToAsk';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
 
 /** A failed member is taken out of the gossip, rather than after the 72 hours that Consul waits. @internal */
-export function forceLeave(subject: SmallCase, member: string): SmallAnswer {
+export function planForceLeave(
+  subject: OperationCase,
+  member: string,
+): OperationResult {
   const { consul, context } = subject;
-  const command = askServers(subject, 'consul members');
-  const entries = [...(consul?.fates.keys() ?? [])].filter(
+  const command = listServersCommand(subject, 'consul members');
+  const entries = [...(consul?.serverStatuses.keys() ?? [])].filter(
     ({ name }) => name === member,
   );
   if (entries.length === 0) {
-    return refuse('Applies', `No member is called ${member}.`, { command });
+    return failedGuard('Applies', `No member is called ${member}.`, {
+      command,
+    });
   }
   // Its successor has the same name, and is not known to the others before it has left.
   const running = entries.find(
@@ -33,22 +38,22 @@ export function forceLeave(subject: SmallCase, member: string): SmallAnswer {
     command,
   };
   if (running) {
-    return refuse(
+    return failedGuard(
       'Applies',
       `${member} has not failed: it is ${running.gossip.status} in gossip.`,
       found,
     );
   }
-  const asked = serverToAsk(subject);
+  const asked = pickServer(subject);
   if ('guard' in asked) return asked;
   const isAway = entries.some(
-    entry => entry.raft?.voter && consul?.fates.get(entry) !== 'gone',
+    entry => entry.raft?.voter && consul?.serverStatuses.get(entry) !== 'gone',
   );
   return {
     guards: [
-      hasLeader(subject),
+      hasLeaderGuard(subject),
       isAway
-        ? refuse(
+        ? failedGuard(
             'GoneForGood',
             `${member} is a voter and may come back with its data. Bring it back rather than count without it.`,
             found,
@@ -69,7 +74,7 @@ export function forceLeave(subject: SmallCase, member: string): SmallAnswer {
         expects: `“consul members” calls it left. If it runs after all, it joins again by itself.`,
         action: { type: 'force-leave', server: asked.pin, member },
       },
-      awaitLeader(
+      awaitLeaderStep(
         subject,
         asked.name,
         'The others go on with a leader.',

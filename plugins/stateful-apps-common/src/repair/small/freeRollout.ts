@@ -2,10 +2,15 @@ import { evidence } from '../../assess/checks';
 import { listNames } from '../../assess/listNames';
 import { shellCommand } from '../../shell';
 import { brokenPods } from './brokenPods';
-import { forecastAllows, nobodyActs, refuse } from './guards';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deletePods, handOver, warnOfElection } from './steps';
+import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import {
+  awaitHealthyStep,
+  deletePodsStep,
+  transferLeadershipSteps,
+  warnOfElection,
+} from './steps';
 
 /**
  * A roll-out waits for a broken pod, also where the template was put right
@@ -14,7 +19,7 @@ import { awaitWhole, deletePods, handOver, warnOfElection } from './steps';
  *
  * @internal
  */
-export function freeRollout(subject: SmallCase): SmallAnswer {
+export function planFreeRollout(subject: OperationCase): OperationResult {
   const { name, namespace, status } = subject.context.set;
   const broken = brokenPods(subject);
   const old = broken.filter(pod => pod.revision !== status.updateRevision);
@@ -23,7 +28,7 @@ export function freeRollout(subject: SmallCase): SmallAnswer {
   );
   if (old.length === 0) {
     return broken.length > 0
-      ? refuse(
+      ? failedGuard(
           'Applies',
           `${broken[0].name} has the newest revision and does not get ready: correct the template, or go back to the revision before.`,
           {
@@ -31,14 +36,14 @@ export function freeRollout(subject: SmallCase): SmallAnswer {
             command: shellCommand`kubectl -n ${namespace} rollout undo statefulset/${name}`,
           },
         )
-      : refuse('Applies', 'No broken pod holds up a roll-out.');
+      : failedGuard('Applies', 'No broken pod holds up a roll-out.');
   }
   const names = listNames(old.map(pod => pod.name));
   const ordinals = old.flatMap(({ ordinal }) => ordinal ?? []);
   return {
     guards: [
-      nobodyActs(subject, 'rollout'),
-      forecastAllows(subject, { type: 'delete-pods', ordinals }),
+      noOtherActorGuard(subject, 'rollout'),
+      forecastAllowsGuard(subject, { type: 'delete-pods', ordinals }),
     ],
     why: warnOfElection(
       subject,
@@ -48,9 +53,9 @@ export function freeRollout(subject: SmallCase): SmallAnswer {
     untouched: ['the StatefulSet and its claims', 'all pods that are ready'],
     steps: () => [
       // One that is not ready may lead all the same.
-      ...handOver(subject, ordinals),
-      deletePods(old),
-      awaitWhole(subject),
+      ...transferLeadershipSteps(subject, ordinals),
+      deletePodsStep(old),
+      awaitHealthyStep(subject),
     ],
   };
 }

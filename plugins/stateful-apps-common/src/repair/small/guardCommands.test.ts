@@ -1,7 +1,7 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { RepairGuard } from '../../model';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
@@ -9,7 +9,9 @@ const SET = /^kubectl -n common-fixtures get statefulset \S+ -o yaml$/;
 const LEADER = / exec ghost-0 .* consul operator raft list-peers -stale$/;
 
 describe('each guard of a small repair', () => {
-  it.each<[FixtureName, SmallRequest, Partial<Record<RepairGuard, RegExp>>]>([
+  it.each<
+    [FixtureName, OperationRequest, Partial<Record<RepairGuard, RegExp>>]
+  >([
     [
       'consul-ghost-peer',
       { repair: 'remove-peer', nodeId: GHOST },

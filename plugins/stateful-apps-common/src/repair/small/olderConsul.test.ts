@@ -1,10 +1,10 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 function planOn(
   build: string | undefined,
-  request: SmallRequest,
+  request: OperationRequest,
   fixture: FixtureName = 'consul-no-volume',
 ) {
   const inputs = loadFixture(fixture);

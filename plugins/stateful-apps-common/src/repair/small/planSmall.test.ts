@@ -1,10 +1,10 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe, RepairAction, RepairGuard } from '../../model';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 /** What the plugin would do, in short; a person's commands stand beside it. */
-function actions(inputs: AppInputs, request: SmallRequest): string[] {
+function actions(inputs: AppInputs, request: OperationRequest): string[] {
   return planRepair(inputs, request)!.steps.map(({ action, commands }) => {
     expect(commands.length).toBeGreaterThan(0);
     return describe_(action!);
@@ -58,7 +58,7 @@ function withoutLogs(inputs: AppInputs): AppInputs {
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
 describe('small repairs', () => {
-  it.each<[FixtureName, SmallRequest, string[]]>([
+  it.each<[FixtureName, OperationRequest, string[]]>([
     [
       'consul-ghost-peer',
       { repair: 'remove-peer', nodeId: GHOST },
@@ -170,7 +170,7 @@ describe('small repairs', () => {
     expect(actions(inputs, request)).toEqual(expected);
   });
 
-  it.each<[string, AppInputs, SmallRequest, RepairGuard, RegExp]>([
+  it.each<[string, AppInputs, OperationRequest, RepairGuard, RegExp]>([
     [
       'a voter that runs',
       loadFixture('consul-ghost-peer'),

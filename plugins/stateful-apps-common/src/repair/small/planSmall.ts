@@ -1,35 +1,38 @@
-import { isLive, whyUnknown } from '../../assess/context';
+import { isLive, unknownReason } from '../../assess/context';
 import { AppInputs, RepairPlan, RepairRequest } from '../../model';
-import { showPods } from '../guards/showPods';
+import { showPodsCommand } from '../guards/showPods';
 import { planWithoutSteps } from '../planWithoutSteps';
-import { createSmallCase } from './createSmallCase';
-import { forceLeave } from './forceLeave';
-import { freeRollout } from './freeRollout';
-import { recreateClaim } from './recreateClaim';
-import { refreshVolume } from './refreshVolume';
-import { releasePod } from './releasePod';
-import { removePeer } from './removePeer';
-import { restart } from './restart';
-import { restartPod } from './restartPod';
-import { rollBack } from './rollBack';
-import { scale } from './scale';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
+import { createOperationCase } from './createSmallCase';
+import { planForceLeave } from './forceLeave';
+import { planFreeRollout } from './freeRollout';
+import { planRecreateClaim } from './recreateClaim';
+import { planRefreshVolume } from './refreshVolume';
+import { planReleasePod } from './releasePod';
+import { planRemovePeer } from './removePeer';
+import { planRestart } from './restart';
+import { planRestartPod } from './restartPod';
+import { planRollBack } from './rollBack';
+import { planScale } from './scale';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
 
 /** All that touches one server, one claim or the set itself. @internal */
-export type SmallRequest = Exclude<
+export type OperationRequest = Exclude<
   RepairRequest,
   { repair: 'quorum' | 'restore' }
 >;
 
 /** What only Consul has, or can give back. */
-const OF_CONSUL: ReadonlySet<SmallRequest['repair']> = new Set([
+const OF_CONSUL: ReadonlySet<OperationRequest['repair']> = new Set([
   'remove-peer',
   'force-leave',
   'refresh-volume',
 ]);
 
-function answer(subject: SmallCase, request: SmallRequest): SmallAnswer {
+function answer(
+  subject: OperationCase,
+  request: OperationRequest,
+): OperationResult {
   const { context } = subject;
   const unread = (['statefulsets', 'pods'] as const).find(
     resource => !isLive(context, resource),
@@ -38,31 +41,31 @@ function answer(subject: SmallCase, request: SmallRequest): SmallAnswer {
     return {
       guard: 'Applies',
       outcome: 'unknown',
-      sentence: `Not known how it is now: ${whyUnknown(context, unread)}.`,
+      sentence: `Not known how it is now: ${unknownReason(context, unread)}.`,
       evidence: [],
     };
   }
   switch (request.repair) {
     case 'remove-peer':
-      return removePeer(subject, request.nodeId);
+      return planRemovePeer(subject, request.nodeId);
     case 'force-leave':
-      return forceLeave(subject, request.member);
+      return planForceLeave(subject, request.member);
     case 'restart-pod':
-      return restartPod(subject, request.ordinal);
+      return planRestartPod(subject, request.ordinal);
     case 'refresh-volume':
-      return refreshVolume(subject, request.ordinal);
+      return planRefreshVolume(subject, request.ordinal);
     case 'release-pod':
-      return releasePod(subject, request.ordinal);
+      return planReleasePod(subject, request.ordinal);
     case 'recreate-claim':
-      return recreateClaim(subject, request.ordinal);
+      return planRecreateClaim(subject, request.ordinal);
     case 'free-rollout':
-      return freeRollout(subject);
+      return planFreeRollout(subject);
     case 'restart':
-      return restart(subject);
+      return planRestart(subject);
     case 'roll-back':
-      return rollBack(subject);
+      return planRollBack(subject);
     case 'scale':
-      return scale(subject, request.replicas);
+      return planScale(subject, request.replicas);
     default:
       throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
   }
@@ -72,18 +75,18 @@ function answer(subject: SmallCase, request: SmallRequest): SmallAnswer {
  * @returns `undefined` where the request makes no sense for this app.
  * @internal
  */
-export function planSmall(
+export function planOperation(
   inputs: AppInputs,
-  request: SmallRequest,
+  request: OperationRequest,
 ): RepairPlan | undefined {
   const { status } = inputs.statefulSet;
-  const subject = createSmallCase(inputs);
+  const subject = createOperationCase(inputs);
   const isConsul = subject.view.kind === 'consul';
   if (OF_CONSUL.has(request.repair) && !isConsul) return undefined;
   const found = answer(subject, request);
   const guards = ('guard' in found ? [found] : found.guards).map(guard => ({
     // Where nothing shows more of what a guard is about.
-    command: showPods(inputs.statefulSet),
+    command: showPodsCommand(inputs.statefulSet),
     ...guard,
   }));
   const plan: RepairPlan = {

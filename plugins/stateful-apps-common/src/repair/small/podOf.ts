@@ -1,13 +1,13 @@
 import { GuardResult, PodFacts } from '../../model';
-import { refuse } from './guards';
-import { SmallCase } from './SmallCase';
+import { failedGuard } from './guards';
+import { OperationCase } from './SmallCase';
 
 /** @returns the pod of an identity, or why there is none to do anything with. @internal */
 export function podOf(
-  { context }: SmallCase,
+  { context }: OperationCase,
   ordinal: number,
 ): PodFacts | GuardResult {
   const name = `${context.set.name}-${ordinal}`;
   const pod = context.slots.find(slot => slot.ordinal === ordinal)?.pod;
-  return pod ?? refuse('Applies', `There is no pod ${name} now.`);
+  return pod ?? failedGuard('Applies', `There is no pod ${name} now.`);
 }

@@ -1,28 +1,32 @@
-import { isLive, whyUnknown } from '../../assess/context';
-import { isRemade } from '../facts/isRemade';
+import { isLive, unknownReason } from '../../assess/context';
+import { isClaimRecreated } from '../facts/isRemade';
 import {
-  hasLeader,
-  nobodyActs,
-  othersHaveData,
-  refuse,
-  volumeIsGone,
+  hasLeaderGuard,
+  noOtherActorGuard,
+  othersHaveDataGuard,
+  failedGuard,
+  volumeIsGoneGuard,
 } from './guards';
 import { podToReplace } from './podToReplace';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deleteClaim, giveWay } from './steps';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import {
+  awaitHealthyStep,
+  deleteClaimStep,
+  replaceClaimPodSteps,
+} from './steps';
 
 /** A claim that is gone, or has lost its volume, is made anew: for the same pod where that has no node yet, else for the next one. @internal */
-export function recreateClaim(
-  subject: SmallCase,
+export function planRecreateClaim(
+  subject: OperationCase,
   ordinal: number,
-): SmallAnswer {
+): OperationResult {
   const pod = podToReplace(subject, ordinal);
   if ('guard' in pod) return pod;
   const { context, view } = subject;
   if (!isLive(context, 'persistentvolumeclaims')) {
-    const why = whyUnknown(context, 'persistentvolumeclaims');
-    return refuse('Applies', `Its claims are not known: ${why}.`, {
+    const why = unknownReason(context, 'persistentvolumeclaims');
+    return failedGuard('Applies', `Its claims are not known: ${why}.`, {
       outcome: 'unknown',
     });
   }
@@ -33,13 +37,14 @@ export function recreateClaim(
       : [];
   });
   const first =
-    broken.find(volume => isRemade(context.set, pod.name, volume)) ?? broken[0];
+    broken.find(volume => isClaimRecreated(context.set, pod.name, volume)) ??
+    broken[0];
   if (!first) {
-    return refuse('Applies', `No claim of ${pod.name} is gone or lost.`);
+    return failedGuard('Applies', `No claim of ${pod.name} is gone or lost.`);
   }
   const { claimName, claim } = first;
-  if (!isRemade(context.set, pod.name, first)) {
-    return refuse(
+  if (!isClaimRecreated(context.set, pod.name, first)) {
+    return failedGuard(
       'Applies',
       `Claim ${claimName} is named by the pod template, and nobody makes it anew: make one of this name yourself.`,
     );
@@ -51,15 +56,15 @@ export function recreateClaim(
   return {
     guards: [
       // An empty server gets the data from a leader, or else from nobody.
-      ...(isConsul ? [hasLeader(subject)] : []),
-      volumeIsGone(subject, pod, claimName),
+      ...(isConsul ? [hasLeaderGuard(subject)] : []),
+      volumeIsGoneGuard(subject, pod, claimName),
       // A server that still runs may vote, also one that is just silent, and has what its volume had.
-      ...(isConsul && !isGone ? [othersHaveData(subject, ordinal)] : []),
-      nobodyActs(subject),
+      ...(isConsul && !isGone ? [othersHaveDataGuard(subject, ordinal)] : []),
+      noOtherActorGuard(subject),
       ...(claim || pod.nodeName
         ? []
         : [
-            refuse(
+            failedGuard(
               'Applies',
               `Claim ${claimName} is made anew by itself, as ${pod.name} has no node yet.`,
             ),
@@ -80,17 +85,17 @@ export function recreateClaim(
     steps: () => [
       ...(claim
         ? [
-            deleteClaim(
+            deleteClaimStep(
               claim,
               `Delete claim ${claimName}, which has no volume.`,
             ),
           ]
         : []),
-      ...giveWay(
+      ...replaceClaimPodSteps(
         pod,
         `Delete ${pod.name}, so that it is made anew with its claim.`,
       ),
-      awaitWhole(subject, {
+      awaitHealthyStep(subject, {
         pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,
       }),
     ],

@@ -1,41 +1,53 @@
-import { isRemade } from '../facts/isRemade';
-import { hasLeader, nobodyActs, othersHaveData, refuse } from './guards';
+import { isClaimRecreated } from '../facts/isRemade';
+import {
+  hasLeaderGuard,
+  noOtherActorGuard,
+  othersHaveDataGuard,
+  failedGuard,
+} from './guards';
 import { podToReplace } from './podToReplace';
-import { serverToAsk } from './serverToAsk';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deleteClaim, giveWay, saveSnapshot } from './steps';
+import { pickServer } from './serverToAsk';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import {
+  awaitHealthyStep,
+  deleteClaimStep,
+  replaceClaimPodSteps,
+  saveSnapshotStep,
+} from './steps';
 
 /** One server starts anew on an empty claim, and copies the data from the others. @internal */
-export function refreshVolume(
-  subject: SmallCase,
+export function planRefreshVolume(
+  subject: OperationCase,
   ordinal: number,
-): SmallAnswer {
+): OperationResult {
   const pod = podToReplace(subject, ordinal);
   if ('guard' in pod) return pod;
   const { context, identities, servers } = subject;
   const volume = identities.get(ordinal)?.volumes.find(it => it.holdsData);
   const claim = context.claims.get(volume?.claim?.name ?? '');
   if (!claim) {
-    return refuse(
+    return failedGuard(
       'Applies',
       `${pod.name} has no claim with data that is known. Restarting it is enough.`,
     );
   }
   const { source = '' } = volume ?? {};
-  if (!isRemade(context.set, pod.name, { source, claimName: claim.name })) {
-    return refuse(
+  if (
+    !isClaimRecreated(context.set, pod.name, { source, claimName: claim.name })
+  ) {
+    return failedGuard(
       'Applies',
       `Claim ${claim.name} is named by the pod template: nobody makes it anew, and other servers may have their data on it, too.`,
     );
   }
-  const asked = serverToAsk(subject);
+  const asked = pickServer(subject);
   if ('guard' in asked) return asked;
   return {
     guards: [
-      hasLeader(subject),
-      othersHaveData(subject, ordinal),
-      nobodyActs(subject),
+      hasLeaderGuard(subject),
+      othersHaveDataGuard(subject, ordinal),
+      noOtherActorGuard(subject),
     ],
     why: `${pod.name} starts anew on an empty volume, and copies the data from the others.`,
     loss: {
@@ -46,13 +58,13 @@ export function refreshVolume(
     },
     untouched: ['the StatefulSet', 'all other pods and their claims'],
     steps: () => [
-      saveSnapshot(subject, asked),
-      deleteClaim(
+      saveSnapshotStep(subject, asked),
+      deleteClaimStep(
         claim,
         `Delete claim ${claim.name}. It stays as long as its pod uses it.`,
       ),
-      ...giveWay(pod),
-      awaitWhole(subject, {
+      ...replaceClaimPodSteps(pod),
+      awaitHealthyStep(subject, {
         pod: servers.find(it => it.ordinal !== ordinal)?.name,
       }),
     ],

@@ -1,25 +1,28 @@
-import { isLive, whyUnknown } from '../../assess/context';
+import { isLive, unknownReason } from '../../assess/context';
 import { keepsData } from '../../forecast/facts';
 import { GuardResult, LossStatement, PodFacts } from '../../model';
 import { shellCommand } from '../../shell';
-import { lostMachine } from '../facts/lostMachine';
-import { refuse } from './guards';
+import { findLostHost } from '../facts/lostMachine';
+import { failedGuard } from './guards';
 import { podOf } from './podOf';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deletePods } from './steps';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import { awaitHealthyStep, deletePodsStep } from './steps';
 
 /** A node that does not answer may still run the pod. That its machine is off only a person can know. */
-function isOff({ context }: SmallCase, { uid, nodeName = '' }: PodFacts) {
+function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
   const command = shellCommand`kubectl get node ${nodeName}`;
   if (!isLive(context, 'nodes')) {
-    return refuse(
+    return failedGuard(
       'GoneForGood',
-      `Its pod may still run on ${nodeName}: ${whyUnknown(context, 'nodes')}.`,
+      `Its pod may still run on ${nodeName}: ${unknownReason(
+        context,
+        'nodes',
+      )}.`,
       { outcome: 'unknown', command },
     );
   }
-  const { saidBy, advice, ...machine } = lostMachine(context, nodeName, uid);
+  const { saidBy, advice, ...machine } = findLostHost(context, nodeName, uid);
   return saidBy
     ? ({
         guard: 'GoneForGood',
@@ -28,14 +31,17 @@ function isOff({ context }: SmallCase, { uid, nodeName = '' }: PodFacts) {
         evidence: machine.evidence,
         command,
       } satisfies GuardResult)
-    : refuse(
+    : failedGuard(
         'GoneForGood',
         `Its pod may still run on ${nodeName}, which ${advice}.`,
         machine,
       );
 }
 
-function lossOf(subject: SmallCase, { name, nodeName, ordinal }: PodFacts) {
+function estimateDataLoss(
+  subject: OperationCase,
+  { name, nodeName, ordinal }: PodFacts,
+) {
   const identity = subject.identities.get(ordinal ?? -1);
   const keeps =
     identity && keepsData(subject.context.set, identity, 'node') === 'yes';
@@ -52,7 +58,7 @@ function lossOf(subject: SmallCase, { name, nodeName, ordinal }: PodFacts) {
 }
 
 /** To wait for it would keep back its own release, as an app has one repair at a time. */
-function isAnotherHeld({ context }: SmallCase, { uid }: PodFacts): boolean {
+function isAnotherHeld({ context }: OperationCase, { uid }: PodFacts): boolean {
   return context.slots.some(
     ({ pod }) =>
       pod?.nodeName &&
@@ -62,13 +68,16 @@ function isAnotherHeld({ context }: SmallCase, { uid }: PodFacts): boolean {
 }
 
 /** A pod that a lost node holds is let go, so that its identity gets another one. @internal */
-export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
+export function planReleasePod(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
   const pod = podOf(subject, ordinal);
   if ('guard' in pod) return pod;
   const { name, nodeName = '', namespace } = pod;
   const node = subject.context.nodes.get(nodeName);
   if (!nodeName || node?.ready === 'True') {
-    return refuse(
+    return failedGuard(
       'Applies',
       nodeName
         ? `${nodeName} answers, and ends its pods by itself. If ${name} does not end, look what holds it, mostly a finalizer.`
@@ -76,7 +85,7 @@ export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
       { command: shellCommand`kubectl -n ${namespace} describe pod ${name}` },
     );
   }
-  const loss = lossOf(subject, pod);
+  const loss = estimateDataLoss(subject, pod);
   // Nobody votes again before the quorum is repaired, for which this pod has to go first.
   const canBeWhole =
     !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
@@ -87,7 +96,7 @@ export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
     untouched: ['the StatefulSet and its claims', 'all other pods'],
     steps: () => [
       {
-        ...deletePods([pod], {
+        ...deletePodsStep([pod], {
           isForced: true,
           sentence: `Have Kubernetes forget ${name} on ${nodeName}.`,
         }),
@@ -95,7 +104,7 @@ export function releasePod(subject: SmallCase, ordinal: number): SmallAnswer {
       },
       ...(canBeWhole
         ? [
-            awaitWhole(subject, {
+            awaitHealthyStep(subject, {
               pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,
             }),
           ]

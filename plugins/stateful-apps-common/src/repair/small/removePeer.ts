@@ -1,14 +1,14 @@
-import { configurationFact, Fate } from '../../assess/consul';
+import { configurationFact, ServerStatus } from '../../assess/consul';
 import { GuardResult } from '../../model';
-import { execIn, quote } from '../../shell';
-import { awaitLeader } from '../steps/awaitLeader';
-import { askServers, hasLeader, refuse } from './guards';
-import { serverToAsk } from './serverToAsk';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
+import { execCommand, quote } from '../../shell';
+import { awaitLeaderStep } from '../steps/awaitLeader';
+import { listServersCommand, hasLeaderGuard, failedGuard } from './guards';
+import { pickServer } from './serverToAsk';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
 
 /** What each fate means for a server that is to be given up. */
-const SAID: Record<Fate, [GuardResult['outcome'], string]> = {
+const SAID: Record<ServerStatus, [GuardResult['outcome'], string]> = {
   gone: ['pass', 'runs nowhere, and its data are gone.'],
   alive: ['fail', 'is alive.'],
   away: [
@@ -22,17 +22,20 @@ const SAID: Record<Fate, [GuardResult['outcome'], string]> = {
 };
 
 /** Raft's servers by their ids, and what has become of each. */
-function findPeer({ consul }: SmallCase, nodeId: string) {
-  return [...(consul?.fates ?? [])].find(
+function findPeer({ consul }: OperationCase, nodeId: string) {
+  return [...(consul?.serverStatuses ?? [])].find(
     ([entry]) => entry.raft && entry.nodeId === nodeId,
   );
 }
 
 /** A voter that no longer exists is taken out of raft, so that the quorum is counted without it. @internal */
-export function removePeer(subject: SmallCase, nodeId: string): SmallAnswer {
+export function planRemovePeer(
+  subject: OperationCase,
+  nodeId: string,
+): OperationResult {
   const { consul, context } = subject;
   if (!consul || consul.voters.size === 0) {
-    return refuse(
+    return failedGuard(
       'Applies',
       consul?.quorum.sentence ?? 'No server could be asked.',
       { outcome: 'unknown' },
@@ -40,9 +43,16 @@ export function removePeer(subject: SmallCase, nodeId: string): SmallAnswer {
   }
   const peer = findPeer(subject, nodeId);
   if (!peer) {
-    return refuse('Applies', `No server with the id ${nodeId} is in raft.`, {
-      command: askServers(subject, 'consul operator raft list-peers -stale'),
-    });
+    return failedGuard(
+      'Applies',
+      `No server with the id ${nodeId} is in raft.`,
+      {
+        command: listServersCommand(
+          subject,
+          'consul operator raft list-peers -stale',
+        ),
+      },
+    );
   }
   const [{ name, gossip }, fate] = peer;
   const found = [
@@ -52,18 +62,18 @@ export function removePeer(subject: SmallCase, nodeId: string): SmallAnswer {
       `${name} (${nodeId}), ${gossip.status} in gossip`,
     ),
   ];
-  const asked = serverToAsk(subject);
+  const asked = pickServer(subject);
   if ('guard' in asked) return asked;
   const [outcome, sentence] = SAID[fate];
   return {
     guards: [
-      hasLeader(subject),
+      hasLeaderGuard(subject),
       {
         guard: 'GoneForGood',
         outcome,
         sentence: `The server of ${name} with this id ${sentence}`,
         evidence: found,
-        command: askServers(subject, 'consul members -detailed'),
+        command: listServersCommand(subject, 'consul members -detailed'),
       },
     ],
     why: `${name} counts as a voter without being there, and takes away a loss that the others could bear.`,
@@ -73,11 +83,11 @@ export function removePeer(subject: SmallCase, nodeId: string): SmallAnswer {
       return [
         {
           sentence: `Take the former server of ${name} out of raft.`,
-          commands: [execIn(context.set, asked.name, command)],
+          commands: [execCommand(context.set, asked.name, command)],
           expects: `“Removed peer with id "${nodeId}"”.`,
           action: { type: 'remove-peer', server: asked.pin, nodeId },
         },
-        awaitLeader(
+        awaitLeaderStep(
           subject,
           asked.name,
           'The others go on with a leader.',

@@ -1,19 +1,34 @@
-import { forecastAllows, hasLeader, nobodyActs } from './guards';
+import {
+  forecastAllowsGuard,
+  hasLeaderGuard,
+  noOtherActorGuard,
+} from './guards';
 import { podToReplace } from './podToReplace';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, deletePods, handOver, warnOfElection } from './steps';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import {
+  awaitHealthyStep,
+  deletePodsStep,
+  transferLeadershipSteps,
+  warnOfElection,
+} from './steps';
 
 /** One pod is replaced by another; a leader hands over first. @internal */
-export function restartPod(subject: SmallCase, ordinal: number): SmallAnswer {
+export function planRestartPod(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
   const pod = podToReplace(subject, ordinal);
   if ('guard' in pod) return pod;
   const { name } = pod;
   return {
     guards: [
-      nobodyActs(subject),
-      ...(subject.consul ? [hasLeader(subject)] : []),
-      forecastAllows(subject, { type: 'delete-pods', ordinals: [ordinal] }),
+      noOtherActorGuard(subject),
+      ...(subject.consul ? [hasLeaderGuard(subject)] : []),
+      forecastAllowsGuard(subject, {
+        type: 'delete-pods',
+        ordinals: [ordinal],
+      }),
     ],
     why: warnOfElection(
       subject,
@@ -24,9 +39,9 @@ export function restartPod(subject: SmallCase, ordinal: number): SmallAnswer {
     steps: () => {
       const other = subject.servers.find(it => it.ordinal !== ordinal);
       return [
-        ...handOver(subject, [ordinal]),
-        deletePods([pod]),
-        awaitWhole(subject, { pod: other?.name }),
+        ...transferLeadershipSteps(subject, [ordinal]),
+        deletePodsStep([pod]),
+        awaitHealthyStep(subject, { pod: other?.name }),
       ];
     },
   };

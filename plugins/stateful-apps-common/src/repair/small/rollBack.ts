@@ -1,33 +1,36 @@
-import { isLive, whyUnknown } from '../../assess/context';
+import { isLive, unknownReason } from '../../assess/context';
 import { GuardResult } from '../../model';
 import { shellCommand } from '../../shell';
 import { brokenPods } from './brokenPods';
-import { forecastAllows, nobodyActs, refuse } from './guards';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
+import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
 import {
-  awaitWhole,
-  changeSet,
-  deletePods,
-  handOver,
+  awaitHealthyStep,
+  changeSetStep,
+  deletePodsStep,
+  transferLeadershipSteps,
   warnOfElection,
 } from './steps';
 
 /** Only the pods that are replaced: all of them at once at worst, one after the other at best. */
-function allows(subject: SmallCase, ordinals: number[]): GuardResult {
-  const atOnce = forecastAllows(subject, { type: 'delete-pods', ordinals });
+function allows(subject: OperationCase, ordinals: number[]): GuardResult {
+  const atOnce = forecastAllowsGuard(subject, {
+    type: 'delete-pods',
+    ordinals,
+  });
   return atOnce.outcome === 'pass'
     ? atOnce
-    : forecastAllows(subject, { type: 'roll-out' });
+    : forecastAllowsGuard(subject, { type: 'roll-out' });
 }
 
 /** The pod template of the revision before comes back, as `kubectl rollout undo` does it. @internal */
-export function rollBack(subject: SmallCase): SmallAnswer {
+export function planRollBack(subject: OperationCase): OperationResult {
   const { context } = subject;
   const { set, inputs } = context;
   if (!isLive(context, 'controllerrevisions')) {
-    const why = whyUnknown(context, 'controllerrevisions');
-    return refuse('Applies', `Its revisions are not known: ${why}.`, {
+    const why = unknownReason(context, 'controllerrevisions');
+    return failedGuard('Applies', `Its revisions are not known: ${why}.`, {
       outcome: 'unknown',
     });
   }
@@ -35,7 +38,7 @@ export function rollBack(subject: SmallCase): SmallAnswer {
     .filter(({ name }) => name !== set.status.updateRevision)
     .sort((a, b) => b.revision - a.revision);
   if (!before) {
-    return refuse('Applies', `${set.name} has had one revision only.`);
+    return failedGuard('Applies', `${set.name} has had one revision only.`);
   }
   const leaving = context.slots.flatMap(({ role, pod, ordinal }) =>
     role === 'replica' && pod && pod.revision !== before.name ? [ordinal] : [],
@@ -44,7 +47,7 @@ export function rollBack(subject: SmallCase): SmallAnswer {
     pod => pod.revision !== before.name,
   );
   return {
-    guards: [nobodyActs(subject, 'rollout'), allows(subject, leaving)],
+    guards: [noOtherActorGuard(subject, 'rollout'), allows(subject, leaving)],
     why: warnOfElection(
       subject,
       leaving,
@@ -52,8 +55,8 @@ export function rollBack(subject: SmallCase): SmallAnswer {
     ),
     untouched: ['the claims', 'the pods that still have that revision'],
     steps: () => [
-      ...handOver(subject, leaving),
-      changeSet(
+      ...transferLeadershipSteps(subject, leaving),
+      changeSetStep(
         subject,
         { revision: before.name },
         {
@@ -63,8 +66,8 @@ export function rollBack(subject: SmallCase): SmallAnswer {
         },
       ),
       // The controller waits for a broken pod before it replaces any (kubernetes#67250).
-      ...(broken.length > 0 ? [deletePods(broken)] : []),
-      awaitWhole(subject),
+      ...(broken.length > 0 ? [deletePodsStep(broken)] : []),
+      awaitHealthyStep(subject),
     ],
   };
 }

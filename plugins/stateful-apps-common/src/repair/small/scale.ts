@@ -1,22 +1,30 @@
 import { LossStatement } from '../../model';
 import { runQuestion } from '../../forecast/runQuestion';
-import { forecastAllows, nobodyActs, refuse } from './guards';
-import { SmallCase } from './SmallCase';
-import { SmallAnswer } from './SmallPlan';
-import { awaitWhole, changeSet, handOver, warnOfElection } from './steps';
+import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { OperationCase } from './SmallCase';
+import { OperationResult } from './SmallPlan';
+import {
+  awaitHealthyStep,
+  changeSetStep,
+  transferLeadershipSteps,
+  warnOfElection,
+} from './steps';
 import { locateData, sharedDataVolume } from '../../assess/volumes';
 import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
 import { shellCommand } from '../../shell';
 
 /** Another number of replicas. @internal */
-export function scale(subject: SmallCase, replicas: number): SmallAnswer {
+export function planScale(
+  subject: OperationCase,
+  replicas: number,
+): OperationResult {
   const { context, view } = subject;
   const { name, replicas: before, startOrdinal } = context.set;
   if (replicas === before) {
-    return refuse('Applies', `${name} has ${before} replicas already.`);
+    return failedGuard('Applies', `${name} has ${before} replicas already.`);
   }
   if (view.kind === 'consul' && replicas === 0) {
-    return refuse(
+    return failedGuard(
       'QuorumKept',
       subject.outside.length > 0
         ? `The Consul cluster also has servers outside this StatefulSet (${subject.outside
@@ -29,7 +37,7 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
   }
   const shared = sharedDataVolume(context)?.claimName;
   if (shared && replicas > Math.max(before, 1)) {
-    return refuse(
+    return failedGuard(
       'Applies',
       `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
     );
@@ -67,8 +75,8 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
       : undefined;
   return {
     guards: [
-      nobodyActs(subject, 'set'),
-      forecastAllows(subject, question, isLess),
+      noOtherActorGuard(subject, 'set'),
+      forecastAllowsGuard(subject, question, isLess),
     ],
     why: warnOfElection(
       subject,
@@ -83,9 +91,9 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
           : 'the pods that are there'),
     ],
     steps: () => [
-      ...handOver(subject, leaving),
+      ...transferLeadershipSteps(subject, leaving),
       {
-        ...changeSet(
+        ...changeSetStep(
           subject,
           { replicas },
           {
@@ -98,7 +106,7 @@ export function scale(subject: SmallCase, replicas: number): SmallAnswer {
         ),
         ...(deletesClaims && { isPointOfNoReturn: true }),
       },
-      awaitWhole(subject, { replicas }),
+      awaitHealthyStep(subject, { replicas }),
     ],
   };
 }

@@ -1,13 +1,13 @@
 import { replacePods } from '../../assess/__testUtils__/replacePods';
 import { RepairGuard } from '../../model';
 import { planRepair } from '../planRepair';
-import { SmallRequest } from './planSmall';
+import { OperationRequest } from './planSmall';
 
 const inputs = replacePods([1], 120);
 const [{ from }] = inputs.history;
 
 describe('a server that runs on without its pod', () => {
-  it.each<[string, SmallRequest, RepairGuard, RegExp]>([
+  it.each<[string, OperationRequest, RepairGuard, RegExp]>([
     [
       'taken out of raft',
       { repair: 'remove-peer', nodeId: from.nodeId! },

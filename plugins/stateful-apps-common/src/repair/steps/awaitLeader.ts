@@ -1,15 +1,15 @@
 import { RepairStep } from '../../model';
-import { askServer } from '../../shell';
+import { serverRequestCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 
 /** @internal */
-export function awaitLeader(
+export function awaitLeaderStep(
   { context: { set } }: Pick<RepairFacts, 'context'>,
   pod: string,
   expects: string,
   sentence = 'Wait for a leader.',
 ): RepairStep {
-  const leader = askServer(set, pod, 'status/leader');
+  const leader = serverRequestCommand(set, pod, 'status/leader');
   return {
     sentence,
     commands: [`until ${leader} | grep :; do sleep 2; done`],

@@ -1,13 +1,13 @@
 import { RepairStep } from '../../model';
-import { askServer } from '../../shell';
+import { serverRequestCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 
 /** @internal */
-export function awaitVoters(
+export function awaitVotersStep(
   { context: { set } }: RepairFacts,
   pod: string,
 ): RepairStep {
-  const peers = askServer(set, pod, 'status/peers');
+  const peers = serverRequestCommand(set, pod, 'status/peers');
   return {
     sentence: 'Watch the others join.',
     commands: [

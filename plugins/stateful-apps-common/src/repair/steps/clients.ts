@@ -2,14 +2,14 @@ import { LABEL_HELD } from '../../annotations';
 import { RepairStep } from '../../model';
 import { quote } from '../../shell';
 import { RepairFacts } from '../facts';
-import { heldServices } from './heldServices';
+import { blockableServices } from './heldServices';
 
 /** What clients write to a cluster that is still empty would be lost. @internal */
-export function clients(
+export function clientTrafficSteps(
   facts: RepairFacts,
   type: 'hold-clients' | 'release-clients',
 ): RepairStep[] {
-  const services = heldServices(facts).map(({ name }) => name);
+  const services = blockableServices(facts).map(({ name }) => name);
   if (services.length === 0) return [];
   const { set } = facts.context;
   const holds = type === 'hold-clients';

@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execCommand, quote } from '../../shell';
 import { RepairFacts } from '../facts';
 import { usesAcls } from '../facts/usesAcls';
 
@@ -25,11 +25,11 @@ export function execWithToken(
   file?: string,
 ): string {
   if (!usesAcls(inputs)) {
-    const line = execIn(set, pod, `sh -c ${quote(script)}`, Boolean(file));
+    const line = execCommand(set, pod, `sh -c ${quote(script)}`, Boolean(file));
     return file ? `${line} < ${file}` : line;
   }
   const token = 'echo "$CONSUL_HTTP_TOKEN"';
   const input = file ? `{ ${token}; cat ${file}; }` : token;
   const reading = `read -r CONSUL_HTTP_TOKEN; export CONSUL_HTTP_TOKEN; ${script}`;
-  return `${input} | ${execIn(set, pod, `sh -c ${quote(reading)}`, true)}`;
+  return `${input} | ${execCommand(set, pod, `sh -c ${quote(reading)}`, true)}`;
 }

@@ -1,7 +1,7 @@
 import { RepairFacts } from '../facts';
 
 /** The name of a file that no other repair writes: with the namespace and the instant of the plan. */
-export function fileName(
+export function backupFileName(
   { context: { set, inputs } }: Pick<RepairFacts, 'context'>,
   what: string,
 ): string {
@@ -11,10 +11,10 @@ export function fileName(
 
 /** The copy of a server's data. */
 export function dataFile(facts: RepairFacts, pod: string): string {
-  return `${fileName(facts, pod)}.tar.gz`;
+  return `${backupFileName(facts, pod)}.tar.gz`;
 }
 
 /** A snapshot of all that a cluster has. */
 export function snapshotFile(facts: Pick<RepairFacts, 'context'>): string {
-  return `${fileName(facts, facts.context.set.name)}.snap`;
+  return `${backupFileName(facts, facts.context.set.name)}.snap`;
 }

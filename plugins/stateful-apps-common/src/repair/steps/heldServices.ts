@@ -25,7 +25,7 @@ function servicesOf({ context: { set, inputs } }: RepairFacts): ServiceFacts[] {
  * find each other: those are headless, or named in `retry-join`. Where it is
  * not known how they find each other, none.
  */
-export function heldServices(facts: RepairFacts): ServiceFacts[] {
+export function blockableServices(facts: RepairFacts): ServiceFacts[] {
   const joins = joinServices(facts.context.set);
   if (!joins) return [];
   return servicesOf(facts).filter(
@@ -35,6 +35,6 @@ export function heldServices(facts: RepairFacts): ServiceFacts[] {
 
 /** All others that select the servers: clients reach them there at any time. */
 export function openServices(facts: RepairFacts): ServiceFacts[] {
-  const held = heldServices(facts);
+  const held = blockableServices(facts);
   return servicesOf(facts).filter(service => !held.includes(service));
 }

@@ -34,7 +34,7 @@ function formerServers(
  *
  * @internal
  */
-export function mendCatalog(
+export function cleanCatalogStep(
   facts: RepairFacts,
   pod: string,
   endAll: boolean,

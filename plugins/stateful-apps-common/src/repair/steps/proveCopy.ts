@@ -1,5 +1,5 @@
 import { RepairStep } from '../../model';
-import { execIn, quote, shellCommand } from '../../shell';
+import { execCommand, quote, shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { usesAcls } from '../facts/usesAcls';
 import { consulCli, execWithToken } from './consulCli';
@@ -37,7 +37,7 @@ export function rescuePodOf({ context: { set } }: RepairFacts): string {
  *
  * @internal
  */
-export function proveCopy(facts: RepairFacts): RepairStep {
+export function verifyCopyStep(facts: RepairFacts): RepairStep {
   const [best] = facts.survivors;
   const rescuePod = rescuePodOf(facts);
   const kubectl = shellCommand`kubectl -n ${facts.context.set.namespace}`;
@@ -65,7 +65,7 @@ export function proveCopy(facts: RepairFacts): RepairStep {
       : [`-hcl='peering { enabled = false }'`]),
     `-hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }' "$@"`,
   ].join(' ');
-  const copyLicense = `${execIn(
+  const copyLicense = `${execCommand(
     set,
     best.name,
     `sh -c ${quote(PRINT_LICENSE)}`,

@@ -29,7 +29,7 @@ export function clientAgentsOf({ probes }: AppInputs): ClientAgent[] {
  *
  * @internal
  */
-export function reconnectClients(
+export function reconnectClientsStep(
   facts: Pick<RepairFacts, 'context'>,
   pod: string,
   agents: ClientAgent[],

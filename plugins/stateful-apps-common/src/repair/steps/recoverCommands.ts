@@ -1,5 +1,5 @@
 import { RaftPeer, ServerPin, StatefulSetFacts } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execCommand, quote } from '../../shell';
 
 /**
  * Written beside its place and moved there, so that raft never reads half of
@@ -28,11 +28,16 @@ export function recoverCommands(
   const content = quote(JSON.stringify(peers));
   const stage = (dataPath: string) =>
     `sh -c ${quote(`cd ${quote(dataPath)} && ${STAGE}`)}`;
-  const restart = pods.map(pod => execIn(set, pod, END)).join(' & ');
+  const restart = pods.map(pod => execCommand(set, pod, END)).join(' & ');
   return [
     ...servers.map(
       ({ pod, dataPath }) =>
-        `printf '%s' ${content} | ${execIn(set, pod, stage(dataPath), true)}`,
+        `printf '%s' ${content} | ${execCommand(
+          set,
+          pod,
+          stage(dataPath),
+          true,
+        )}`,
     ),
     pods.length > 1 ? `${restart} & wait` : restart,
   ];

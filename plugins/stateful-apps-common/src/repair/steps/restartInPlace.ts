@@ -1,15 +1,15 @@
 import { RepairStep } from '../../model';
 import { RepairFacts } from '../facts';
-import { awaitLeader } from './awaitLeader';
-import { awaitVoters } from './awaitVoters';
-import { mendCatalog } from './mendCatalog';
+import { awaitLeaderStep } from './awaitLeader';
+import { awaitVotersStep } from './awaitVoters';
+import { cleanCatalogStep } from './mendCatalog';
 import { peersOf } from './peersOf';
 import { recoverCommands } from './recoverCommands';
-import { saveData } from './saveData';
-import { verify } from './verify';
+import { saveDataStep } from './saveData';
+import { verifyStep } from './verify';
 
 /** The survivors are told that they are all there is. @internal */
-export function restartInPlace(facts: RepairFacts): RepairStep[] {
+export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
   const { survivors, context } = facts;
   const [best] = survivors;
   const names = survivors.map(({ name }) => name);
@@ -21,7 +21,7 @@ export function restartInPlace(facts: RepairFacts): RepairStep[] {
       ? ` Only ${best.name} votes at first, as nobody is further ahead; the others do once they have what it has.`
       : '';
   return [
-    saveData(facts),
+    saveDataStep(facts),
     {
       sentence: `Tell ${names.join(
         ' and ',
@@ -39,9 +39,9 @@ export function restartInPlace(facts: RepairFacts): RepairStep[] {
         peers,
       },
     },
-    awaitLeader(facts, best.name, `${best.name} leads.`),
-    mendCatalog(facts, best.name, false),
-    awaitVoters(facts, best.name),
-    verify(facts),
+    awaitLeaderStep(facts, best.name, `${best.name} leads.`),
+    cleanCatalogStep(facts, best.name, false),
+    awaitVotersStep(facts, best.name),
+    verifyStep(facts),
   ];
 }

@@ -1,16 +1,16 @@
 import { RepairStep } from '../../model';
 import { quote, shellCommand } from '../../shell';
 import { RepairFacts } from '../facts';
-import { awaitLeader } from './awaitLeader';
-import { awaitVoters } from './awaitVoters';
-import { clients } from './clients';
+import { awaitLeaderStep } from './awaitLeader';
+import { awaitVotersStep } from './awaitVoters';
+import { clientTrafficSteps } from './clients';
 import { consulCli, execWithToken } from './consulCli';
 import { snapshotFile } from './fileName';
-import { mendCatalog } from './mendCatalog';
-import { proveCopy, rescuePodOf } from './proveCopy';
-import { clientAgentsOf, reconnectClients } from './reconnectClients';
-import { saveData } from './saveData';
-import { verify } from './verify';
+import { cleanCatalogStep } from './mendCatalog';
+import { verifyCopyStep, rescuePodOf } from './proveCopy';
+import { clientAgentsOf, reconnectClientsStep } from './reconnectClients';
+import { saveDataStep } from './saveData';
+import { verifyStep } from './verify';
 
 const IN_POD = '/tmp/consul.snap';
 
@@ -64,29 +64,29 @@ function removeRescue(facts: RepairFacts): RepairStep {
 }
 
 /** The survivor's data are saved and proven, a new cluster forms, and they are restored into it. @internal */
-export function saveAndRebuild(facts: RepairFacts): RepairStep[] {
+export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
   const { set, inputs } = facts.context;
   const [{ name }] = facts.survivors;
   const restore = `cat > ${IN_POD} && ${consulCli(
     set,
   )} snapshot restore ${IN_POD}`;
   return [
-    saveData(facts),
-    proveCopy(facts),
-    ...clients(facts, 'hold-clients'),
+    saveDataStep(facts),
+    verifyCopyStep(facts),
+    ...clientTrafficSteps(facts, 'hold-clients'),
     deletePods(facts),
-    awaitLeader(facts, name, 'A cluster that is empty has a leader.'),
+    awaitLeaderStep(facts, name, 'A cluster that is empty has a leader.'),
     {
       sentence: 'Restore the snapshot.',
       commands: [execWithToken(facts, name, restore, snapshotFile(facts))],
       expects: '“Restored snapshot”, and the keys of before.',
       action: { type: 'restore-snapshot', pod: name },
     },
-    mendCatalog(facts, name, true),
-    ...clients(facts, 'release-clients'),
+    cleanCatalogStep(facts, name, true),
+    ...clientTrafficSteps(facts, 'release-clients'),
     removeRescue(facts),
-    ...reconnectClients(facts, name, clientAgentsOf(inputs)),
-    awaitVoters(facts, name),
-    verify(facts),
+    ...reconnectClientsStep(facts, name, clientAgentsOf(inputs)),
+    awaitVotersStep(facts, name),
+    verifyStep(facts),
   ];
 }

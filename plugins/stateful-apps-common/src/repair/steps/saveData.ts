@@ -1,10 +1,10 @@
 import { RepairStep } from '../../model';
-import { execIn, quote } from '../../shell';
+import { execCommand, quote } from '../../shell';
 import { RepairFacts } from '../facts';
 import { dataFile } from './fileName';
 
 /** The copies by which everything can be tried again, whatever goes wrong later. @internal */
-export function saveData(facts: RepairFacts): RepairStep {
+export function saveDataStep(facts: RepairFacts): RepairStep {
   const { context, survivors } = facts;
   const { set } = context;
   return {
@@ -20,7 +20,7 @@ export function saveData(facts: RepairFacts): RepairStep {
         nodeId,
       )} > node-id; }`;
       return [
-        `${execIn(set, name, `sh -c ${quote(writeId)}`)} && ${execIn(
+        `${execCommand(set, name, `sh -c ${quote(writeId)}`)} && ${execCommand(
           set,
           name,
           save,

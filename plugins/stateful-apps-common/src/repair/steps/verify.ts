@@ -1,5 +1,5 @@
 import { RepairStep } from '../../model';
-import { execIn } from '../../shell';
+import { execCommand } from '../../shell';
 import { RepairFacts } from '../facts';
 import { usesAcls } from '../facts/usesAcls';
 import { consulCli } from './consulCli';
@@ -12,13 +12,13 @@ const KEY = 'stateful-apps/repaired';
  *
  * @internal
  */
-export function verify({ context, survivors }: RepairFacts): RepairStep {
+export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
   const { set, slots, inputs } = context;
   const pods = slots.flatMap(({ role, name }) =>
     role === 'replica' ? [name] : [],
   );
   const kv = (pod: string, words: string) =>
-    execIn(set, pod, `${consulCli(set)} kv ${words}`);
+    execCommand(set, pod, `${consulCli(set)} kv ${words}`);
   const onEach = (command: string) =>
     `for pod in ${pods.join(' ')}; do ${command}; done`;
   const [{ name }] = survivors;

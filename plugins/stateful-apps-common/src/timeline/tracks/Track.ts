@@ -11,7 +11,7 @@ export interface TrackChange {
 }
 
 /** An entry, whose instant is that of the observation unless it says otherwise. @internal */
-export type Told = Omit<TimelineEntry, 'at'> & { at?: string };
+export type EntryDraft = Omit<TimelineEntry, 'at'> & { at?: string };
 
 /**
  * One kind of thing that a timeline follows. What it sees for the first time,
@@ -35,11 +35,11 @@ export interface Track {
    *
    * @param seen - what `read` has answered.
    */
-  tell(
+  describe(
     change: TrackChange,
     now: Observation,
     seen: ReadonlyMap<string, string | undefined>,
-  ): Told | undefined;
+  ): EntryDraft | undefined;
   /** Whether the first value is news, too. */
   tellsFirst?: boolean;
 }

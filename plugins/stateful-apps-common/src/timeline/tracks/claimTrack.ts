@@ -1,7 +1,7 @@
 import { AppView, ClaimFacts } from '../../model';
 import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
-import { Told, Track, TrackChange } from './Track';
+import { EntryDraft, Track, TrackChange } from './Track';
 
 function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
   return `${uid} ${phase} ${volumeName}`;
@@ -14,10 +14,10 @@ function ordinalOf({ identities }: AppView, claim: string) {
   )?.ordinal;
 }
 
-function tellPhase(
+function describePhase(
   { name, uid, phase, volumeName }: ClaimFacts,
   from: string | undefined,
-): Pick<Told, 'reason' | 'sentence'> | undefined {
+): Pick<EntryDraft, 'reason' | 'sentence'> | undefined {
   const isOther = from !== undefined && !from.startsWith(`${uid} `);
   const anew = isOther
     ? ' It was made anew: what the claim before it held is not on it.'
@@ -35,7 +35,7 @@ function tellPhase(
   return { reason: 'ClaimCreated', sentence };
 }
 
-function tellGone({ subject }: TrackChange): Told {
+function describeDeletion({ subject }: TrackChange): EntryDraft {
   return {
     lane: 'claim',
     reason: 'ClaimDeleted',
@@ -57,10 +57,10 @@ export const claimTrack: Track = {
     if (!isKnown(inputs, 'persistentvolumeclaims')) return undefined;
     return new Map(inputs.claims.map(claim => [claim.name, valueOf(claim)]));
   },
-  tell(change, { inputs, view }) {
-    if (change.to === undefined) return tellGone(change);
+  describe(change, { inputs, view }) {
+    if (change.to === undefined) return describeDeletion(change);
     const claim = inputs.claims.find(({ name }) => name === change.subject);
-    const told = claim && tellPhase(claim, change.from);
+    const told = claim && describePhase(claim, change.from);
     if (!told) return undefined;
     const ordinal = ordinalOf(view, claim.name);
     return {

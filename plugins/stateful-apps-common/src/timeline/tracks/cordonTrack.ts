@@ -16,7 +16,7 @@ export const cordonTrack: Track = {
       ]),
     );
   },
-  tell({ subject, from, to }) {
+  describe({ subject, from, to }) {
     const isClosed = to === CLOSED;
     if (!to || (!from && !isClosed)) return undefined;
     return {

@@ -32,7 +32,7 @@ export const leaderTrack: Track = {
     const isSame = term === undefined && last?.startsWith(`${leader} `);
     return new Map([[LEADER, isSame ? last : `${leader} ${term ?? UNTOLD}`]]);
   },
-  tell({ from, to }, { view }) {
+  describe({ from, to }, { view }) {
     if (to === NONE) {
       return {
         lane: 'member',

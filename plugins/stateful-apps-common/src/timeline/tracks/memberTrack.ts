@@ -34,7 +34,7 @@ export const memberTrack: Track = {
       ]),
     );
   },
-  tell({ subject, from, to }, { view }) {
+  describe({ subject, from, to }, { view }) {
     const reason = REASONS.get(to ?? '');
     const server = servers(view)?.get(subject);
     if (!reason || !server) return undefined;

@@ -12,7 +12,7 @@ export const nodeIdTrack: Track = {
       ]),
     );
   },
-  tell({ subject, from, to }, { view }) {
+  describe({ subject, from, to }, { view }) {
     const identity = view.identities.find(it => String(it.ordinal) === subject);
     if (!identity || !from || !to) return undefined;
     const { ordinal, name, member } = identity;

@@ -24,7 +24,7 @@ export const nodeTrack: Track = {
     if (!isKnown(inputs, 'nodes')) return undefined;
     return new Map(inputs.nodes.map(({ name, ready }) => [name, ready]));
   },
-  tell({ subject, from, to }, { inputs, view }) {
+  describe({ subject, from, to }, { inputs, view }) {
     const node = inputs.nodes.find(({ name }) => name === subject);
     if (!node || !to || (!from && to === 'True')) return undefined;
     return {

@@ -14,7 +14,7 @@ export const placeTrack: Track = {
       ]),
     );
   },
-  tell({ subject, from, to }, { view }) {
+  describe({ subject, from, to }, { view }) {
     const identity = view.identities.find(it => String(it.ordinal) === subject);
     if (!identity || !from || !to) return undefined;
     const { ordinal, name } = identity;

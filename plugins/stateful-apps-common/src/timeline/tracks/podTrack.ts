@@ -1,7 +1,7 @@
 import { IdentityView, PodFacts } from '../../model';
 import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
-import { Told, Track } from './Track';
+import { EntryDraft, Track } from './Track';
 
 const NONE = 'none';
 const ENDING = ' ending';
@@ -19,7 +19,10 @@ const CLAIMS: Partial<
   none: ' It has no volume claims: what the pod before wrote is gone.',
 };
 
-function replaced({ name, replaced: by }: IdentityView, pod: PodFacts): Told {
+function replaced(
+  { name, replaced: by }: IdentityView,
+  pod: PodFacts,
+): EntryDraft {
   const claims = (by?.toUid === pod.uid && CLAIMS[by.claim]) || '';
   return {
     lane: 'identity',
@@ -31,7 +34,7 @@ function replaced({ name, replaced: by }: IdentityView, pod: PodFacts): Told {
   };
 }
 
-function ending(name: string, pod: PodFacts): Told {
+function ending(name: string, pod: PodFacts): EntryDraft {
   return {
     lane: 'identity',
     reason: 'PodEnding',
@@ -58,7 +61,7 @@ export const podTrack: Track = {
       ]),
     );
   },
-  tell({ subject, from, to }, { view, pods }) {
+  describe({ subject, from, to }, { view, pods }) {
     const identity = view.identities.find(it => String(it.ordinal) === subject);
     if (!identity) return undefined;
     const { ordinal, name } = identity;

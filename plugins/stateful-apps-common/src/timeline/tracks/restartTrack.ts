@@ -37,7 +37,7 @@ export const restartTrack: Track = {
       ]),
     );
   },
-  tell({ subject, to }, { pods }) {
+  describe({ subject, to }, { pods }) {
     const ordinal = Number(subject);
     const pod = pods.get(ordinal);
     if (!pod || !to || to.endsWith(' 0')) return undefined;

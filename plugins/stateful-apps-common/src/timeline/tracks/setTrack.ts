@@ -1,10 +1,10 @@
 import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
-import { Told, Track, TrackChange } from './Track';
+import { EntryDraft, Track, TrackChange } from './Track';
 
 const FIELDS: Record<
   string,
-  (change: TrackChange) => Pick<Told, 'reason' | 'sentence'>
+  (change: TrackChange) => Pick<EntryDraft, 'reason' | 'sentence'>
 > = {
   'metadata.uid': () => ({
     reason: 'SetMadeAnew',
@@ -32,7 +32,7 @@ export const setTrack: Track = {
       ['status.updateRevision', status.updateRevision],
     ]);
   },
-  tell(change, { view }) {
+  describe(change, { view }) {
     const { subject, from, to } = change;
     if (from === undefined || to === undefined) return undefined;
     return {

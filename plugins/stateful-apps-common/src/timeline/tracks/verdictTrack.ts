@@ -34,9 +34,9 @@ export const verdictTrack: Track = {
       [UNKNOWN_SINCE, since],
     ]);
   },
-  tell({ subject, from }, { view }, seen) {
+  describe({ subject, from }, { view }, seen) {
     if (subject !== STATE) return undefined;
-    const { state, reason, sentence, evidence } = view.verdict;
+    const { state, reason, sentence, evidence: verdictEvidence } = view.verdict;
     const was = from?.split(' ')[0] as HealthState | undefined;
     const since = seen.get(UNKNOWN_SINCE);
     return {
@@ -47,7 +47,7 @@ export const verdictTrack: Track = {
       sentence,
       state,
       ...(was && { was }),
-      evidence,
+      evidence: verdictEvidence,
     };
   },
 };

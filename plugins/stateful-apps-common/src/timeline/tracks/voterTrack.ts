@@ -18,7 +18,7 @@ export const voterTrack: Track = {
       }),
     );
   },
-  tell({ subject, from, to }, { view }) {
+  describe({ subject, from, to }, { view }) {
     const server = servers(view)?.get(subject);
     if (!server || !to || (!from && to === NO_VOTE)) return undefined;
     const { ordinal, member } = server;

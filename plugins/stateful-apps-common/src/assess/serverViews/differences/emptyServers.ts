@@ -3,7 +3,7 @@ import { isEmpty } from '../isEmpty';
 import { listNames } from '../../listNames';
 
 /** Servers without data beside one that has some. @internal */
-export const emptyServers: DifferenceCheck = ({ views, reference }) => {
+export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
   const empty = views.filter(isEmpty);
   if (!reference || isEmpty(reference) || empty.length === 0) return [];
   const names = listNames(empty.map(({ slot }) => slot.name));

@@ -1,23 +1,23 @@
 import { DifferenceCheck } from '../Comparison';
-import { emptyServers } from './emptyServers';
-import { knownElsewhere } from './knownElsewhere';
-import { logBehind } from './logBehind';
-import { otherLeader } from './otherLeader';
-import { otherPeers } from './otherPeers';
-import { otherTerm } from './otherTerm';
-import { seenDifferently } from './seenDifferently';
-import { twoLeaders } from './twoLeaders';
-import { unseenVoters } from './unseenVoters';
+import { findEmptyServers } from './emptyServers';
+import { findKnownElsewhere } from './knownElsewhere';
+import { findLaggingLogs } from './logBehind';
+import { findLeaderMismatch } from './otherLeader';
+import { findPeerMismatch } from './otherPeers';
+import { findTermMismatch } from './otherTerm';
+import { findGossipMismatch } from './seenDifferently';
+import { findTwoLeaders } from './twoLeaders';
+import { findUnseenVoters } from './unseenVoters';
 
 /** All that is looked for, the grave first. @internal */
 export const DIFFERENCE_CHECKS: readonly DifferenceCheck[] = [
-  twoLeaders,
-  otherLeader,
-  emptyServers,
-  unseenVoters,
-  otherPeers,
-  otherTerm,
-  logBehind,
-  knownElsewhere,
-  seenDifferently,
+  findTwoLeaders,
+  findLeaderMismatch,
+  findEmptyServers,
+  findUnseenVoters,
+  findPeerMismatch,
+  findTermMismatch,
+  findLaggingLogs,
+  findKnownElsewhere,
+  findGossipMismatch,
 ];

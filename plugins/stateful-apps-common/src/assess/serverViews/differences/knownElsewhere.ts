@@ -2,7 +2,7 @@ import { DifferenceCheck } from '../Comparison';
 import { listNames } from '../../listNames';
 
 /** Members that others know at the address of an earlier pod. @internal */
-export const knownElsewhere: DifferenceCheck = ({ views, sights }) =>
+export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const by = views.filter(
       ({ slot }) => sights.byServer.get(slot.ordinal)?.[column].address,

@@ -18,7 +18,7 @@ function lacks(view: ServerView, reference: ServerView): number {
 }
 
 /** Servers whose log is far behind that of the reference. @internal */
-export const logBehind: DifferenceCheck = ({ views, reference }) => {
+export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
   if (!reference) return [];
   return views.flatMap(view => {
     const behind = lacks(view, reference);

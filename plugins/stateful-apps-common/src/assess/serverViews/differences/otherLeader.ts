@@ -6,7 +6,7 @@ import { listNames } from '../../listNames';
 
 const ordinals = (views: readonly ServerView[]) =>
   views.map(({ slot }) => slot.ordinal);
-const names = (views: readonly ServerView[]) =>
+const serverNames = (views: readonly ServerView[]) =>
   listNames(views.map(({ slot }) => slot.name));
 
 function groupByLeader({ views, nameAt }: Comparison) {
@@ -21,7 +21,7 @@ function groupByLeader({ views, nameAt }: Comparison) {
 }
 
 /** Who leads, as the servers know it. Empty servers are told of by themselves. @internal */
-export const otherLeader: DifferenceCheck = comparison => {
+export const findLeaderMismatch: DifferenceCheck = comparison => {
   const groups = groupByLeader(comparison);
   const unheard = (groups.get('') ?? []).filter(view => !isEmpty(view));
   groups.delete('');
@@ -35,7 +35,7 @@ export const otherLeader: DifferenceCheck = comparison => {
         .flatMap(ordinals),
       fields: ['leader'],
       sentence: `The servers name different leaders: ${[...groups]
-        .map(([leader, views]) => `${leader} (by ${names(views)})`)
+        .map(([leader, views]) => `${leader} (by ${serverNames(views)})`)
         .join(', ')}.`,
       explanation:
         'For some seconds around an election this is usual. If it stays, there are groups of servers that do not reach each other.',
@@ -48,7 +48,7 @@ export const otherLeader: DifferenceCheck = comparison => {
       reason: 'LeaderUnheard',
       servers: ordinals(unheard),
       fields: ['leader'],
-      sentence: `${names(unheard)} ${verb} no leader${
+      sentence: `${serverNames(unheard)} ${verb} no leader${
         leader ? `; the others name ${leader}` : ''
       }.`,
       explanation:

@@ -26,7 +26,7 @@ function list({ nameAt }: Comparison, view: ServerView): string {
 }
 
 /** Servers that have others in raft than the reference has. @internal */
-export const otherPeers: DifferenceCheck = comparison => {
+export const findPeerMismatch: DifferenceCheck = comparison => {
   const { views, reference } = comparison;
   if (!reference) return [];
   return views

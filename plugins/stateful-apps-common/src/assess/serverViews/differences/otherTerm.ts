@@ -2,7 +2,7 @@ import { DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';
 
 /** Servers that are in another term than the reference. @internal */
-export const otherTerm: DifferenceCheck = ({ views, reference }) => {
+export const findTermMismatch: DifferenceCheck = ({ views, reference }) => {
   const term = reference?.probe.raft?.term;
   if (!reference || term === undefined) return [];
   return views.flatMap(view => {

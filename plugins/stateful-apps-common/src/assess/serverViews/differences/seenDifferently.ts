@@ -24,7 +24,7 @@ function standOut(groups: ReadonlyMap<string, ServerView[]>): ServerView[] {
 }
 
 /** Members that are alive to some servers and not to others. @internal */
-export const seenDifferently: DifferenceCheck = ({ views, sights }) =>
+export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const groups = new Map<Status, ServerView[]>();
     for (const view of views) {

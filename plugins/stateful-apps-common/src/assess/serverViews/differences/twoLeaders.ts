@@ -2,7 +2,7 @@ import { DifferenceCheck } from '../Comparison';
 import { listNames } from '../../listNames';
 
 /** @internal */
-export const twoLeaders: DifferenceCheck = ({ views }) => {
+export const findTwoLeaders: DifferenceCheck = ({ views }) => {
   const leaders = views.filter(({ probe }) => probe.raft?.state === 'Leader');
   if (leaders.length < 2) return [];
   return [

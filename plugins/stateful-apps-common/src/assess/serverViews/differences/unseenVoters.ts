@@ -3,7 +3,7 @@ import { DifferenceCheck } from '../Comparison';
 import { listNames } from '../../listNames';
 
 /** Voters that no server sees alive. @internal */
-export const unseenVoters: DifferenceCheck = ({
+export const findUnseenVoters: DifferenceCheck = ({
   views,
   reference,
   roster,

@@ -178,7 +178,7 @@ function perform(
  *
  * @param end - where it dies.
  */
-export function act(
+export function applyMove(
   world: World,
   { step, fence, isRepeated }: Decision,
   rules: Rules,

@@ -1,10 +1,10 @@
 import { copyOf } from './copyOf';
 import { passTime } from './events';
 import { factsOf, memoryOf } from './keyOf';
-import { look } from './look';
-import { repairTurns } from './repairTurns';
+import { observeCluster } from './look';
+import { executorEvents } from './repairTurns';
 import { Rules } from './Rules';
-import { surroundings } from './surroundings';
+import { environmentEvents } from './surroundings';
 import { violate } from './violate';
 import { Violation } from './Violation';
 import { World } from './World';
@@ -56,7 +56,7 @@ export function explore(starts: World[], rules: Rules): Exploration {
     const before = seen.get(unseen);
     // To look takes longer than to see that somebody has.
     if (before) return before;
-    const key = facts + memoryOf(look(world));
+    const key = facts + memoryOf(observeCluster(world));
     let node = seen.get(key);
     if (!node) {
       node = { world, from: [] };
@@ -79,9 +79,9 @@ export function explore(starts: World[], rules: Rules): Exploration {
       if (state !== 'running') ends.set(state, (ends.get(state) ?? 0) + 1);
       // What comes after an end without a new cluster is a matter of other starts.
       if (state === 'stopped' || state === 'needs-person') continue;
-      repairTurns(world, rules).forEach(next => add(next, node));
+      executorEvents(world, rules).forEach(next => add(next, node));
       minutesLater(world).forEach(next => add(next, node));
-      surroundings(world, rules).forEach(next => add(next));
+      environmentEvents(world, rules).forEach(next => add(next));
     }
     const stuck = findStuck(nodes);
     if (stuck) {

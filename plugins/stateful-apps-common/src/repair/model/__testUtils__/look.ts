@@ -5,7 +5,7 @@ import { observe } from './observe';
 import { World } from './World';
 
 /** The backend looks at the cluster, and remembers what it has to. */
-export function look(world: World): World {
+export function observeCluster(world: World): World {
   const inputs = observe(world);
   const record = nextRaftRecord(world.record, inputs);
   if (record) world.record = record;

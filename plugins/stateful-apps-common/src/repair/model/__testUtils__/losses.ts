@@ -6,7 +6,7 @@ import { World } from './World';
 export type WorldEvent = [what: string, change: (next: World) => void];
 
 /** It goes wrong in a way after which the repair need not succeed. */
-export function disturbing(what: string, change: WorldEvent[1]): WorldEvent {
+export function disruptive(what: string, change: WorldEvent[1]): WorldEvent {
   return [
     what,
     next => {
@@ -36,7 +36,7 @@ function lossesOf(
   const events: WorldEvent[] = [
     [`node-${machine} is cut off`, next => lose(next, [machine], 'cut')],
     [`${name} hangs`, next => hang(next, ordinal, true)],
-    disturbing(`node-${machine} loses power`, next =>
+    disruptive(`node-${machine} loses power`, next =>
       lose(next, [machine], 'off'),
     ),
   ];
@@ -49,7 +49,7 @@ function lossesOf(
   }
   if (storage === 'claim') {
     events.push(
-      disturbing(`${name} loses its claim`, next =>
+      disruptive(`${name} loses its claim`, next =>
         replacePod(next, ordinal, true),
       ),
     );

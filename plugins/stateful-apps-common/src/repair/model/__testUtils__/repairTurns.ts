@@ -2,7 +2,7 @@ import { RepairMove, RepairRun } from '../../../model';
 import { nextMove } from '../../nextMove';
 import { planRepair } from '../../planRepair';
 import { whyNoConsent } from '../../whyNoConsent';
-import { act, unstage } from './act';
+import { applyMove, unstage } from './act';
 import { acceptsAll, APPROVALS } from './approvals';
 import { checkDone, checkEnd } from './checkEnd';
 import { copyOf } from './copyOf';
@@ -148,7 +148,7 @@ function carryOut(world: World, rules: Rules): World[] {
     return next;
   };
   const did = after('did', next => {
-    const outcome = act(next, decision, rules);
+    const outcome = applyMove(next, decision, rules);
     if (outcome === 'unknown') return;
     const { steps } = next.repair!.run;
     const isDone = outcome === 'done';
@@ -164,15 +164,15 @@ function carryOut(world: World, rules: Rules): World[] {
     ...(action?.type === 'recover-peers'
       ? [
           after('prepared, and died before', next => {
-            act(next, decision, rules, 'prepared');
+            applyMove(next, decision, rules, 'prepared');
           }),
         ]
       : []),
     after('died in the middle of', next => {
-      act(next, decision, rules, 'begun');
+      applyMove(next, decision, rules, 'begun');
     }),
     after('died right after', next => {
-      act(next, decision, rules);
+      applyMove(next, decision, rules);
     }),
     after('fell asleep before', next => {
       Object.assign(next.repair!, {
@@ -189,12 +189,12 @@ function wakeUp(world: World, rules: Rules): World[] {
   if (!sleeper) return [];
   const next = copyOf(world, `woke up and did ${sleeper.step + 1}`);
   next.repair!.sleeper = undefined;
-  act(next, sleeper, rules);
+  applyMove(next, sleeper, rules);
   return [next];
 }
 
 /** Everything that executors may do next. */
-export function repairTurns(world: World, rules: Rules): World[] {
+export function executorEvents(world: World, rules: Rules): World[] {
   const { repair } = world;
   if (!repair) return approve(world, rules);
   if (repair.run.state !== 'running') return wakeUp(world, rules);

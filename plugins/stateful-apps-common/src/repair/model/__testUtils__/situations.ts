@@ -9,7 +9,7 @@ import {
   write,
 } from './events';
 import { lengthOf } from './logs';
-import { look } from './look';
+import { observeCluster } from './look';
 import { LONG_AGO } from './observe';
 import { elect } from './raft';
 import { World } from './World';
@@ -18,15 +18,19 @@ import { World } from './World';
  * What became of a server: its pod was replaced and its data with it, its
  * machine was cut off or lost power, or it was cut off and its pod replaced.
  */
-export type Fate = 'replaced' | 'cut' | 'off' | 'replaced while cut';
+export type ServerStatus = 'replaced' | 'cut' | 'off' | 'replaced while cut';
 
 function named(world: World, name: string): World {
   world.trace = [[...world.trace, name].join('; ')];
-  return look(world);
+  return observeCluster(world);
 }
 
-function suffer(world: World, survivors: number, fates: readonly Fate[]) {
-  const machines = (fate: Fate) =>
+function suffer(
+  world: World,
+  survivors: number,
+  fates: readonly ServerStatus[],
+) {
+  const machines = (fate: ServerStatus) =>
     fates.flatMap((it, index) => (it === fate ? [survivors + index] : []));
   lose(world, machines('off'), 'off');
   lose(world, [...machines('cut'), ...machines('replaced while cut')], 'cut');
@@ -48,9 +52,9 @@ function healLater(world: World) {
 export function lost(
   storage: World['storage'],
   survivors: number,
-  ...fates: Fate[]
+  ...fates: ServerStatus[]
 ): World {
-  const world = look(healthy(storage, survivors + fates.length));
+  const world = observeCluster(healthy(storage, survivors + fates.length));
   write(world);
   suffer(world, survivors, fates);
   return named(world, `${storage}: ${survivors} left, ${fates.join(', ')}`);
@@ -58,7 +62,7 @@ export function lost(
 
 /** Of the two of five that are left, the first has missed the last entry, and has one of an earlier term that nobody else has. */
 export function unequal(storage: World['storage']): World {
-  const world = look(healthy(storage, 5));
+  const world = observeCluster(healthy(storage, 5));
   lose(world, [0], 'cut');
   const [behind] = world.servers;
   behind.log += `${behind.term}?${behind.term}!`;
@@ -70,7 +74,7 @@ export function unequal(storage: World['storage']): World {
 
 /** Of the three of seven that are left, only the first has the last entry, which a majority had. */
 export function outnumbered(): World {
-  const world = look(healthy('emptyDir', 7));
+  const world = observeCluster(healthy('emptyDir', 7));
   lose(world, [1, 2], 'cut');
   write(world);
   suffer(world, 3, ['replaced', 'replaced', 'replaced', 'replaced']);
@@ -93,7 +97,7 @@ export function unseen(): World {
 
 /** A roll-out has taken two of three with their data, and comes to the last one. */
 export function rollingOut(): World {
-  const world = look(healthy('emptyDir', 3));
+  const world = observeCluster(healthy('emptyDir', 3));
   write(world);
   for (const ordinal of [2, 1]) {
     replacePod(world, ordinal, true, `pod-next-${ordinal}`);
@@ -107,7 +111,7 @@ export function scaledToOne(): World {
   const world = healthy('claim', 3);
   for (const ordinal of [2, 1]) replacePod(world, ordinal);
   passTime(world);
-  look(world);
+  observeCluster(world);
   for (const pod of world.pods.slice(1)) {
     pod.isScaledAway = true;
     serverIn(world, pod)!.runs = false;
@@ -121,7 +125,7 @@ export function stale(): World {
   const world = healthy('emptyDir', 3);
   lose(world, [0], 'cut');
   write(world);
-  look(world);
+  observeCluster(world);
   suffer(world, 1, ['replaced', 'replaced']);
   healLater(world);
   return named(world, 'emptyDir: the one that is left missed a leader');
@@ -163,17 +167,17 @@ export function whole(storage: World['storage']): World {
 }
 
 /** Somebody takes machines for dead that are only cut off. */
-export function wronglySaidOff(): World {
+export function wronglyConfirmedOff(): World {
   const world = lost('emptyDir', 1, 'replaced while cut', 'replaced while cut');
   world.saidOff = [`node-1@${LONG_AGO}`, `node-2@${LONG_AGO}`];
   return named(world, 'and the machines are said to be off');
 }
 
 /** A voter that runs outside of the set is taken for dead, and is only cut off. */
-export function wronglyCalledOff(): World {
+export function outsideVoterWronglyOff(): World {
   const world = healthy('emptyDir', 3);
   const { id, machine } = joinFromOutside(world);
-  look(world);
+  observeCluster(world);
   write(world);
   lose(world, [machine], 'cut');
   suffer(world, 1, ['replaced', 'replaced']);

@@ -1,7 +1,7 @@
 import { copyOf } from './copyOf';
 import { bringBack, replacePod, restartContainer, write } from './events';
 import { entriesOf } from './logs';
-import { disturbing, evict, losses, returnAll, WorldEvent } from './losses';
+import { disruptive, evict, losses, returnAll, WorldEvent } from './losses';
 import { Rules } from './Rules';
 import { violate } from './violate';
 import { World } from './World';
@@ -80,14 +80,14 @@ function sequels(world: World): WorldEvent[] {
     ({ machine, isEnding }) => !isEnding && machines[machine] !== 'up',
   );
   if (isHeld && !isUnnoticed) {
-    events.push(disturbing('the pods of lost nodes are deleted', evict));
+    events.push(disruptive('the pods of lost nodes are deleted', evict));
   }
   // Whoever takes long to do what it has decided has lost its lock.
   const isWaiting =
     run.state === 'running' &&
     !decision &&
     run.steps.some(({ startedAt, outcome }) => startedAt && !outcome);
-  if (isWaiting) events.push(disturbing('it takes too long', beLate));
+  if (isWaiting) events.push(disruptive('it takes too long', beLate));
   return events;
 }
 
@@ -105,14 +105,14 @@ function rollOut({ pods }: World): WorldEvent[] {
 }
 
 /** What everybody else does meanwhile; during a repair, one thing at most goes wrong. */
-export function surroundings(world: World, rules: Rules): World[] {
+export function environmentEvents(world: World, rules: Rules): World[] {
   const { repair } = world;
   const events: WorldEvent[] = [];
   if ((repair?.since.length ?? 0) < 1 && world.acknowledged.length < 4) {
     events.push(['clients write', next => writeMore(next, rules)]);
   }
   if (!repair?.hadFault) {
-    events.push(...disturbances(world).map(it => disturbing(...it)));
+    events.push(...disturbances(world).map(it => disruptive(...it)));
     const isRunning = repair?.run.state === 'running';
     if (isRunning && world.losesMore) events.push(...losses(world));
   }

@@ -1,11 +1,11 @@
 import { RepairCondition } from '../../../model';
 import { Condition } from './Condition';
-import { leader } from './leader';
-import { ready } from './ready';
-import { voters } from './voters';
+import { leaderCondition } from './leader';
+import { readyCondition } from './ready';
+import { votersCondition } from './voters';
 
 export const CONDITIONS: Record<RepairCondition, Condition> = {
-  leader,
-  voters,
-  ready,
+  leader: leaderCondition,
+  voters: votersCondition,
+  ready: readyCondition,
 };

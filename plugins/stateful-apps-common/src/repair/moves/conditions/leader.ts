@@ -4,7 +4,7 @@ import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
 
 /** The kubelet waits up to five minutes before it starts a container again that has ended often, and an election takes some 12 s more. */
-export const leader: Condition = {
+export const leaderCondition: Condition = {
   limitMs: 7 * 60_000,
   check(inputs, run) {
     const { quorum, quorumLost, voters } = assessConsul(createContext(inputs));

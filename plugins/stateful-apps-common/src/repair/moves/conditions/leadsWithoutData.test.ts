@@ -5,8 +5,8 @@ import {
   quorumLostInputs,
 } from '../../__testUtils__/quorumLostInputs';
 import { runOf } from '../../__testUtils__/runOf';
-import { leader } from './leader';
-import { voters } from './voters';
+import { leaderCondition } from './leader';
+import { votersCondition } from './voters';
 
 const run = runOf(onEmptyDir(quorumLostInputs()));
 /** None of its servers is the one that was to go on with its data. */
@@ -25,8 +25,8 @@ function secondsLater(seconds: number): string {
 }
 
 describe.each([
-  ['a leader', leader],
-  ['voters', voters],
+  ['a leader', leaderCondition],
+  ['voters', votersCondition],
 ])('who waits for %s after a repair in place', (_what, { check }) => {
   const look = (lost: RaftRecord['lost'], [survivor] = run.plan.survivors) => {
     const plan = { ...run.plan, survivors: [survivor] };

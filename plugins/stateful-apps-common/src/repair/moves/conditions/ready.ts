@@ -2,7 +2,7 @@ import { createContext } from '../../../assess/context';
 import { isAvailable } from '../../../assess/identities/isAvailable';
 import { Condition } from './Condition';
 
-export const ready: Condition = {
+export const readyCondition: Condition = {
   limitMs: 15 * 60_000,
   check(inputs, { plan, steps, request }) {
     const context = createContext(inputs);

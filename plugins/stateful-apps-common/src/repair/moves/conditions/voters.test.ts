@@ -2,7 +2,7 @@ import { loadFixture } from '../../../__fixtures__';
 import { AppInputs, ConsulProbe } from '../../../model';
 import { quorumLostInputs } from '../../__testUtils__/quorumLostInputs';
 import { runOf } from '../../__testUtils__/runOf';
-import { voters } from './voters';
+import { votersCondition } from './voters';
 
 /** Three voters that were well for 41 s when they were last asked. */
 function configured(
@@ -25,7 +25,7 @@ describe('that all servers vote', () => {
   it('takes as long as an operator has set since the cluster formed', () => {
     const inputs = configured(10_000, { stabilizationMs: 42_000 });
     const run = runOf(quorumLostInputs());
-    expect(voters.check(inputs, run)).toEqual({
+    expect(votersCondition.check(inputs, run)).toEqual({
       isMet: false,
       sentence: 'All servers vote, and have yet to be well for 42 s.',
     });
@@ -40,7 +40,7 @@ describe('that all servers vote', () => {
     'takes as long as autopilot is configured, %s ms, and no more than a minute',
     (stabilizationMs, isMet, sentence) => {
       const run = runOf(quorumLostInputs());
-      expect(voters.check(configured(stabilizationMs), run)).toEqual({
+      expect(votersCondition.check(configured(stabilizationMs), run)).toEqual({
         isMet,
         sentence,
       });

@@ -1,7 +1,7 @@
 import {
   assessConsul,
   expectedVoters,
-  hasHadTime,
+  hasHadTimeToJoin,
   isLeaderless,
   isReadReplica,
   leaderSilence,
@@ -48,12 +48,12 @@ function follows(context: AssessContext, view: ServerView): boolean {
     !isLeaderless(view) &&
     leaderSilence(view) === undefined &&
     unapplied <= trailingLogs(view) &&
-    hasHadTime(context, view, stableTimeOf(view.probe))
+    hasHadTimeToJoin(context, view, stableTimeOf(view.probe))
   );
 }
 
 /** The name of a lost server is free after 30 s, and a new one votes 20 s after it has joined. */
-export const voters: Condition = {
+export const votersCondition: Condition = {
   limitMs: 10 * 60_000,
   check(inputs, run) {
     const context = createContext(inputs);

@@ -1,11 +1,11 @@
-import { execIn } from '../../../shell';
-import { SmallCase } from '../SmallCase';
+import { execCommand } from '../../../shell';
+import { OperationCase } from '../SmallCase';
 
 /** The line that has one of Consul's servers tell what all of them know. @internal */
-export function askServers(
-  { servers, context: { set } }: SmallCase,
+export function listServersCommand(
+  { servers, context: { set } }: OperationCase,
   command: string,
 ): string {
   const first = servers[0]?.name ?? `${set.name}-${set.startOrdinal}`;
-  return execIn(set, first, command);
+  return execCommand(set, first, command);
 }

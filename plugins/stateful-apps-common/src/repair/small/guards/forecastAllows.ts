@@ -7,12 +7,12 @@ import {
   ForecastQuestion,
   GuardResult,
 } from '../../../model';
-import { SmallCase } from '../SmallCase';
-import { askServers } from './askServers';
+import { OperationCase } from '../SmallCase';
+import { listServersCommand } from './askServers';
 
 /** Whether all comes back by itself, and nothing is lost. */
 function isBorne(
-  { view }: SmallCase,
+  { view }: OperationCase,
   { outcome, steps, notKnown }: Forecast,
   wantsLess: boolean,
 ): boolean {
@@ -30,7 +30,7 @@ function isBorne(
  * has none to keep.
  */
 function lostMeanwhile(
-  { view }: SmallCase,
+  { view }: OperationCase,
   { steps }: Forecast,
 ): string | undefined {
   if (!view.quorum?.leader || view.quorum.voters === 1) return undefined;
@@ -58,8 +58,8 @@ function wordsFor(
  * @param wantsLess - whether fewer pods than now are what is asked for.
  * @internal
  */
-export function forecastAllows(
-  subject: SmallCase,
+export function forecastAllowsGuard(
+  subject: OperationCase,
   question: ForecastQuestion,
   wantsLess = false,
 ): GuardResult {
@@ -82,7 +82,7 @@ export function forecastAllows(
       ),
     ),
     ...(subject.consul && {
-      command: askServers(subject, 'consul operator raft list-peers'),
+      command: listServersCommand(subject, 'consul operator raft list-peers'),
     }),
   };
 }

@@ -1,17 +1,20 @@
 import { evidence } from '../../../assess/checks';
 import { GuardResult } from '../../../model';
-import { SmallCase } from '../SmallCase';
-import { askServers } from './askServers';
-import { refuse } from './refuse';
+import { OperationCase } from '../SmallCase';
+import { listServersCommand } from './askServers';
+import { failedGuard } from './refuse';
 
 /** What changes raft or needs a copy of its data has to have a leader with a quorum behind it. @internal */
-export function hasLeader(subject: SmallCase): GuardResult {
+export function hasLeaderGuard(subject: OperationCase): GuardResult {
   const { consul, view } = subject;
   const leader = consul?.quorum.leader;
   const object = `Consul/${view.ref.name}`;
   const found = {
     evidence: [evidence(object, '/v1/status/leader', leader ?? 'none')],
-    command: askServers(subject, 'consul operator raft list-peers -stale'),
+    command: listServersCommand(
+      subject,
+      'consul operator raft list-peers -stale',
+    ),
   };
   return leader
     ? {
@@ -20,7 +23,7 @@ export function hasLeader(subject: SmallCase): GuardResult {
         sentence: `${leader} leads.`,
         ...found,
       }
-    : refuse(
+    : failedGuard(
         'HasLeader',
         `${
           consul?.quorum.sentence ?? 'No server could be asked.'

@@ -1,6 +1,6 @@
 import { GuardResult } from '../../../model';
-import { nobodyElseActs } from '../../guards/nobodyElseActs';
-import { SmallCase } from '../SmallCase';
+import { nobodyElseActsGuard } from '../../guards/nobodyElseActs';
+import { OperationCase } from '../SmallCase';
 
 /**
  * As for a lost quorum, as far as it matters here.
@@ -9,14 +9,14 @@ import { SmallCase } from '../SmallCase';
  * it. `rollout`: the same, and a roll-out that is under way is what it is about.
  * @internal
  */
-export function nobodyActs(
-  { context, rollout, source }: SmallCase,
+export function noOtherActorGuard(
+  { context, rollout, source }: OperationCase,
   changes: 'pods' | 'set' | 'rollout' = 'pods',
 ): GuardResult {
-  const result = nobodyElseActs.check({
+  const result = nobodyElseActsGuard.check({
     context,
     rollout: changes === 'rollout' ? { ...rollout, moving: false } : rollout,
     ...(source && changes !== 'pods' && { source }),
   });
-  return { guard: nobodyElseActs.name, ...result };
+  return { guard: nobodyElseActsGuard.name, ...result };
 }

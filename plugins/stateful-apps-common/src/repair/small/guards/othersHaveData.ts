@@ -1,11 +1,14 @@
 import { evidence } from '../../../assess/checks';
-import { canTransferLeadership, whyNoTransfer } from '../../../assess/consul';
+import {
+  canTransferLeadership,
+  transferUnsupportedReason,
+} from '../../../assess/consul';
 import { GuardResult } from '../../../model';
-import { execIn } from '../../../shell';
-import { SmallCase } from '../SmallCase';
+import { execCommand } from '../../../shell';
+import { OperationCase } from '../SmallCase';
 import { versionOf } from '../steps';
-import { askServers } from './askServers';
-import { refuse } from './refuse';
+import { listServersCommand } from './askServers';
+import { failedGuard } from './refuse';
 
 /**
  * Autopilot's word of every other server: it is a voter, is reached and has
@@ -14,8 +17,8 @@ import { refuse } from './refuse';
  * @param ordinal - of the server whose data are given up.
  * @internal
  */
-export function othersHaveData(
-  subject: SmallCase,
+export function othersHaveDataGuard(
+  subject: OperationCase,
   ordinal: number,
 ): GuardResult {
   const { servers, view, consul, context, identities } = subject;
@@ -23,19 +26,26 @@ export function othersHaveData(
   if (leader?.ordinal === ordinal) {
     const version = versionOf(subject, leader);
     if (!canTransferLeadership(version)) {
-      return refuse(
+      return failedGuard(
         'OthersHaveData',
-        `${leader.name} is the leader. ${whyNoTransfer(version)} Restart ${
+        `${leader.name} is the leader. ${transferUnsupportedReason(
+          version,
+        )} Restart ${
           leader.name
         } first, so that another server becomes the leader.`,
-        { command: askServers(subject, 'consul operator raft list-peers') },
+        {
+          command: listServersCommand(
+            subject,
+            'consul operator raft list-peers',
+          ),
+        },
       );
     }
-    return refuse(
+    return failedGuard(
       'OthersHaveData',
       `${leader.name} leads. Have another server lead first.`,
       {
-        command: execIn(
+        command: execCommand(
           context.set,
           leader.name,
           'consul operator raft transfer-leader',
@@ -65,14 +75,14 @@ export function othersHaveData(
         }, at entry ${lastIndex}`,
       ),
     ),
-    command: askServers(subject, 'consul operator autopilot state'),
+    command: listServersCommand(subject, 'consul operator autopilot state'),
   };
   if (!health || (view.quorum?.canLose ?? 0) < 1 || behind.length > 0) {
     const [first] = behind;
     const why = first
       ? `${first.name} does not vote, or has not caught up.`
       : view.quorum?.sentence ?? 'How many servers may be lost is not known.';
-    return refuse(
+    return failedGuard(
       'OthersHaveData',
       health ? why : 'The leader does not tell how the other servers are.',
       { ...found, ...(!health && { outcome: 'unknown' }) },

@@ -1,7 +1,7 @@
 import { GuardResult, RepairGuard } from '../../../model';
 
 /** @internal */
-export function refuse(
+export function failedGuard(
   guard: RepairGuard,
   sentence: string,
   more: Partial<Pick<GuardResult, 'evidence' | 'command' | 'outcome'>> = {},

@@ -1,11 +1,11 @@
 import { evidence } from '../../../assess/checks';
-import { isLive, whyUnknown } from '../../../assess/context';
+import { isLive, unknownReason } from '../../../assess/context';
 import { listNames } from '../../../assess/listNames';
 import { GuardResult, PodFacts } from '../../../model';
 import { shellCommand } from '../../../shell';
-import { freeVolume } from '../../guards/freeVolume';
-import { SmallCase } from '../SmallCase';
-import { refuse } from './refuse';
+import { releaseVolumeCommand } from '../../guards/freeVolume';
+import { OperationCase } from '../SmallCase';
+import { failedGuard } from './refuse';
 
 const GUARD = 'GoneForGood';
 
@@ -26,15 +26,15 @@ function pass(
 
 /** A volume that is still there has the data: it is bound again rather than replaced, unless they must not come back. */
 function objectIsGone(
-  { context }: SmallCase,
+  { context }: OperationCase,
   pod: PodFacts,
   claim: string,
 ): GuardResult {
   const { set, inputs, persistentVolumes } = context;
   if (!isLive(context, 'persistentvolumes')) {
-    return refuse(
+    return failedGuard(
       GUARD,
-      `Whether its volume still exists is not known: ${whyUnknown(
+      `Whether its volume still exists is not known: ${unknownReason(
         context,
         'persistentvolumes',
       )}.`,
@@ -60,24 +60,24 @@ function objectIsGone(
   const isLeftOut = (inputs.leftOut ?? []).length > 0;
   if (!isLeftOut && volume.claim?.uid && volumes.length > 1) {
     const names = listNames(volumes.map(it => it.name));
-    const free = freeVolume('NAME');
-    return refuse(
+    const free = releaseVolumeCommand('NAME');
+    return failedGuard(
       GUARD,
       `Claims of this name had ${names}, and nobody saw which was the last. Look which has the data, and free that one: “${free}”.`,
       { evidence: found, command: SHOW_VOLUMES },
     );
   }
   if (!isLeftOut) {
-    return refuse(
+    return failedGuard(
       GUARD,
       `Volume ${name} still has what was on it. Free it by the command, and the next claim of this name is bound to it.`,
-      { evidence: found, command: freeVolume(name) },
+      { evidence: found, command: releaseVolumeCommand(name) },
     );
   }
   const old = `Volume ${name} may have the data of a server that a repair has left out`;
   return volume.claim?.uid
     ? pass(`${old}, and stays unbound.`, found)
-    : refuse(
+    : failedGuard(
         GUARD,
         `${old}, and the next claim of this name would be bound to it. Delete it first.`,
         { evidence: found, command: shellCommand`kubectl delete pv ${name}` },
@@ -86,14 +86,14 @@ function objectIsGone(
 
 /** A volume stays mounted when its object is gone. */
 function stillMounted(
-  { context }: SmallCase,
+  { context }: OperationCase,
   pod: PodFacts,
   claim: string,
 ): GuardResult {
   const volume = pod.volumes.find(({ claimName }) => claimName === claim);
   const mount = pod.mounts.find(it => it.volume === volume?.name);
   const from = `${pod.name}:${mount?.mountPath}`;
-  return refuse(
+  return failedGuard(
     GUARD,
     `${pod.name} runs, and may still have what was on claim ${claim}. Copy it first, and delete the pod then: after that the claim can be made anew.`,
     {
@@ -111,8 +111,8 @@ function stillMounted(
  * @param pod - that uses it.
  * @internal
  */
-export function volumeIsGone(
-  subject: SmallCase,
+export function volumeIsGoneGuard(
+  subject: OperationCase,
   pod: PodFacts,
   claim: string,
 ): GuardResult {

@@ -1,6 +1,6 @@
 import { RepairStep } from '../../../model';
-import { execIn, quote, shellCommand } from '../../../shell';
-import { SmallCase } from '../SmallCase';
+import { execCommand, quote, shellCommand } from '../../../shell';
+import { OperationCase } from '../SmallCase';
 import { expectedVoters } from '../../../assess/consul';
 
 /**
@@ -10,8 +10,8 @@ import { expectedVoters } from '../../../assess/consul';
  * @param pod - a server that can be asked meanwhile.
  * @internal
  */
-export function awaitWhole(
-  { context, view, outside }: SmallCase,
+export function awaitHealthyStep(
+  { context, view, outside }: OperationCase,
   options: { replicas?: number; pod?: string } = {},
 ): RepairStep {
   const { set } = context;
@@ -26,7 +26,7 @@ export function awaitWhole(
       : `${kubectl} rollout status statefulset/${quote(
           set.name,
         )} --timeout=10m`;
-  const peers = execIn(set, pod, 'consul operator raft list-peers');
+  const peers = execCommand(set, pod, 'consul operator raft list-peers');
   return {
     sentence: isConsul
       ? 'Wait until all servers vote again.'

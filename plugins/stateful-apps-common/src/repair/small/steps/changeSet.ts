@@ -1,12 +1,12 @@
 import { RepairAction, RepairStep } from '../../../model';
 import { quote } from '../../../shell';
-import { SmallCase } from '../SmallCase';
+import { OperationCase } from '../SmallCase';
 
 type Change = Extract<RepairAction, { type: 'change-set' }>['change'];
 
 /** @param command - what follows `kubectl -n …`. @internal */
-export function changeSet(
-  { context: { set } }: SmallCase,
+export function changeSetStep(
+  { context: { set } }: OperationCase,
   change: Change,
   told: { sentence: string; command: string; expects: string },
 ): RepairStep {

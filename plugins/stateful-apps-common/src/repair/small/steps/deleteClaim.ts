@@ -2,7 +2,7 @@ import { ClaimFacts, RepairStep } from '../../../model';
 import { shellCommand } from '../../../shell';
 
 /** Before its pod: the next pod would take it as it is. @internal */
-export function deleteClaim(
+export function deleteClaimStep(
   { name, namespace, uid }: ClaimFacts,
   sentence: string,
 ): RepairStep {

@@ -3,7 +3,7 @@ import { listNames } from '../../../assess/listNames';
 import { shellCommand } from '../../../shell';
 
 /** The StatefulSet makes others of these names. @internal */
-export function deletePods(
+export function deletePodsStep(
   pods: readonly PodFacts[],
   options: { isForced?: boolean; sentence?: string } = {},
 ): RepairStep {

@@ -1,5 +1,5 @@
 import { PodFacts, RepairStep } from '../../../model';
-import { deletePods } from './deletePods';
+import { deletePodsStep } from './deletePods';
 
 /**
  * Has the pod of a claim that was deleted make room for the next one. One
@@ -8,6 +8,9 @@ import { deletePods } from './deletePods';
  *
  * @internal
  */
-export function giveWay(pod: PodFacts, sentence?: string): RepairStep[] {
-  return pod.nodeName ? [deletePods([pod], { sentence })] : [];
+export function replaceClaimPodSteps(
+  pod: PodFacts,
+  sentence?: string,
+): RepairStep[] {
+  return pod.nodeName ? [deletePodsStep([pod], { sentence })] : [];
 }

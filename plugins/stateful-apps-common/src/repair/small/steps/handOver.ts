@@ -1,17 +1,17 @@
 import {
   canTransferLeadership,
   trailingLogs,
-  whyNoTransfer,
+  transferUnsupportedReason,
 } from '../../../assess/consul';
 import { RepairStep } from '../../../model';
-import { execIn, quote } from '../../../shell';
+import { execCommand, quote } from '../../../shell';
 import { Survivor } from '../../facts/Survivor';
-import { awaitLeader } from '../../steps/awaitLeader';
-import { SmallCase } from '../SmallCase';
+import { awaitLeaderStep } from '../../steps/awaitLeader';
+import { OperationCase } from '../SmallCase';
 
 /** The first server that stays, votes and is not far behind, by the leader's word. */
 function findSuccessor(
-  { consul }: SmallCase,
+  { consul }: OperationCase,
   leader: Survivor,
   leaving: readonly number[],
 ) {
@@ -34,14 +34,14 @@ function findSuccessor(
 
 /** The version of Consul that a server reports for itself. @internal */
 export function versionOf(
-  { consul }: SmallCase,
+  { consul }: OperationCase,
   { ordinal }: Survivor,
 ): string | undefined {
   return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
     .build;
 }
 
-function leavingLeader({ servers }: SmallCase, leaving: readonly number[]) {
+function leavingLeader({ servers }: OperationCase, leaving: readonly number[]) {
   return servers.find(
     ({ isLeader, ordinal }) => isLeader && leaving.includes(ordinal),
   );
@@ -54,7 +54,7 @@ function leavingLeader({ servers }: SmallCase, leaving: readonly number[]) {
  * @internal
  */
 export function warnOfElection(
-  subject: SmallCase,
+  subject: OperationCase,
   leaving: readonly number[],
   why: string,
 ): string {
@@ -62,7 +62,7 @@ export function warnOfElection(
   if (!leader) return why;
   const version = versionOf(subject, leader);
   if (canTransferLeadership(version)) return why;
-  return `${why} ${whyNoTransfer(
+  return `${why} ${transferUnsupportedReason(
     version,
   )} Writes may pause for an election when ${leader.name} stops.`;
 }
@@ -76,8 +76,8 @@ export function warnOfElection(
  * leader's version lacks the command. The prechecks do not count on a transfer.
  * @internal
  */
-export function handOver(
-  subject: SmallCase,
+export function transferLeadershipSteps(
+  subject: OperationCase,
   leaving: readonly number[],
 ): RepairStep[] {
   const { context } = subject;
@@ -88,7 +88,7 @@ export function handOver(
   const { name } = next;
   const { dataPath } = leader.pin;
   // Its id of then: it may have been replaced by a step before.
-  const nodeId = execIn(
+  const nodeId = execCommand(
     context.set,
     name,
     `cat ${quote(`${dataPath}/node-id`)}`,
@@ -97,10 +97,15 @@ export function handOver(
   return [
     {
       sentence: `${leader.name} leads: have it hand over to ${name}.`,
-      commands: [execIn(context.set, leader.name, command)],
+      commands: [execCommand(context.set, leader.name, command)],
       expects: 'Success. Writes go on within a second.',
       action: { type: 'transfer-leader', server: leader.pin, toPod: name },
     },
-    awaitLeader(subject, name, `${name} leads.`, `Wait until ${name} leads.`),
+    awaitLeaderStep(
+      subject,
+      name,
+      `${name} leads.`,
+      `Wait until ${name} leads.`,
+    ),
   ];
 }

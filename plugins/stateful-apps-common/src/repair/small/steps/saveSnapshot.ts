@@ -1,14 +1,14 @@
 import { RepairStep } from '../../../model';
-import { execIn, quote } from '../../../shell';
+import { execCommand, quote } from '../../../shell';
 import { Survivor } from '../../facts/Survivor';
 import { snapshotFile } from '../../steps/fileName';
-import { SmallCase } from '../SmallCase';
+import { OperationCase } from '../SmallCase';
 
 const IN_POD = '/tmp/consul.snap';
 
 /** Saves all that the servers have before one of them gives it up. @internal */
-export function saveSnapshot(
-  subject: SmallCase,
+export function saveSnapshotStep(
+  subject: OperationCase,
   { name, pin }: Survivor,
 ): RepairStep {
   const { set } = subject.context;
@@ -20,7 +20,7 @@ export function saveSnapshot(
   return {
     sentence: `Save a snapshot of all data outside of the cluster.${token}`,
     commands: [
-      `${execIn(set, name, `sh -c ${quote(save)}`)} > ${file}`,
+      `${execCommand(set, name, `sh -c ${quote(save)}`)} > ${file}`,
       `tar -tzf ${file} | grep state.bin`,
     ],
     expects: 'state.bin. Keep the file until all is well again.',
