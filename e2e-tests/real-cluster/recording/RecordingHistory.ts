@@ -1,9 +1,9 @@
 import { AppInputs } from '@stateful-apps/backstage-plugin-common';
 import { appendFileSync } from 'node:fs';
 import {
-  PriorAppState,
   HistoryRecorder,
-} from '../../../plugins/stateful-apps-backend/src/history';
+  PriorAppState,
+} from '../../../plugins/stateful-apps-backend/src/history/HistoryKeeper';
 
 /** Sees whatever is assessed, and writes it down: a line of JSON for each assessment, in a file for each namespace. */
 export class RecordingHistory extends HistoryRecorder {

@@ -1,21 +1,17 @@
 import { projectObject } from '@stateful-apps/backstage-plugin-common';
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { mkdirSync } from 'node:fs';
-import { systemClock } from '../../../plugins/stateful-apps-backend/src/clock';
-import { HistoryStore } from '../../../plugins/stateful-apps-backend/src/history';
-import {
-  probeMember,
-  ViewerTracker,
-  MemberProber,
-  UsageReader,
-} from '../../../plugins/stateful-apps-backend/src/probe';
-import { AppStore } from '../../../plugins/stateful-apps-backend/src/state';
+import { systemClock } from '../../../plugins/stateful-apps-backend/src/clock/systemClock';
+import { HistoryStore } from '../../../plugins/stateful-apps-backend/src/history/HistoryStore';
+import { probeMember } from '../../../plugins/stateful-apps-backend/src/probe/askMember';
+import { ViewerTracker } from '../../../plugins/stateful-apps-backend/src/probe/Interest';
+import { MemberProber } from '../../../plugins/stateful-apps-backend/src/probe/MemberProber';
+import { UsageReader } from '../../../plugins/stateful-apps-backend/src/probe/UsageReader';
+import { AppStore } from '../../../plugins/stateful-apps-backend/src/state/AppStore';
 import { ClusterController } from '../../../plugins/stateful-apps-backend/src/state/ClusterKeeper';
 import { SlicedQueue } from '../../../plugins/stateful-apps-backend/src/state/SlicedQueue';
-import {
-  TimelineRecorder,
-  TimelineStore,
-} from '../../../plugins/stateful-apps-backend/src/timeline';
+import { TimelineRecorder } from '../../../plugins/stateful-apps-backend/src/timeline/TimelineKeeper';
+import { TimelineStore } from '../../../plugins/stateful-apps-backend/src/timeline/TimelineStore';
 import { DefaultClusterWatcher } from '../../../plugins/stateful-apps-backend/src/watch/DefaultClusterWatcher';
 import { Kubectl } from '../cluster/Kubectl';
 import { directGateway } from './directGateway';

@@ -7,51 +7,51 @@ import {
   BackupStore,
   backupStoreExtensionPoint,
 } from '@stateful-apps/backstage-plugin-node';
-import { actionsRegistryServiceRef, registerActions } from './actions';
-import {
-  BackupRuns,
-  BackupStatuses,
-  createBackupRouter,
-  createBackups,
-  readBackupSettings,
-} from './backups';
-import { clockServiceRef } from './clock';
-import {
-  backupGatewayServiceRef,
-  createGatewayServiceRef,
-  gatewayServiceRef,
-  repairGatewayServiceRef,
-} from './clusters';
-import { readCreateSettings } from './create';
-import { disableOnMysql, isInMemory, openDatabase } from './database';
-import { eventsServiceRef, publishVerdicts } from './events';
-import { DatabaseHistoryStore, scheduleRetention } from './history';
-import { AppLogs } from './logs';
-import {
-  DatabaseNoticeStore,
-  NoticeRetention,
-  notificationServiceRef,
-  startOwnerNotifications,
-} from './notices';
-import { ViewerTracker } from './probe';
-import {
-  createRepairs,
-  NodeLeases,
-  readRepairSettings,
-  RepairTraces,
-  withSnapshotToken,
-} from './repair';
-import {
-  createCreationRouter,
-  createRepairRouter,
-  createRouter,
-  createTrendsRouter,
-} from './router';
-import { createAppAccess, createService } from './service';
-import { AppLookup, AppStore, FleetController } from './state';
-import { DatabaseTimelineStore, TimelineRecorder } from './timeline';
-import { TrendRecorder, TrendsService, TrendTable } from './trends';
-import { DefaultFleetWatcher } from './watch';
+import { actionsRegistryServiceRef } from './actions/actionsRegistry';
+import { registerActions } from './actions/registerActions';
+import { createBackups } from './backups/createBackups';
+import { createBackupRouter } from './backups/router';
+import { BackupRuns } from './backups/runs/BackupRuns';
+import { BackupStatuses } from './backups/runs/BackupStatuses';
+import { readBackupSettings } from './backups/settings';
+import { clockServiceRef } from './clock/clockServiceRef';
+import { backupGatewayServiceRef } from './clusters/BackupGateway';
+import { createGatewayServiceRef } from './clusters/createGatewayServiceRef';
+import { gatewayServiceRef } from './clusters/gatewayServiceRef';
+import { repairGatewayServiceRef } from './clusters/repairGatewayServiceRef';
+import { readCreateSettings } from './create/settings/readCreateSettings';
+import { disableOnMysql } from './database/disableOnMysql';
+import { isInMemory } from './database/isInMemory';
+import { openDatabase } from './database/openDatabase';
+import { eventsServiceRef } from './events/eventsServiceRef';
+import { publishVerdicts } from './events/publishVerdicts';
+import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
+import { scheduleRetention } from './history/scheduleRetention';
+import { AppLogs } from './logs/AppLogs';
+import { DatabaseNoticeStore } from './notices/DatabaseNoticeStore';
+import { NoticeRetention } from './notices/NoticeRetention';
+import { notificationServiceRef } from './notices/notificationServiceRef';
+import { startOwnerNotifications } from './notices/tellOwners';
+import { ViewerTracker } from './probe/Interest';
+import { createRepairs } from './repair/createRepairs';
+import { NodeLeases } from './repair/NodeLeases';
+import { RepairTraces } from './repair/RepairTraces';
+import { readRepairSettings } from './repair/settings/readRepairSettings';
+import { withSnapshotToken } from './repair/withSnapshotToken';
+import { createCreationRouter } from './router/createCreationRouter';
+import { createRepairRouter } from './router/createRepairRouter';
+import { createRouter } from './router/createRouter';
+import { createTrendsRouter } from './router/createTrendsRouter';
+import { createAppAccess, createService } from './service/createService';
+import { AppLookup } from './state/AppLookup';
+import { AppStore } from './state/AppStore';
+import { FleetController } from './state/FleetKeeper';
+import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
+import { TimelineRecorder } from './timeline/TimelineKeeper';
+import { TrendRecorder } from './trends/TrendRecorder';
+import { TrendsService } from './trends/TrendsService';
+import { TrendTable } from './trends/TrendTable';
+import { DefaultFleetWatcher } from './watch/DefaultFleetWatcher';
 
 /**
  * Watches the StatefulSets of every cluster that plugin-kubernetes knows,

@@ -1,12 +1,12 @@
 import { FixtureName, loadFixture } from './__fixtures__';
-import { advise } from './advise';
-import { forecast } from './forecast';
+import { advise } from './advise/advise';
+import { assessApp } from './assess/assessApp';
+import { forecast } from './forecast/forecast';
 import { AppInputs, ConsulProbe, EventFacts } from './model';
-import { planRepair } from './repair';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
 import { votersCondition } from './repair/moves/conditions/voters';
-import { assessApp } from './assess/assessApp';
+import { planRepair } from './repair/planRepair';
 
 // Every input here is constructed: a recording, changed to show what was not recorded.
 

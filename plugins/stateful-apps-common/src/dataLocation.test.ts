@@ -1,15 +1,15 @@
 import { loadFixture } from './__fixtures__';
 import { readRecording } from './__testUtils__/readRecording';
 import { keepsRaftData } from './assess/consul/keepsData';
-import { forecast } from './forecast';
+import { forecast } from './forecast/forecast';
 import { AppInputs, ConsulProbe } from './model';
-import { planRepair } from './repair';
 import {
   onClaims,
   quorumLostInputs,
   withProbe,
 } from './repair/__testUtils__/quorumLostInputs';
-import { gatherRepairFacts } from './repair/facts';
+import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
+import { planRepair } from './repair/planRepair';
 import { recoverCommands } from './repair/steps/recoverCommands';
 import { saveDataStep } from './repair/steps/saveData';
 

@@ -1,18 +1,20 @@
 import { FixtureName, loadFixture } from './__fixtures__';
-import { advise } from './advise';
-import { detectApp, projectObject, resolveNodeAffinity } from './kubernetes';
-import { projectMounts } from './kubernetes/projectors/projectMounts';
-import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
-import { planRepair } from './repair';
-import { gatherRepairFacts } from './repair/facts';
-import { canFormAgainGuard } from './repair/guards/canFormAgain';
-import { discardDataCommand } from './repair/guards/giveUpCommand';
+import { advise } from './advise/advise';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
-import { nextHistory } from './assess/history';
+import { nextHistory } from './assess/history/nextHistory';
 import { sentView, wholeView } from './assess/sentView';
 import { summarizeApp } from './assess/summarizeApp';
+import { detectApp } from './kubernetes/detect/detectApp';
+import { projectObject } from './kubernetes/projectObject';
+import { projectMounts } from './kubernetes/projectors/projectMounts';
+import { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
+import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
+import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
+import { canFormAgainGuard } from './repair/guards/canFormAgain';
+import { discardDataCommand } from './repair/guards/giveUpCommand';
+import { planRepair } from './repair/planRepair';
 
 // Constructed cases: each is a recording with another template or other answers.
 

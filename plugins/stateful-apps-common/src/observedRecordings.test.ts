@@ -1,9 +1,9 @@
-import { advise } from './advise';
-import { AppInputs } from './model';
+import { readRecording } from './__testUtils__/readRecording';
+import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
 import { summarizeApp } from './assess/summarizeApp';
-import { readRecording } from './__testUtils__/readRecording';
+import { AppInputs } from './model';
 
 const adviceOn = (inputs: AppInputs) =>
   advise(inputs).items.map(({ reason }) => reason);

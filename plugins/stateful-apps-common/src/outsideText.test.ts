@@ -1,21 +1,46 @@
 import fc from 'fast-check';
-import { parseBackupSchedule } from './backups';
+import { parseBackupSchedule } from './backups/schedule';
 import { CONSUL_ENDPOINTS } from './consul/CONSUL_ENDPOINTS';
 import { ConsulOperation } from './consul/ConsulOperation';
 import { parseConsulAnswer } from './consul/parseConsulAnswer';
 import { parseGoDuration } from './consul/parseGoDuration';
 import { redactJoinAddress } from './consul/showJoin';
-import * as checks from './create/checks';
-import { parseStatefulSetAnnotation, pointsBackAt } from './entities';
-import { parseQuantity, projectObject } from './kubernetes';
-import { detectApp } from './kubernetes/detect';
+import { checkAppName } from './create/checks/checkAppName';
+import { checkEntityRef } from './create/checks/checkEntityRef';
+import { checkGitRef } from './create/checks/checkGitRef';
+import { checkGitRepository } from './create/checks/checkGitRepository';
+import { checkHtml } from './create/checks/checkHtml';
+import { checkImageReference } from './create/checks/checkImageReference';
+import { checkNamespaceName } from './create/checks/checkNamespaceName';
+import { checkObjectName } from './create/checks/checkObjectName';
+import { checkQuantity } from './create/checks/checkQuantity';
+import { checkTopologyKey } from './create/checks/checkTopologyKey';
+import { parseStatefulSetAnnotation } from './entities/parseStatefulSetAnnotation';
+import { pointsBackAt } from './entities/pointsBackAt';
+import { detectApp } from './kubernetes/detect/detectApp';
 import { readHcl } from './kubernetes/detect/readHcl';
 import { shellWords } from './kubernetes/detect/shellWords';
-import { parseLabelSelector } from './labels';
-import { parseLogLine } from './logs';
-import { asSentence, cleanText } from './raw';
+import { parseQuantity } from './kubernetes/parseQuantity';
+import { projectObject } from './kubernetes/projectObject';
+import { parseLabelSelector } from './labels/parseLabelSelector';
+import { parseLogLine } from './logs/parseLogLine';
+import { asSentence } from './raw/asSentence';
+import { cleanText } from './raw/cleanText';
 import { escapeMarkdown } from './raw/escapeMarkdown';
 import { readTitle } from './web/readTitle';
+
+const checks = {
+  checkAppName,
+  checkEntityRef,
+  checkGitRef,
+  checkGitRepository,
+  checkHtml,
+  checkImageReference,
+  checkNamespaceName,
+  checkObjectName,
+  checkQuantity,
+  checkTopologyKey,
+};
 
 const LONG = 64_000;
 const PARTS = 64;

@@ -1,12 +1,12 @@
 import { readRecording } from './__testUtils__/readRecording';
+import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { forecast } from './forecast';
+import { forecast } from './forecast/forecast';
 import { AdviceReason } from './model';
-import { planRepair } from './repair';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
 import { votersCondition } from './repair/moves/conditions/voters';
-import { advise } from './advise';
+import { planRepair } from './repair/planRepair';
 
 function adviceOn(name: string, reason: AdviceReason) {
   return advise(readRecording(name)).items.find(it => it.reason === reason);

@@ -1,17 +1,78 @@
-export * from './backups';
-export * from './events';
-export * from './gateway/Gateway';
-export * from './gateway/GatewayError';
-export * from './gateway/gatewayErrorBody';
-export * from './gateway/gatewayErrorOf';
-export * from './gateway/outcomeUnknown';
-export * from './gateway/packOutcomes';
-export * from './gateway/protocol';
-export * from './gateway/RepairGateway';
-export * from './gateway/repairResources';
-export * from './gateway/sealed';
-export * from './gateway/unpackOutcomes';
-export * from './gateway/unsealed';
-export * from './gateway/writableResources';
-export * from './permissions';
-export * from './service';
+export {
+  type BackupStore,
+  type BackupStoreExtensionPoint,
+  backupStoreExtensionPoint,
+} from './backups';
+export { VERDICT_TOPIC, type VerdictEvent } from './events/VerdictEvent';
+export type {
+  AccessAttributes,
+  ContainerOperation,
+  ContainerRequest,
+  ContainerResult,
+  CreateGateway,
+  Gateway,
+  GatewayCluster,
+  GatewayListOptions,
+  GatewayObjectRef,
+  GatewayWatchOptions,
+  MemberOperation,
+  MemberOutcome,
+  MemberRequest,
+  MemberResponse,
+  PodLogRequest,
+  WritableResource,
+} from './gateway/Gateway';
+export { GatewayError, type GatewayErrorReason } from './gateway/GatewayError';
+export { gatewayErrorBody } from './gateway/gatewayErrorBody';
+export { gatewayErrorOf } from './gateway/gatewayErrorOf';
+export { outcomeUnknown } from './gateway/outcomeUnknown';
+export { packOutcomes } from './gateway/packOutcomes';
+export {
+  GATEWAY_HEADER,
+  GATEWAY_PATH,
+  GATEWAY_SUBJECT,
+  type GatewayErrorBody,
+  type SnapshotHead,
+} from './gateway/protocol';
+export {
+  type KeyWrite,
+  NO_TOKEN,
+  type RegisteredAgent,
+  type RepairGateway,
+  type RepairObjectRef,
+  type RepairResource,
+  type RepairTarget,
+  type RestoreFacts,
+  type ServerCommand,
+  type ServerContent,
+} from './gateway/RepairGateway';
+export {
+  REPAIR_RESOURCES,
+  type RepairResourceDefinition,
+  type RepairResourceVerb,
+} from './gateway/repairResources';
+export { sealed } from './gateway/sealed';
+export { unpackOutcomes } from './gateway/unpackOutcomes';
+export { unsealed } from './gateway/unsealed';
+export {
+  WRITABLE_RESOURCES,
+  type WritableResourceDefinition,
+  type WritableResourceVerb,
+} from './gateway/writableResources';
+export type { AppResource } from './permissions/AppResource';
+export type { AppResourceQuery } from './permissions/AppResourceQuery';
+export {
+  createStatefulAppsConditionalDecision,
+  statefulAppsConditions,
+} from './permissions/conditionExports';
+export { inCluster } from './permissions/inCluster';
+export { inNamespace } from './permissions/inNamespace';
+export { isEntityOwner } from './permissions/isEntityOwner';
+export { statefulAppResourceRef } from './permissions/statefulAppResourceRef';
+export { statefulAppsPermissionRules } from './permissions/statefulAppsPermissionRules';
+export type { BackupsService } from './service/BackupsService';
+export type {
+  ListAppsQuery,
+  StatefulAppsService,
+} from './service/StatefulAppsService';
+export { statefulAppsServiceRef } from './service/statefulAppsServiceRef';

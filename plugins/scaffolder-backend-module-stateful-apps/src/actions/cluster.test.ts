@@ -5,7 +5,7 @@ import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { parse } from 'yaml';
 import { ActionHarness } from '../__testUtils__/ActionRig';
 import { startRealApps } from '../__testUtils__/startRealApps';
-import { systemClock } from '../wait';
+import { systemClock } from '../wait/systemClock';
 import { consulHealthExamples } from './consulHealth.examples';
 import { createConsulExamples } from './createConsul.examples';
 import { createNginxExamples } from './createNginx.examples';

@@ -1,13 +1,14 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   escapeMarkdown,
+  HEALTH_STATES,
   isWorse,
   stringifyAppRef,
-  HEALTH_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput } from '../input';
-import { callApps } from '../log';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { callApps } from '../log/callApps';
 import { ActionDependencies } from './ActionDependencies';
 import { consulHealthExamples } from './consulHealth.examples';
 import { requireConsul } from './requireConsul';

@@ -3,7 +3,8 @@ import {
   consulInputSchema,
   parseConsulInput,
 } from '@stateful-apps/backstage-plugin-common';
-import { createOutput, createStep } from '../create';
+import { createOutput } from '../create/createOutput';
+import { createStep } from '../create/createStep';
 import { ActionDependencies } from './ActionDependencies';
 import { createConsulExamples } from './createConsul.examples';
 

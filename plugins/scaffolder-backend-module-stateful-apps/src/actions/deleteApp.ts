@@ -1,8 +1,12 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput } from '../input';
-import { callApps, countChanges, logChanges, objectName } from '../log';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { callApps } from '../log/callApps';
+import { countChanges } from '../log/countChanges';
+import { logChanges } from '../log/logChanges';
+import { objectName } from '../log/objectName';
 import { ActionDependencies } from './ActionDependencies';
 import { deleteAppExamples } from './deleteApp.examples';
 import { runOnce } from './runOnce';

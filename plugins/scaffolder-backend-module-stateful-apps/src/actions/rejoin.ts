@@ -1,9 +1,12 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput, reasonShape } from '../input';
-import { awaitVoters } from '../repair';
-import { Clock, logMembers } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { reasonShape } from '../input/reasonShape';
+import { awaitVoters } from '../repair/awaitVoters';
+import { Clock } from '../wait/Clock';
+import { logMembers } from '../wait/tellMembers';
 import { ActionDependencies } from './ActionDependencies';
 import { rejoinExamples } from './rejoin.examples';
 

@@ -6,17 +6,16 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput } from '../input';
-import { callApps } from '../log';
-import {
-  awaitApproval,
-  followRepair,
-  plannedRepair,
-  repairPath,
-  requireDone,
-  logPlan,
-} from '../repair';
-import { Clock } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { callApps } from '../log/callApps';
+import { awaitApproval } from '../repair/awaitApproval';
+import { followRepair } from '../repair/followRepair';
+import { plannedRepair } from '../repair/plannedRepair';
+import { repairPath } from '../repair/repairPath';
+import { requireDone } from '../repair/requireDone';
+import { logPlan } from '../repair/tellPlan';
+import { Clock } from '../wait/Clock';
 import { ActionDependencies } from './ActionDependencies';
 import { repairConsulExamples } from './repairConsul.examples';
 import { requireConsul } from './requireConsul';

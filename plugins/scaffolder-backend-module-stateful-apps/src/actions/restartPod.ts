@@ -1,10 +1,12 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput, reasonShape } from '../input';
-import { callApps } from '../log';
-import { runRepair } from '../repair';
-import { Clock } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { reasonShape } from '../input/reasonShape';
+import { callApps } from '../log/callApps';
+import { runRepair } from '../repair/carryOut';
+import { Clock } from '../wait/Clock';
 import { ActionDependencies } from './ActionDependencies';
 import { restartPodExamples } from './restartPod.examples';
 

@@ -5,8 +5,12 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput } from '../input';
-import { Clock, logMembers, waitForApp, waitForEntity } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { Clock } from '../wait/Clock';
+import { logMembers } from '../wait/tellMembers';
+import { waitForApp } from '../wait/waitForApp';
+import { waitForEntity } from '../wait/waitForEntity';
 import { ActionDependencies } from './ActionDependencies';
 import { waitReadyExamples } from './waitReady.examples';
 

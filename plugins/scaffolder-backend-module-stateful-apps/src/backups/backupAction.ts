@@ -3,8 +3,9 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { ActionDependencies } from '../actions/ActionDependencies';
-import { appRefShape, parseInput } from '../input';
-import { Clock } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { Clock } from '../wait/Clock';
 import { backupExamples } from './examples';
 import { loadBackups, runJob, timeoutField } from './steps';
 

@@ -3,8 +3,9 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { ActionDependencies } from '../actions/ActionDependencies';
 import { runOnce } from '../actions/runOnce';
-import { appRefShape, parseInput } from '../input';
-import { Clock } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { Clock } from '../wait/Clock';
 import { rehearseExamples } from './examples';
 import {
   backupIdField,

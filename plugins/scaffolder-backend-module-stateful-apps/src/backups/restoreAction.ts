@@ -12,18 +12,17 @@ import {
 import { z } from 'zod/v3';
 import { ActionDependencies } from '../actions/ActionDependencies';
 import { runOnce } from '../actions/runOnce';
-import { appRefShape, parseInput } from '../input';
-import { callApps } from '../log';
-import {
-  awaitApproval,
-  followRepair,
-  plannedRepair,
-  RepairContext,
-  repairPath,
-  requireDone,
-  logPlan,
-} from '../repair';
-import { Clock } from '../wait';
+import { appRefShape } from '../input/appRefShape';
+import { parseInput } from '../input/parseInput';
+import { callApps } from '../log/callApps';
+import { awaitApproval } from '../repair/awaitApproval';
+import { followRepair } from '../repair/followRepair';
+import { plannedRepair } from '../repair/plannedRepair';
+import { RepairContext } from '../repair/RepairContext';
+import { repairPath } from '../repair/repairPath';
+import { requireDone } from '../repair/requireDone';
+import { logPlan } from '../repair/tellPlan';
+import { Clock } from '../wait/Clock';
 import { restoreExamples } from './examples';
 import {
   backupIdField,

@@ -11,9 +11,11 @@ import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
 import { requireConsul } from '../actions/requireConsul';
 import { runOnce } from '../actions/runOnce';
-import { callApps, explainError } from '../log';
-import { RepairContext } from '../repair';
-import { isTransient, pollUntil } from '../wait';
+import { callApps } from '../log/callApps';
+import { explainError } from '../log/explainError';
+import { RepairContext } from '../repair/RepairContext';
+import { isTransient } from '../wait/mayPass';
+import { pollUntil } from '../wait/untilTrue';
 
 const POLL_MS = 1_000;
 

@@ -5,13 +5,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { runOnce } from '../actions/runOnce';
-import {
-  callApps,
-  countChanges,
-  logChanges,
-  logPreflight,
-  objectName,
-} from '../log';
+import { callApps } from '../log/callApps';
+import { countChanges } from '../log/countChanges';
+import { logChanges } from '../log/logChanges';
+import { logPreflight } from '../log/logPreflight';
+import { objectName } from '../log/objectName';
 import { CreateContext } from './CreateContext';
 
 /**

@@ -1,5 +1,6 @@
 import { z } from 'zod/v3';
-import { appRefShape, parseInput } from '.';
+import { appRefShape } from './appRefShape';
+import { parseInput } from './parseInput';
 
 describe('appRefShape', () => {
   const schema = z.object(appRefShape);

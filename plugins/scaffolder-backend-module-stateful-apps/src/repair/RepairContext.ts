@@ -3,7 +3,7 @@ import {
   LoggerService,
 } from '@backstage/backend-plugin-api';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../wait';
+import { Clock } from '../wait/Clock';
 
 /** What a step needs to plan and follow repairs in the name of whoever started the task. */
 export interface RepairContext {

@@ -3,8 +3,8 @@ import {
   RepairRequest,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { callApps } from '../log';
-import { pollUntil } from '../wait';
+import { callApps } from '../log/callApps';
+import { pollUntil } from '../wait/untilTrue';
 import { RepairContext } from './RepairContext';
 
 const APPROVAL_POLL_MS = 3_000;

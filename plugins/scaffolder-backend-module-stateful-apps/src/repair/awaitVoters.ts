@@ -7,8 +7,9 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { requireConsul } from '../actions/requireConsul';
-import { callApps } from '../log';
-import { ProgressLog, pollUntil } from '../wait';
+import { callApps } from '../log/callApps';
+import { ProgressLog } from '../wait/ProgressLog';
+import { pollUntil } from '../wait/untilTrue';
 import { runRepair } from './carryOut';
 import { stalePeerIds } from './ghostsOf';
 import { RepairContext } from './RepairContext';

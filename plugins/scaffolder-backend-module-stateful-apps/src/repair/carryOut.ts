@@ -9,7 +9,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { runOnce } from '../actions/runOnce';
-import { callApps } from '../log';
+import { callApps } from '../log/callApps';
 import { followRepair } from './followRepair';
 import { RepairContext } from './RepairContext';
 import { repairPath } from './repairPath';

@@ -1,6 +1,7 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { explainError } from '../log';
-import { isTransient, pollUntil } from '../wait';
+import { explainError } from '../log/explainError';
+import { isTransient } from '../wait/mayPass';
+import { pollUntil } from '../wait/untilTrue';
 import { RepairContext } from './RepairContext';
 import { RunLog } from './RunLog';
 

@@ -4,8 +4,8 @@ import {
   RepairPlanView,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { callApps } from '../log';
-import { pollUntil } from '../wait';
+import { callApps } from '../log/callApps';
+import { pollUntil } from '../wait/untilTrue';
 import { RepairContext } from './RepairContext';
 
 const INTERVAL_MS = 5_000;

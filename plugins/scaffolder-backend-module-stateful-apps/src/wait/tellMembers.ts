@@ -8,7 +8,7 @@ import {
   formatMembers,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { explainError } from '../log';
+import { explainError } from '../log/explainError';
 import { isTransient } from './mayPass';
 import { SERVER_COMMAND_TIMEOUT_MS } from './SERVERS_PATIENCE_MS';
 import { pollUntil, WaitOptions } from './untilTrue';

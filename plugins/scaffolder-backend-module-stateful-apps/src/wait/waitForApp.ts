@@ -10,7 +10,7 @@ import {
   LoggerService,
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
-import { explainError } from '../log';
+import { explainError } from '../log/explainError';
 import { describePendingStep } from './notYet';
 import { ProgressLog } from './ProgressLog';
 import { ProgressReader } from './ProgressReader';

@@ -28,9 +28,9 @@ import {
   startPracticeCluster,
 } from 'practice-cluster';
 import { testKey } from '../backups/repository/__testUtils__/keys';
-import { clockServiceRef } from '../clock';
-import { notificationServiceRef } from '../notices';
+import { clockServiceRef } from '../clock/clockServiceRef';
 import { Notification } from '../notices/NotificationService';
+import { notificationServiceRef } from '../notices/notificationServiceRef';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
 

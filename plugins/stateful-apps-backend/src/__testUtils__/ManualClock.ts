@@ -1,4 +1,4 @@
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 
 interface Task {
   at: number;

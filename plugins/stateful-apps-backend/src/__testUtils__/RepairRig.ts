@@ -4,8 +4,9 @@ import {
   RepairAction,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { openDatabase } from '../database';
-import { DatabaseRepairJournal, RepairDependencies } from '../repair';
+import { openDatabase } from '../database/openDatabase';
+import { RepairDependencies } from '../repair/execute/RepairRunner';
+import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
 import { approvedRun } from './approvedRun';
 import { FakeRepairGateway } from './FakeRepairGateway';
 import { KillableProcess } from './Life';

@@ -15,8 +15,9 @@ import {
   PracticeClusterStage,
   startPracticeCluster,
 } from 'practice-cluster';
-import { clockServiceRef } from '../clock';
-import { RepairGatewayClient, repairGatewayServiceRef } from '../clusters';
+import { clockServiceRef } from '../clock/clockServiceRef';
+import { RepairGatewayClient } from '../clusters/DefaultRepairGateway';
+import { repairGatewayServiceRef } from '../clusters/repairGatewayServiceRef';
 import { openFileDatabase } from './openFileDatabase';
 import { BACKUP_KEY, startChain } from './startChain';
 import { OutputRecorder } from './Told';

@@ -6,14 +6,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../clock';
-import { ViewerTracker } from '../probe';
-import {
-  DatabaseRepairBackups,
-  DatabaseRepairJournal,
-  RepairExecutor,
-  RepairDependencies,
-} from '../repair';
+import { Clock } from '../clock/Clock';
+import { ViewerTracker } from '../probe/Interest';
+import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
+import { RepairExecutor } from '../repair/execute/RepairExecutor';
+import { RepairDependencies } from '../repair/execute/RepairRunner';
+import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
 import { KillableProcess } from './Life';
 import { inOrder } from './repairPlans';
 

@@ -1,6 +1,8 @@
 import {
+  AuditorService,
   BackendFeature,
   createServiceFactory,
+  PermissionsService,
 } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import {
@@ -8,17 +10,16 @@ import {
   ServiceMock,
   startTestBackend,
 } from '@backstage/backend-test-utils';
-import {
-  AuditorService,
-  PermissionsService,
-} from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { Clock, clockServiceRef, systemClock } from '../clock';
-import { createGatewayServiceRef, gatewayServiceRef } from '../clusters';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { clockServiceRef } from '../clock/clockServiceRef';
+import { systemClock } from '../clock/systemClock';
+import { createGatewayServiceRef } from '../clusters/createGatewayServiceRef';
+import { gatewayServiceRef } from '../clusters/gatewayServiceRef';
 import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
-import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { ManualClock } from './ManualClock';
 
 /** The real plugin on a gateway of the test's own. */

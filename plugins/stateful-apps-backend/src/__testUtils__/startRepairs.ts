@@ -5,17 +5,17 @@ import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import express from 'express';
 import { Knex } from 'knex';
-import { Clock } from '../clock';
-import { openDatabase } from '../database';
-import { ViewerTracker } from '../probe';
-import {
-  DatabaseRepairBackups,
-  DatabaseRepairJournal,
-  DefaultRepairService,
-  RepairExecutor,
-} from '../repair';
-import { createRepairRouter } from '../router';
-import { AppLookup, AppStore, ClusterDirectory } from '../state';
+import { Clock } from '../clock/Clock';
+import { openDatabase } from '../database/openDatabase';
+import { ViewerTracker } from '../probe/Interest';
+import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
+import { DefaultRepairService } from '../repair/DefaultRepairer';
+import { RepairExecutor } from '../repair/execute/RepairExecutor';
+import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { createRepairRouter } from '../router/createRepairRouter';
+import { AppLookup } from '../state/AppLookup';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
 import { FakeRepairGateway } from './FakeRepairGateway';
 import { ManualClock } from './ManualClock';
 

@@ -1,4 +1,4 @@
-import { StatefulAppsService } from '../service';
+import { StatefulAppsService } from '../service/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
 import { registerExplainApp } from './registerExplainApp';
 import { registerGetApp } from './registerGetApp';

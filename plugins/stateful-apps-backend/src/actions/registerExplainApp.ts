@@ -1,5 +1,5 @@
 import { explainApp } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsService } from '../service';
+import { StatefulAppsService } from '../service/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
 import { appRefShape } from './appRefShape';
 import { READ_ONLY_ATTRIBUTES } from './READS';

@@ -1,4 +1,4 @@
-import { StatefulAppsService } from '../service';
+import { StatefulAppsService } from '../service/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
 import { appRefShape } from './appRefShape';
 import { READ_ONLY_ATTRIBUTES } from './READS';

@@ -10,15 +10,20 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../clock';
-import { BackupGateway } from '../clusters';
-import { Prunable } from '../history';
-import { NotificationService, readNotificationDelay } from '../notices';
-import { RepairSettings, repairDisabledReason } from '../repair/settings';
+import { Clock } from '../clock/Clock';
+import { BackupGateway } from '../clusters/BackupGateway';
+import { Prunable } from '../history/scheduleRetention';
+import { NotificationService } from '../notices/NotificationService';
+import { readNotificationDelay } from '../notices/tellOwners';
+import { RepairSettings } from '../repair/settings/RepairSettings';
+import { repairDisabledReason } from '../repair/settings/whyOff';
 import { AppOwners } from '../service/AppOwners';
 import { AppAuthorizer } from '../service/AppRights';
-import { AppLookup, AppStore, ClusterDirectory, InputsSource } from '../state';
-import { Rehearsals } from './rehearsal';
+import { AppLookup } from '../state/AppLookup';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
+import { InputsSource } from '../state/InputsSource';
+import { Rehearsals } from './rehearsal/Rehearsals';
 import { createBackupStorage } from './repository';
 import { BackupMonitor } from './runs/BackupMonitor';
 import { BackupRunner } from './runs/BackupRunner';

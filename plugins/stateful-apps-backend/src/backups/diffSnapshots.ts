@@ -3,7 +3,7 @@ import {
   diffKeys,
   KeyChange,
 } from '@stateful-apps/backstage-plugin-common';
-import { digestSnapshot } from './snapshot';
+import { digestSnapshot } from './snapshot/contents';
 
 const MAX_ITEMS = 1000;
 const MAX_VALUE_BYTES = 4096;

@@ -3,15 +3,14 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { appFolder } from '../backups/repository/manifest';
 import { readBackupSettings, whyDisabled } from '../backups/settings';
-import {
-  listTargets,
-  namespacesInDecision,
-  readCreateSettings,
-} from '../create/settings';
+import { listTargets } from '../create/settings/listTargets';
+import { namespacesInDecision } from '../create/settings/namespacesInDecision';
+import { readCreateSettings } from '../create/settings/readCreateSettings';
 import { logErrorMessage } from '../logs/whyLogUnreadable';
 import { toProbeError } from '../probe/probeErrorOf';
 import { ProbeTarget } from '../probe/ProbeTarget';
-import { readRepairSettings, repairDisabledReason } from '../repair/settings';
+import { readRepairSettings } from '../repair/settings/readRepairSettings';
+import { repairDisabledReason } from '../repair/settings/whyOff';
 import { clusterStatus } from '../state/clusterStatus';
 import { readNamespaces } from '../watch/readNamespaces';
 import { WatchedCluster } from '../watch/types';

@@ -27,24 +27,23 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { AppStore } from '../state/AppStore';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import {
   AppCreationService,
-  UnparsedAppRequest,
   CreationCall,
   NamespaceFilter,
+  UnparsedAppRequest,
 } from './AppCreator';
-import { deleteApp } from './deletion';
-import { gatherPreflightFacts } from './gather';
-import {
-  fetchConsulMembers,
-  fetchConsulVoters,
-  ServerCommandRequest,
-} from './members';
-import { describeChoices } from './options';
-import { CreateSettings, listTargets } from './settings';
+import { deleteApp } from './deletion/deleteApp';
+import { gatherPreflightFacts } from './gather/gatherPreflightFacts';
+import { fetchConsulMembers } from './members/askConsulMembers';
+import { fetchConsulVoters } from './members/askConsulVoters';
+import { ServerCommandRequest } from './members/askServers';
+import { describeChoices } from './options/describeChoices';
+import { CreateSettings } from './settings/CreateSettings';
+import { listTargets } from './settings/listTargets';
 import { writeApp } from './write/writeApp';
 
 /** Gathers, has pure functions decide, and writes; who may ask is decided around it. */

@@ -8,8 +8,8 @@ import {
   VERDICT_TOPIC,
   VerdictEvent,
 } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state';
-import { TimelineRecorder } from '../timeline';
+import { AppStore } from '../state/AppStore';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
 import { EventsService } from './eventsServiceRef';
 
 /**

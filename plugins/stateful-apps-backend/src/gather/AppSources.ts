@@ -6,7 +6,7 @@ import {
   PodFacts,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { ClusterStore, WatchedFreshness } from '../watch/types';
 
 /** What an assessment draws on, besides the objects of the cluster. */

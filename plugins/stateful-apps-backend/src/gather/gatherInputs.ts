@@ -9,7 +9,7 @@ import {
   resolveNodeAffinity,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { isoTime } from '../clock';
+import { isoTime } from '../clock/isoTime';
 import { ClusterStore } from '../watch/types';
 import { AppSources } from './AppSources';
 import { freshnessFor } from './freshnessFor';

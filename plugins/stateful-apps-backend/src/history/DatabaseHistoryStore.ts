@@ -4,7 +4,10 @@ import {
   IdentityIncarnation,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { CommitGroup, chunkRows, KeyBatch, readTogether } from '../database';
+import { CommitGroup } from '../database/CommitGroup';
+import { chunkRows } from '../database/inParts';
+import { KeyBatch } from '../database/KeyBatch';
+import { readTogether } from '../database/readTogether';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 

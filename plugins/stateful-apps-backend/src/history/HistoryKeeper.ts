@@ -6,7 +6,7 @@ import {
   nextHistory,
   nextRaftRecord,
 } from '@stateful-apps/backstage-plugin-common';
-import { OutageLog } from '../database';
+import { OutageLog } from '../database/OutageLog';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';
 

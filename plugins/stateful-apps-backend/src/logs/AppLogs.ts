@@ -4,8 +4,8 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
-import { TooManyOpenError } from '../errors';
+import { Clock } from '../clock/Clock';
+import { TooManyOpenError } from '../errors/TooManyOpenError';
 import { ClusterChange, FleetWatcher, Random } from '../watch/types';
 import { AppLog } from './AppLog';
 

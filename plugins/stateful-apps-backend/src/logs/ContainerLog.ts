@@ -6,7 +6,7 @@ import {
   parseLogLine,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { RetryPolicy } from '../watch/RetryPolicy';
 import { sleep } from '../watch/sleep';
 import { Random } from '../watch/types';

@@ -3,7 +3,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns } from '../database';
+import { appColumns } from '../database/appColumns';
 import {
   NoticeStore,
   NoticeSubject,

@@ -6,11 +6,13 @@ import {
   Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../clock';
-import { AppRecord, AppStore } from '../state';
-import { notifyOwners, Recipients } from './toNotification';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { AppRecord } from '../state/AppRecord';
+import { AppStore } from '../state/AppStore';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
 import { NotificationService } from './NotificationService';
+import { notifyOwners, Recipients } from './toNotification';
 
 /** What could not be told is tried again after this time. */
 const RETRY_MS = 10 * 60_000;

@@ -1,7 +1,8 @@
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../clock';
-import { Prunable } from '../history';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { Prunable } from '../history/scheduleRetention';
+import { AppStore } from '../state/AppStore';
 import { NoticeStore } from './NoticeStore';
 
 /**

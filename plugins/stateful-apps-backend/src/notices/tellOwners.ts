@@ -4,8 +4,8 @@ import {
 } from '@backstage/backend-plugin-api';
 import { readDurationFromConfig } from '@backstage/config';
 import { durationToMilliseconds } from '@backstage/types';
-import { Clock } from '../clock';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { AppStore } from '../state/AppStore';
 import { OwnerNotifier } from './NoticeKeeper';
 import { NoticeStore } from './NoticeStore';
 import { NotificationService } from './NotificationService';

@@ -5,7 +5,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { ViewerTracker } from './Interest';
 import { nextProbeTime } from './nextTurn';
 import { ProbeTarget } from './ProbeTarget';

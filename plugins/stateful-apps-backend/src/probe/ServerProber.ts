@@ -1,5 +1,5 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 
 /** A server that is well answers sooner. */
 const SILENT_MS = 1_000;

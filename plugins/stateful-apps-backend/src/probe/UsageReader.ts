@@ -8,7 +8,7 @@ import {
   GatewayCluster,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { ViewerTracker } from './Interest';
 import { parseNodeStats } from './parseNodeStats';
 

@@ -6,7 +6,8 @@ import {
   ProbeError,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime } from '../clock';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
 import { requestOperations } from './askOperations';
 import { toProbeError } from './probeErrorOf';
 import { ProbeTarget } from './ProbeTarget';

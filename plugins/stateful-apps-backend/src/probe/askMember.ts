@@ -1,6 +1,6 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { probeConsul } from './askConsul';
 import { probeWeb } from './askWeb';
 import { ProbeTarget } from './ProbeTarget';

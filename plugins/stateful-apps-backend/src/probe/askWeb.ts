@@ -1,7 +1,8 @@
 import { createHash } from 'crypto';
 import { parseWebPage, WebProbe } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime } from '../clock';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
 import { requestOperations } from './askOperations';
 import { toProbeError } from './probeErrorOf';
 import { ProbeTarget } from './ProbeTarget';

@@ -6,7 +6,7 @@ import {
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { parseRenewal, Renewal } from './parseRenewal';
 
 const MAX_MESSAGE_LENGTH = 300;

@@ -5,8 +5,8 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock } from '../clock';
-import { DatabaseRepairJournal } from './journal';
+import { Clock } from '../clock/Clock';
+import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 
 /** Any replica may have repaired something since. */
 const READ_AGAIN_MS = 15_000;

@@ -1,10 +1,11 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Prunable } from '../history';
-import { DatabaseRepairBackups } from './backup';
-import { RepairExecutor, RepairDependencies } from './execute';
-import { DatabaseRepairJournal } from './journal';
-import { RepairSettings } from './settings';
+import { Prunable } from '../history/scheduleRetention';
+import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
+import { RepairExecutor } from './execute/RepairExecutor';
+import { RepairDependencies } from './execute/RepairRunner';
+import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
+import { RepairSettings } from './settings/RepairSettings';
 
 type Given = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
   knex: Knex;

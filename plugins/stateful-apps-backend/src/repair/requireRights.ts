@@ -16,7 +16,8 @@ import {
   RepairGateway,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { checkRebuildPath, currentServers } from './actions';
+import { checkRebuildPath } from './actions/proveCopy';
+import { currentServers } from './actions/serverNow';
 import { requiredClusterAccess } from './clusterRightsOf';
 
 const MAX_MESSAGE_LENGTH = 300;

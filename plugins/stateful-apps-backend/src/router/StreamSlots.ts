@@ -1,6 +1,6 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { TooManyOpenError } from '../errors';
-import { principalKey } from '../service';
+import { TooManyOpenError } from '../errors/TooManyOpenError';
+import { principalKey } from '../service/principalKey';
 
 /**
  * Streams that one principal may hold open at once. Guests are all one: this

@@ -7,9 +7,9 @@ import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import {
   AppCreationService,
-  UnparsedAppRequest,
   CreationCall,
-} from '../create';
+  UnparsedAppRequest,
+} from '../create/AppCreator';
 import { readQuery } from './readQuery';
 import { appRefFromPath } from './refOf';
 import { deletionSchema, writeQuerySchema } from './schemas';

@@ -6,7 +6,10 @@ import {
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
-import { CallOptions, StatefulAppsService } from '../service';
+import {
+  CallOptions,
+  StatefulAppsService,
+} from '../service/StatefulAppsService';
 import { readQuery } from './readQuery';
 import { appRefFromPath } from './refOf';
 import {

@@ -2,7 +2,7 @@ import { HttpAuthService } from '@backstage/backend-plugin-api';
 import express from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
-import { TrendsService } from '../trends';
+import { TrendsService } from '../trends/TrendsService';
 import { readQuery } from './readQuery';
 import { appRefFromPath } from './refOf';
 

@@ -4,9 +4,9 @@ import {
   LoggerService,
 } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { Clock } from '../clock';
-import { CreateSettings } from '../create';
-import { AppRecord } from '../state';
+import { Clock } from '../clock/Clock';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { AppRecord } from '../state/AppRecord';
 import { describedComponent } from './describedComponent';
 import { AnnotatedEntities } from './EntityClaims';
 import { principalKey } from './principalKey';

@@ -3,10 +3,10 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { readCreateSettings } from '../create';
-import { openDatabase } from '../database';
-import { notifyOwners } from '../notices';
-import { AppStore } from '../state';
+import { readCreateSettings } from '../create/settings/readCreateSettings';
+import { openDatabase } from '../database/openDatabase';
+import { notifyOwners } from '../notices/toNotification';
+import { AppStore } from '../state/AppStore';
 import { createAppAccess } from './createService';
 
 const TEAM = 'group:default/team';

@@ -6,9 +6,9 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import { Clock } from '../clock';
-import { CreateSettings } from '../create';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { AppStore } from '../state/AppStore';
 import { describedComponent } from './describedComponent';
 import { EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';

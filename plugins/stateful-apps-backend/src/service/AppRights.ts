@@ -16,7 +16,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state';
+import { AppStore } from '../state/AppStore';
 import { AppOwners } from './AppOwners';
 import { AppMatcher } from './registerApps';
 

@@ -15,9 +15,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppCreationService,
-  UnparsedAppRequest,
   CreationCall,
-} from '../create';
+  UnparsedAppRequest,
+} from '../create/AppCreator';
 import { CallAuditor, Outcome } from './CallAuditor';
 
 /**

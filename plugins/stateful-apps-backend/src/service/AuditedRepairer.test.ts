@@ -1,6 +1,6 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { RepairService } from '../repair';
+import { RepairService } from '../repair/Repairer';
 import { AuditedRepairService } from './AuditedRepairer';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'consul' };

@@ -8,7 +8,7 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { RepairCall, RepairService } from '../repair';
+import { RepairCall, RepairService } from '../repair/Repairer';
 import { CallAuditor } from './CallAuditor';
 import { PlanAuditCache } from './PlansTold';
 import { principalKey } from './principalKey';

@@ -19,15 +19,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppCreationService,
-  UnparsedAppRequest,
-  CreateSettings,
   CreationCall,
   OwnerFilter,
-} from '../create';
-import { namespacesInDecision } from '../create/settings';
-import { AppStore } from '../state';
+  UnparsedAppRequest,
+} from '../create/AppCreator';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { namespacesInDecision } from '../create/settings/namespacesInDecision';
+import { AppStore } from '../state/AppStore';
 import { AppOwners } from './AppOwners';
-import { AppPermission, AppAuthorizer } from './AppRights';
+import { AppAuthorizer, AppPermission } from './AppRights';
 import { CreateAdmission } from './CreateAdmission';
 import { AppMatcher } from './registerApps';
 

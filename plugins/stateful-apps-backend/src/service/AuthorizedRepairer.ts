@@ -13,13 +13,10 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  RepairCall,
-  RepairService,
-  RepairSettings,
-  repairDisabledReason,
-} from '../repair';
-import { AppPermission, AppAuthorizer } from './AppRights';
+import { RepairCall, RepairService } from '../repair/Repairer';
+import { RepairSettings } from '../repair/settings/RepairSettings';
+import { repairDisabledReason } from '../repair/settings/whyOff';
+import { AppAuthorizer, AppPermission } from './AppRights';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;

@@ -23,9 +23,10 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { AppStore } from '../state/AppStore';
 import { AppOwners } from './AppOwners';
-import { AppPermission, AppAuthorizer } from './AppRights';
+import { AppAuthorizer, AppPermission } from './AppRights';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
 import {
   AppFilter,
@@ -41,7 +42,6 @@ import {
   WatchFleetRequest,
   WatchLogsRequest,
 } from './StatefulAppsService';
-import { Clock } from '../clock';
 
 /** What a caller may see. */
 interface ReaderScope {

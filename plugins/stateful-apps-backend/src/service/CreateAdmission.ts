@@ -18,10 +18,10 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { CreateSettings } from '../create';
 import { findObjects } from '../create/deletion/findObjects';
-import { entityRefsOf } from '../gather';
-import { TimelineStore } from '../timeline';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { entityRefsOf } from '../gather/entityRefsOf';
+import { TimelineStore } from '../timeline/TimelineStore';
 import { disallowedImages } from './allowedImages';
 import { AppOwners } from './AppOwners';
 import { AppAuthorizer } from './AppRights';

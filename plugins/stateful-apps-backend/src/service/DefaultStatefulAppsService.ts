@@ -1,7 +1,7 @@
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
-  advise,
   AdviceView,
+  advise,
   AppListView,
   AppRef,
   AppStreamMessage,
@@ -16,25 +16,28 @@ import {
   HistoryView,
   LogStreamMessage,
   LogsView,
-  ServerViewsView,
   replacementView,
+  ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { Clock, isoTime } from '../clock';
-import { CreateSettings } from '../create';
-import { HistoryStore } from '../history';
-import { AppLogs } from '../logs';
-import { ViewerTracker } from '../probe';
-import { AppLookup, AppStore, ClusterDirectory } from '../state';
-import { TimelineStore } from '../timeline';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { HistoryStore } from '../history/HistoryStore';
+import { AppLogs } from '../logs/AppLogs';
+import { ViewerTracker } from '../probe/Interest';
+import { AppLookup } from '../state/AppLookup';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
+import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
 import { unownedPods } from './barePods';
 import { countStates } from './countStates';
 import { decodeCursor } from './decodeCursor';
-import { encodeCursor } from './encodeCursor';
 import { describedComponent } from './describedComponent';
+import { encodeCursor } from './encodeCursor';
 import { isFleetComplete } from './isReadWhole';
 import { matchesQuery } from './matchesQuery';
 import { pageOfRows } from './pageOfRows';

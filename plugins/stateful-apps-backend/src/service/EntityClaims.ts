@@ -8,8 +8,8 @@ import {
   selectAppsForEntity,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock';
-import { AppRecord } from '../state';
+import { Clock } from '../clock/Clock';
+import { AppRecord } from '../state/AppRecord';
 import { candidateOf } from './candidateOf';
 
 /** Who adds an annotation to an entity sees it told after about so long. */

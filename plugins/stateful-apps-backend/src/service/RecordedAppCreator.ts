@@ -11,13 +11,14 @@ import {
   describeAction,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../clock';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
 import {
   AppCreationService,
-  UnparsedAppRequest,
   CreationCall,
-} from '../create';
-import { TimelineRecorder } from '../timeline';
+  UnparsedAppRequest,
+} from '../create/AppCreator';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
 
 /** Puts what was created, changed and deleted into the timeline of the app, with who asked for it. */
 export class RecordedAppCreationService implements AppCreationService {

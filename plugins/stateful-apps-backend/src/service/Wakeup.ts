@@ -1,4 +1,4 @@
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 
 /** Lets a loop sleep until something happened, time is up or it is to end. */
 export class Wakeup {

@@ -1,5 +1,5 @@
 import { StatefulSetCandidate } from '@stateful-apps/backstage-plugin-common';
-import { AppRecord } from '../state';
+import { AppRecord } from '../state/AppRecord';
 
 /** An app as the annotations of entities select it. */
 export function candidateOf({

@@ -14,36 +14,36 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../clock';
-import {
-  AppCreationService,
-  CreateSettings,
-  DefaultAppCreationService,
-  findLeftoverOwnership,
-} from '../create';
-import { HistoryStore } from '../history';
-import { AppLogs } from '../logs';
-import { ViewerTracker } from '../probe';
-import {
-  createRepairs,
-  DefaultRepairService,
-  RepairService,
-  RepairSettings,
-} from '../repair';
-import { AppLookup, AppStore, ClusterDirectory, InputsSource } from '../state';
-import { TimelineRecorder, TimelineStore } from '../timeline';
+import { Clock } from '../clock/Clock';
+import { AppCreationService } from '../create/AppCreator';
+import { DefaultAppCreationService } from '../create/DefaultAppCreator';
+import { findLeftoverOwnership } from '../create/deletion/findLeftOwnership';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { HistoryStore } from '../history/HistoryStore';
+import { AppLogs } from '../logs/AppLogs';
+import { ViewerTracker } from '../probe/Interest';
+import { createRepairs } from '../repair/createRepairs';
+import { DefaultRepairService } from '../repair/DefaultRepairer';
+import { RepairService } from '../repair/Repairer';
+import { RepairSettings } from '../repair/settings/RepairSettings';
+import { AppLookup } from '../state/AppLookup';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
+import { InputsSource } from '../state/InputsSource';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
+import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
+import { AppEntities } from './AppEntities';
+import { AppOwners } from './AppOwners';
+import { AppAuthorizer } from './AppRights';
 import { AuditedAppCreationService } from './AuditedAppCreator';
 import { AuditedRepairService } from './AuditedRepairer';
 import { AuditedStatefulAppsService } from './AuditedStatefulAppsService';
 import { AuthorizedAppCreationService } from './AuthorizedAppCreator';
 import { AuthorizedRepairService } from './AuthorizedRepairer';
 import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
-import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
-import { AppEntities } from './AppEntities';
-import { AppOwners } from './AppOwners';
-import { AppAuthorizer } from './AppRights';
 import { CreateAdmission } from './CreateAdmission';
+import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
 import { EntityLinks } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
 import { RecordedAppCreationService } from './RecordedAppCreator';

@@ -2,7 +2,7 @@ import {
   describedEntity,
   matchesNamespace,
 } from '@stateful-apps/backstage-plugin-common';
-import { CreateSettings } from '../create';
+import { CreateSettings } from '../create/settings/CreateSettings';
 import type { OwnedApp } from './AppOwners';
 
 /**

@@ -2,7 +2,7 @@ import { AppStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { AppStore } from '../state';
+import { AppStore } from '../state/AppStore';
 import { guardAppStream, ReadableApps } from './guardStreams';
 
 /** A heartbeat each ten seconds of the clock. */

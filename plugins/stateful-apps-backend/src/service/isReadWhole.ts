@@ -1,5 +1,5 @@
-import { CreateSettings } from '../create';
-import { ClusterDirectory } from '../state';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { ClusterDirectory } from '../state/ClusterDirectory';
 
 /**
  * Whether every StatefulSet that may describe a component is known, and has

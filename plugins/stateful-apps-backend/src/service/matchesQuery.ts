@@ -3,7 +3,7 @@ import {
   isDataAtRisk,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppRecord } from '../state';
+import { AppRecord } from '../state/AppRecord';
 import { ListAppsRequest } from './StatefulAppsService';
 
 /** The filters of a list on the app itself, all but the one on its state. */

@@ -1,6 +1,6 @@
 import { appSortValue } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { AppRecord } from '../state';
+import { AppRecord } from '../state/AppRecord';
 import { decodeCursor } from './decodeCursor';
 import { encodeCursor } from './encodeCursor';
 import { ListAppsRequest } from './StatefulAppsService';

@@ -10,7 +10,7 @@ import {
   statefulAppResourceRef,
   statefulAppsPermissionRules,
 } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state';
+import { AppStore } from '../state/AppStore';
 import { AppOwners } from './AppOwners';
 
 /** Applies a decision to one app. */

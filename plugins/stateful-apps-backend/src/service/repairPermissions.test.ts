@@ -27,12 +27,12 @@ import { randomUUID } from 'crypto';
 import request from 'supertest';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
-import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { expectDescribed } from '../__testUtils__/openApi';
+import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { DatabaseRepairJournal } from '../repair';
-import { DatabaseTimelineStore } from '../timeline';
+import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
 
 const REPAIRS = '/apps/{cluster}/{namespace}/{name}/repairs';
 const TEAM = 'group:default/team';

@@ -10,7 +10,7 @@ import {
   StatefulSetCandidate,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppRecord } from '../state';
+import { AppRecord } from '../state/AppRecord';
 import { candidateOf } from './candidateOf';
 
 const MAX_NAMES = 5;

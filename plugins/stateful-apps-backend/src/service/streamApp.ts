@@ -3,8 +3,9 @@ import {
   AppStreamMessage,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../clock';
-import { AppStore } from '../state';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { AppStore } from '../state/AppStore';
 import { Wakeup } from './Wakeup';
 
 /** A stream that has nothing to tell says so this often. */

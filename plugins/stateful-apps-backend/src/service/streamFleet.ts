@@ -1,6 +1,9 @@
 import { FleetStreamMessage } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../clock';
-import { AppRecord, AppStore, ClusterDirectory } from '../state';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { AppRecord } from '../state/AppRecord';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 import { HEARTBEAT_MS } from './streamApp';
 import { visibleClusters } from './visibleClusters';

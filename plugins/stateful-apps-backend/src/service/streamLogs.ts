@@ -1,6 +1,6 @@
 import { LogStreamMessage } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock';
-import { AppLog } from '../logs';
+import { Clock } from '../clock/Clock';
+import { AppLog } from '../logs/AppLog';
 import { HEARTBEAT_MS } from './streamApp';
 import { Wakeup } from './Wakeup';
 

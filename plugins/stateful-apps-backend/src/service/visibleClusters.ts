@@ -1,5 +1,5 @@
 import { ClusterStatusView } from '@stateful-apps/backstage-plugin-common';
-import { ClusterDirectory } from '../state';
+import { ClusterDirectory } from '../state/ClusterDirectory';
 import { ClusterFilter } from './StatefulAppsService';
 
 /** What the caller may know of the clusters, and of why they cannot be listed. */

@@ -1,4 +1,4 @@
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 
 /**
  * What a promise brings, if it does so in time.

@@ -6,7 +6,8 @@ import {
   stringifyAppRef,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, wholeSeconds } from '../clock';
+import { Clock } from '../clock/Clock';
+import { wholeSeconds } from '../clock/wholeSeconds';
 import { AppChange } from './AppChange';
 import { AppRecord } from './AppRecord';
 import { equalIgnoringTimestamps } from './equalExceptClocks';

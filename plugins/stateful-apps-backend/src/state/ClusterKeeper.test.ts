@@ -7,9 +7,11 @@ import {
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { HistoryRecorder } from '../history';
-import { ViewerTracker, MemberProber, UsageReader } from '../probe';
-import { TimelineRecorder } from '../timeline';
+import { HistoryRecorder } from '../history/HistoryKeeper';
+import { ViewerTracker } from '../probe/Interest';
+import { MemberProber } from '../probe/MemberProber';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
 import { applyEvent } from '../watch/store/applyEvent';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { ClusterWatcher, StoreEvent } from '../watch/types';

@@ -3,20 +3,24 @@ import {
   AppInputs,
   AppRef,
   AppView,
-  FailureMode,
   assessApp,
   completedSet,
   countAdvice,
+  FailureMode,
   PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
-import { entityRefsOf, freshnessFor, gatherInputs } from '../gather';
-import { HistoryRecorder } from '../history';
-import { MemberProber, probeTargets, UsageReader } from '../probe';
-import { TimelineRecorder } from '../timeline';
+import { Clock } from '../clock/Clock';
+import { entityRefsOf } from '../gather/entityRefsOf';
+import { freshnessFor } from '../gather/freshnessFor';
+import { gatherInputs } from '../gather/gatherInputs';
+import { HistoryRecorder } from '../history/HistoryKeeper';
+import { MemberProber } from '../probe/MemberProber';
+import { probeTargets } from '../probe/probeTargets';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
 import { ClusterWatcher } from '../watch/types';
 import { AppRecord } from './AppRecord';
 import { AppStore } from './AppStore';

@@ -6,15 +6,15 @@ import {
   knownAsOf,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime } from '../clock';
-import { HistoryStore, HistoryRecorder } from '../history';
-import {
-  probeMember,
-  ViewerTracker,
-  MemberProber,
-  UsageReader,
-} from '../probe';
-import { TimelineRecorder } from '../timeline';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { HistoryRecorder } from '../history/HistoryKeeper';
+import { HistoryStore } from '../history/HistoryStore';
+import { probeMember } from '../probe/askMember';
+import { ViewerTracker } from '../probe/Interest';
+import { MemberProber } from '../probe/MemberProber';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineKeeper';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
 import { BackupLookup } from './BackupLookup';

@@ -3,8 +3,8 @@ import {
   AppView,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppSources } from '../gather';
-import { isoTime } from '../clock';
+import { isoTime } from '../clock/isoTime';
+import { AppSources } from '../gather/AppSources';
 import { redactObjectNames } from './clusterStatus';
 
 /**

@@ -4,13 +4,11 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import {
-  appColumns,
-  CommitGroup,
-  chunkRows,
-  KeyBatch,
-  readTogether,
-} from '../database';
+import { appColumns } from '../database/appColumns';
+import { CommitGroup } from '../database/CommitGroup';
+import { chunkRows } from '../database/inParts';
+import { KeyBatch } from '../database/KeyBatch';
+import { readTogether } from '../database/readTogether';
 import {
   KnownTimeline,
   MAX_ENTRIES,

@@ -2,7 +2,7 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { eventually } from '../clusters/__testUtils__/eventually';
-import { openDatabase } from '../database';
+import { openDatabase } from '../database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelineRecorder, TimelineUpdate } from './TimelineKeeper';
 import { TimelineStore } from './TimelineStore';

@@ -10,7 +10,7 @@ import {
   TimelineEntry,
   TimelineMarks,
 } from '@stateful-apps/backstage-plugin-common';
-import { OutageLog } from '../database';
+import { OutageLog } from '../database/OutageLog';
 import { diffMarks } from './differenceOf';
 import { TimelineStore } from './TimelineStore';
 

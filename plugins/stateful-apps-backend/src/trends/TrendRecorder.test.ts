@@ -6,9 +6,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { isoTime } from '../clock';
-import { openDatabase } from '../database';
-import { AppStore } from '../state';
+import { isoTime } from '../clock/isoTime';
+import { openDatabase } from '../database/openDatabase';
+import { AppStore } from '../state/AppStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';
 import { TrendTable } from './TrendTable';

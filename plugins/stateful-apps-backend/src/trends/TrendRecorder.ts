@@ -6,9 +6,11 @@ import {
   HealthState,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock';
-import { chunkRows, OutageLog } from '../database';
-import { AppStore, ClusterDirectory } from '../state';
+import { Clock } from '../clock/Clock';
+import { chunkRows } from '../database/inParts';
+import { OutageLog } from '../database/OutageLog';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/ClusterDirectory';
 import {
   addState,
   addValue,

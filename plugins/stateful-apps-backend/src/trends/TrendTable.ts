@@ -1,8 +1,9 @@
 import { AppRef, TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { Clock } from '../clock';
-import { appColumns, CommitGroup } from '../database';
+import { Clock } from '../clock/Clock';
+import { appColumns } from '../database/appColumns';
+import { CommitGroup } from '../database/CommitGroup';
 import { emptyHour, hourOf, HourSamples, mergeHour } from './hourSamples';
 
 interface Row extends AppRef {

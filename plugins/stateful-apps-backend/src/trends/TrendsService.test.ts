@@ -5,10 +5,10 @@ import {
 } from '@backstage/backend-test-utils';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { BackupRuns } from '../backups';
-import { openDatabase } from '../database';
-import { AppStore } from '../state';
-import { DatabaseTimelineStore } from '../timeline';
+import { BackupRuns } from '../backups/runs/BackupRuns';
+import { openDatabase } from '../database/openDatabase';
+import { AppStore } from '../state/AppStore';
+import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
 import { TrendRecorder } from './TrendRecorder';
 import { TrendsService } from './TrendsService';
 import { TrendTable } from './TrendTable';

@@ -5,12 +5,13 @@ import {
   TrendRange,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { BackupRuns } from '../backups';
-import { Clock } from '../clock';
-import { AppAccess, CallOptions } from '../service';
+import { BackupRuns } from '../backups/runs/BackupRuns';
+import { Clock } from '../clock/Clock';
 import { CallAuditor } from '../service/CallAuditor';
-import { AppLookup } from '../state';
-import { MAX_ENTRIES, TimelineStore } from '../timeline';
+import { AppAccess } from '../service/createService';
+import { CallOptions } from '../service/StatefulAppsService';
+import { AppLookup } from '../state/AppLookup';
+import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';
 

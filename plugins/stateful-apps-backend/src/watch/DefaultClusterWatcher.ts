@@ -4,7 +4,7 @@ import {
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { logFreshness } from './logFreshness';
 import { ApiServerHealthCheck } from './Pulse';
 import {

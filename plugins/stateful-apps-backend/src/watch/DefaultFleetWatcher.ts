@@ -8,7 +8,7 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { DefaultClusterWatcher } from './DefaultClusterWatcher';
 import { readNamespaces } from './readNamespaces';
 import { RetryPolicy } from './RetryPolicy';

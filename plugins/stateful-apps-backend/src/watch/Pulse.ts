@@ -1,5 +1,5 @@
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { sleep } from './sleep';
 
 /**

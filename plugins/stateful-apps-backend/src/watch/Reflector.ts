@@ -1,11 +1,11 @@
 import {
-  RESOURCES,
   ResourceName,
+  RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { describeFailure } from './describeFailure';
 import { describeUnreadable } from './describeUnreadable';
 import { GatewayWatcher } from './GatewayWatcher';

@@ -1,4 +1,4 @@
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 import { compareResourceVersions } from './store/compareResourceVersions';
 import { WatchFailure } from './WatchFailure';
 

@@ -1,4 +1,4 @@
-import { Clock } from '../clock';
+import { Clock } from '../clock/Clock';
 
 /** Resolves after `ms`, or at once when the signal aborts. */
 export function sleep(

@@ -1,6 +1,6 @@
+import { OutsideServer } from '../assess/consul/outsideServers';
+import { AssessContext } from '../assess/context/AssessContext';
 import { AdviceSource, AppKindName, ConsulTraits, ObjectRef } from '../model';
-import { AssessContext } from '../assess/context';
-import { OutsideServer } from '../assess/consul';
 
 /** What every check looks at. @internal */
 export interface AdviceCase {

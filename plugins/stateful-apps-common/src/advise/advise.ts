@@ -3,10 +3,10 @@ import { Advice, AdviceItem, AppInputs } from '../model';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
 import { createAdviceCase } from './createCase';
-import { patchCommands } from './patch';
+import { patchCommands } from './patch/patchCommands';
 import { rollingRestartCommands } from './replaceInTurn';
 import { runChecks } from './runChecks';
-import { describeSource } from './source';
+import { describeSource } from './source/describeSource';
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
   if (source?.isInferred) {

@@ -1,5 +1,5 @@
+import { updatesAtOnce } from '../assess/identities/updatesAtOnce';
 import { StatefulSetFacts } from '../model';
-import { updatesAtOnce } from '../assess/identities';
 
 /** What a change of the pod template does to the pods. @internal */
 export function describeRolloutEffect(set: StatefulSetFacts): string {

@@ -1,8 +1,13 @@
+import { assessConsul } from '../assess/consul/assessConsul';
+import {
+  expectedVoters,
+  outsideServers,
+} from '../assess/consul/outsideServers';
+import { AssessContext } from '../assess/context/AssessContext';
+import { createContext } from '../assess/context/createContext';
 import { AppInputs } from '../model';
-import { AssessContext, createContext } from '../assess/context';
 import { AdviceCase } from './AdviceCase';
-import { findSource } from './source';
-import { assessConsul, expectedVoters, outsideServers } from '../assess/consul';
+import { findSource } from './source/findSource';
 
 /** The common case, which saves a second assessment each time that advice is counted. */
 function isSelfContained({ inputs, slots }: AssessContext): boolean {

@@ -1,5 +1,6 @@
-import { assessConsul, missingAccess } from '../assess/consul';
-import { patchSpecCommand } from '../shell';
+import { assessConsul } from '../assess/consul/assessConsul';
+import { missingAccess } from '../assess/consul/missingAccess';
+import { patchSpecCommand } from '../shell/mergeSpec';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
 import { replacePodsCommand } from './replacePods';

@@ -1,6 +1,6 @@
+import { shellCommand } from '../shell/quote';
 import { AdviceCase } from './AdviceCase';
 import { podNameArguments } from './podWords';
-import { shellCommand } from '../shell';
 
 /**
  * The line that deletes the pods of a StatefulSet one after another, each once

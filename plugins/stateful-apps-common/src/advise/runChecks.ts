@@ -1,7 +1,7 @@
-import { ADVICE_SEVERITIES, Advice, AdviceReason } from '../model';
+import { Advice, ADVICE_SEVERITIES, AdviceReason } from '../model';
 import { AdviceCase } from './AdviceCase';
 import { AdviceFinding } from './AdviceCheck';
-import { ADVICE_CHECKS } from './checks';
+import { ADVICE_CHECKS } from './checks/ADVICE_CHECKS';
 
 /** What all checks found, the gravest first, and which could not be made. @internal */
 export function runChecks(subject: AdviceCase): {

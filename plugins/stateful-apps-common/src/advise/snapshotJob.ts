@@ -1,9 +1,9 @@
 import type { CronJob } from 'kubernetes-types/batch/v1';
 import type { PersistentVolumeClaim, PodSpec } from 'kubernetes-types/core/v1';
-import { serverContainer } from '../assess/context';
+import { serverContainer } from '../assess/context/serverContainer';
 import { CONSUL_PATHS } from '../create/consul/CONSUL_PATHS';
 import { AppEndpoint } from '../model';
-import { quote } from '../shell';
+import { quote } from '../shell/quote';
 import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
 

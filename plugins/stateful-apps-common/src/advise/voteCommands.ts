@@ -1,4 +1,5 @@
-import { execCommand, quote, shellCommand } from '../shell';
+import { execCommand } from '../shell/execIn';
+import { quote, shellCommand } from '../shell/quote';
 import { AdviceCase } from './AdviceCase';
 import { podNameArguments } from './podWords';
 

@@ -1,19 +1,20 @@
 import { AppInputs, AppView, IdentityView } from '../model';
-import { AppCase, assessVerdict } from './appChecks';
-import { assessConsul } from './consul';
-import { createContext } from './context';
-import {
-  dnsView,
-  latestReplacement,
-  placeView,
-  planRollout,
-  podView,
-} from './identities';
-import { assessIdentity, IdentityCase } from './identityChecks';
+import { AppCase } from './appChecks/AppCase';
+import { assessVerdict } from './appChecks/assessVerdict';
+import { assessConsul } from './consul/assessConsul';
+import { createContext } from './context/createContext';
+import { dnsView } from './identities/dnsView';
+import { latestReplacement } from './identities/latestReplacement';
+import { placeView } from './identities/placeView';
+import { planRollout } from './identities/planRollout';
+import { podView } from './identities/podView';
+import { assessIdentity } from './identityChecks/assessIdentity';
+import { IdentityCase } from './identityChecks/IdentityCase';
 import { knownAsOf } from './knownAsOf';
 import { setView } from './setView';
-import { leftoverClaims, volumeViews } from './volumes';
-import { assessPages } from './web';
+import { leftoverClaims } from './volumes/leftoverClaims';
+import { volumeViews } from './volumes/volumeViews';
+import { assessPages } from './web/assessPages';
 
 /**
  * Concludes from everything that was gathered about one app what it is now.

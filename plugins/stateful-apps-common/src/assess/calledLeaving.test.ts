@@ -1,7 +1,7 @@
 import { ConsulProbe } from '../model';
 import { consulInputs } from './__testUtils__/consulInputs';
 import { assessApp } from './assessApp';
-import { compareServerViews } from './serverViews';
+import { compareServerViews } from './serverViews/compareServerViews';
 
 const FORMER = '10.244.2.58';
 

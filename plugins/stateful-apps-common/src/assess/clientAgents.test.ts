@@ -1,7 +1,7 @@
 import { ConsulProbe } from '../model';
 import { possibleClients } from './__testUtils__/possibleClients';
 import { assessApp } from './assessApp';
-import { compareServerViews } from './serverViews';
+import { compareServerViews } from './serverViews/compareServerViews';
 
 type Tell = Parameters<typeof possibleClients>[0];
 

@@ -1,5 +1,5 @@
 import { AppInputs, StatefulSetFacts } from '../model';
-import { createContext } from './context';
+import { createContext } from './context/createContext';
 
 /**
  * The StatefulSet with all that is known of its app. What its Consul agents

@@ -1,7 +1,8 @@
 import { loadFixture } from '../__fixtures__';
 import { AppInputs, AppView, ConsulProbe } from '../model';
 import { assessApp } from './assessApp';
-import { nextHistory, nextRaftRecord } from './history';
+import { nextHistory } from './history/nextHistory';
+import { nextRaftRecord } from './history/nextRaftRecord';
 
 /** An app that is looked at again and again, with what is remembered of it. */
 class Watched {

@@ -9,7 +9,7 @@ import {
   SetView,
   VolumeView,
 } from '../model';
-import { containerDirectory } from './volumes';
+import { containerDirectory } from './volumes/containerDirectory';
 
 /**
  * A volume as it is sent. Of a plain directory of the container the rest is

@@ -1,8 +1,9 @@
+import { matchesLabels } from '../labels/matchesLabels';
 import { SetView } from '../model';
-import { matchesLabels } from '../labels';
-import { AssessContext, hasData } from './context';
-import { Rollout } from './identities';
-import { apartView } from './places';
+import { AssessContext } from './context/AssessContext';
+import { hasData } from './context/hasData';
+import { Rollout } from './identities/planRollout';
+import { apartView } from './places/apartView';
 
 function headlessState(context: AssessContext): SetView['serviceHeadless'] {
   if (!hasData(context, 'services')) return 'unknown';

@@ -1,4 +1,4 @@
-import { didYouMean } from '../input';
+import { didYouMean } from '../input/text';
 import { BackupStatus } from '../model';
 
 /** A parsed backup schedule. Cron expressions are in UTC. @public */

@@ -1,5 +1,5 @@
 import { ConsulProbe } from '../model';
-import { asRecord } from '../raw';
+import { asRecord } from '../raw/asRecord';
 import { parseGoDuration } from './parseGoDuration';
 
 /** `operator/autopilot/configuration`. @internal */

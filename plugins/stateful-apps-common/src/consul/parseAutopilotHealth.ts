@@ -1,5 +1,9 @@
 import { AutopilotServerFacts, ConsulProbe } from '../model';
-import { asIdentifier, asTimestamp, asInteger, asList, asRecord } from '../raw';
+import { asIdentifier } from '../raw/asIdentifier';
+import { asTimestamp } from '../raw/asInstant';
+import { asInteger } from '../raw/asInteger';
+import { asList } from '../raw/asList';
+import { asRecord } from '../raw/asRecord';
 import { parseGoDuration } from './parseGoDuration';
 
 const SERVERS = 1000;

@@ -1,4 +1,4 @@
-import { asText } from '../raw';
+import { asText } from '../raw/asText';
 
 /** Gossip carries `version:revision`; only the version is of use. @internal */
 export function parseBuild(value: unknown): string | undefined {

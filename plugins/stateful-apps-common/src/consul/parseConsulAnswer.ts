@@ -1,5 +1,5 @@
 import { ConsulProbe, ProbeError } from '../model';
-import { bodyText } from '../proxy';
+import { bodyText } from '../proxy/bodyText';
 import { aclError } from './aclError';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
 import { ConsulOperation } from './ConsulOperation';

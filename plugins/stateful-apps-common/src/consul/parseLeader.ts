@@ -1,5 +1,5 @@
 import { ConsulProbe } from '../model';
-import { asName } from '../raw';
+import { asName } from '../raw/asName';
 
 /** `status/leader`: `"ip:port"`, `""` without a leader. @internal */
 export function parseLeader(

@@ -1,5 +1,8 @@
 import { ConsulMemberFacts, ConsulProbe } from '../model';
-import { asIdentifier, asInteger, asRecord, asText } from '../raw';
+import { asIdentifier } from '../raw/asIdentifier';
+import { asInteger } from '../raw/asInteger';
+import { asRecord } from '../raw/asRecord';
+import { asText } from '../raw/asText';
 import { parseBuild } from './parseBuild';
 
 const MEMBERS = 1000;

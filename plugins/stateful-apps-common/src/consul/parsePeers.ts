@@ -1,5 +1,6 @@
 import { ConsulProbe } from '../model';
-import { asList, asName } from '../raw';
+import { asList } from '../raw/asList';
+import { asName } from '../raw/asName';
 
 const PEERS = 1000;
 

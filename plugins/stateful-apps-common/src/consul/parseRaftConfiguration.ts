@@ -1,5 +1,9 @@
 import { ConsulProbe, RaftServerFacts } from '../model';
-import { asIdentifier, asInteger, asList, asRecord, asText } from '../raw';
+import { asIdentifier } from '../raw/asIdentifier';
+import { asInteger } from '../raw/asInteger';
+import { asList } from '../raw/asList';
+import { asRecord } from '../raw/asRecord';
+import { asText } from '../raw/asText';
 
 const SERVERS = 1000;
 

@@ -1,5 +1,7 @@
 import { ConsulProbe, RaftStatsFacts } from '../model';
-import { asIdentifier, asRecord, asText } from '../raw';
+import { asIdentifier } from '../raw/asIdentifier';
+import { asRecord } from '../raw/asRecord';
+import { asText } from '../raw/asText';
 import { parseBuild } from './parseBuild';
 import { parseGoDuration } from './parseGoDuration';
 import { parseServerConfig } from './parseServerConfig';

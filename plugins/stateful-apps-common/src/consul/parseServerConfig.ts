@@ -1,5 +1,9 @@
 import { ConsulConfigFacts } from '../model';
-import { asFlag, asInteger, asList, asRecord, asText } from '../raw';
+import { asFlag } from '../raw/asFlag';
+import { asInteger } from '../raw/asInteger';
+import { asList } from '../raw/asList';
+import { asRecord } from '../raw/asRecord';
+import { asText } from '../raw/asText';
 import { parseGoDuration } from './parseGoDuration';
 import { redactJoinAddress } from './showJoin';
 

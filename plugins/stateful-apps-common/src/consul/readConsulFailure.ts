@@ -1,6 +1,7 @@
 import { ProbeError } from '../model';
-import { readProxyFailure } from '../proxy';
-import { asSentence, cleanText } from '../raw';
+import { readProxyFailure } from '../proxy/readProxyFailure';
+import { asSentence } from '../raw/asSentence';
+import { cleanText } from '../raw/cleanText';
 import { aclError } from './aclError';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
 import { ConsulOperation } from './ConsulOperation';

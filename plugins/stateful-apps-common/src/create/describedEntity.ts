@@ -1,6 +1,6 @@
 import { ANNOTATION_CATALOG_INFO, ANNOTATION_ENTITY } from '../annotations';
 import { EntityDescription, StatefulSetFacts } from '../model';
-import { checkEntityRef } from './checks';
+import { checkEntityRef } from './checks/checkEntityRef';
 import { fields } from './input/fields';
 import { LABEL_MANAGED_BY, MANAGED_BY } from './marks';
 

@@ -1,11 +1,9 @@
 import { buildApp } from './buildApp';
-import {
-  ConsulInput,
-  CreateInput,
-  NginxInput,
-  parseConsulInput,
-  parseNginxInput,
-} from './input';
+import { ConsulInput } from './input/ConsulInput';
+import { CreateInput } from './input/CreateInput';
+import { NginxInput } from './input/NginxInput';
+import { parseConsulInput } from './input/parseConsulInput';
+import { parseNginxInput } from './input/parseNginxInput';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

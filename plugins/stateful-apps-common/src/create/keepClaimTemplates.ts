@@ -1,4 +1,6 @@
-import { asList, asName, asRecord } from '../raw';
+import { asList } from '../raw/asList';
+import { asName } from '../raw/asName';
+import { asRecord } from '../raw/asRecord';
 import { KubernetesObject } from './manifests';
 
 function nameOf(template: unknown): string | undefined {

@@ -1,10 +1,8 @@
 import released from './__fixtures__/releasedPodTemplates.json';
 import { buildApp } from './buildApp';
-import {
-  parseConsulInput,
-  parseCreateAppRequest,
-  parseNginxInput,
-} from './input';
+import { parseConsulInput } from './input/parseConsulInput';
+import { parseCreateAppRequest } from './input/parseCreateAppRequest';
+import { parseNginxInput } from './input/parseNginxInput';
 
 function build(kind, input) {
   const parse = kind === 'nginx' ? parseNginxInput : parseConsulInput;

@@ -2,12 +2,12 @@ import {
   ANNOTATION_STATEFULSET,
   KUBERNETES_CLUSTER_ANNOTATION,
 } from '../annotations';
-import { didYouMean } from '../input';
+import { didYouMean } from '../input/text';
 import { AppRef, ClusterStatusView } from '../model';
-import { asText } from '../raw';
+import { asText } from '../raw/asText';
 import { EntityLike } from './EntityLike';
 import { StatefulSetReference } from './parseStatefulSetAnnotation';
-import { readAnnotations, EntitySelection } from './readAnnotations';
+import { EntitySelection, readAnnotations } from './readAnnotations';
 import { matchesReference } from './refersTo';
 
 const CLUSTER_LENGTH = 253;

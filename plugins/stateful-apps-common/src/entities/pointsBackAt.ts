@@ -1,5 +1,5 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
-import { splitList } from '../input';
+import { splitList } from '../input/text';
 import { StatefulSetFacts } from '../model';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;

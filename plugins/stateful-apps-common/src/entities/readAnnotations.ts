@@ -5,13 +5,13 @@ import {
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
   KUBERNETES_NAMESPACE_ANNOTATION,
 } from '../annotations';
-import { didYouMean } from '../input';
-import { parseLabelSelector } from '../labels';
+import { didYouMean } from '../input/text';
+import { parseLabelSelector } from '../labels/parseLabelSelector';
 import { LabelRequirement } from '../model';
 import { EntityLike } from './EntityLike';
 import {
-  StatefulSetReference,
   parseStatefulSetAnnotation,
+  StatefulSetReference,
 } from './parseStatefulSetAnnotation';
 
 /** What the annotations of an entity ask for. @internal */

@@ -1,7 +1,7 @@
-import { matchesLabels } from '../labels';
+import { matchesLabels } from '../labels/matchesLabels';
 import { AppRef, StatefulSetFacts } from '../model';
 import { EntityLike } from './EntityLike';
-import { readAnnotations, EntitySelection } from './readAnnotations';
+import { EntitySelection, readAnnotations } from './readAnnotations';
 import { matchesReference } from './refersTo';
 
 /** A StatefulSet and the cluster in which it is. @public */

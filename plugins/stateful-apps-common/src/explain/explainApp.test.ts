@@ -1,7 +1,7 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { advise } from '../advise';
-import { assessApp } from '../assess';
-import { nextTimeline } from '../timeline';
+import { advise } from '../advise/advise';
+import { assessApp } from '../assess/assessApp';
+import { nextTimeline } from '../timeline/nextTimeline';
 import { explainApp } from './explainApp';
 
 function explain(name: FixtureName): string[] {

@@ -1,6 +1,7 @@
+import { ConsulFinding } from '../assess/consul/assessConsul';
+import { OutsideServer } from '../assess/consul/outsideServers';
+import { AssessContext } from '../assess/context/AssessContext';
 import { AppView, IdentityView } from '../model';
-import { ConsulFinding, OutsideServer } from '../assess/consul';
-import { AssessContext } from '../assess/context';
 
 /** What a forecast starts from: the app as it is now. @internal */
 export interface ForecastCase {

@@ -1,5 +1,6 @@
+import { isLive } from '../assess/context/isLive';
+import { unknownReason } from '../assess/context/whyUnknown';
 import { Forecast, ForecastQuestion } from '../model';
-import { isLive, unknownReason } from '../assess/context';
 import { ForecastCase } from './ForecastCase';
 import { runQuestion } from './runQuestion';
 

@@ -1,7 +1,8 @@
-import { AppInputs } from '../model';
 import { assessApp } from '../assess/assessApp';
-import { assessConsul, outsideServers } from '../assess/consul';
-import { createContext } from '../assess/context';
+import { assessConsul } from '../assess/consul/assessConsul';
+import { outsideServers } from '../assess/consul/outsideServers';
+import { createContext } from '../assess/context/createContext';
+import { AppInputs } from '../model';
 import { ForecastCase } from './ForecastCase';
 
 /** @internal */

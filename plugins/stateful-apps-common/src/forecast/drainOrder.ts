@@ -1,3 +1,4 @@
+import { hasData } from '../assess/context/hasData';
 import {
   AppInputs,
   DrainOrder,
@@ -5,10 +6,9 @@ import {
   FORECAST_OUTCOMES,
   ForecastOutcome,
 } from '../model';
-import { hasData } from '../assess/context';
+import { answerQuestion } from './answerQuestion';
 import { createForecastCase } from './createCase';
 import { ForecastCase } from './ForecastCase';
-import { answerQuestion } from './answerQuestion';
 import { joinNames } from './nameAll';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];

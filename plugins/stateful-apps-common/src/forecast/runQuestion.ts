@@ -1,19 +1,15 @@
 import { Forecast, ForecastQuestion } from '../model';
-import {
-  classifyOutcome,
-  describeOutcome,
-  predictVerdict,
-  describeNoEffect,
-} from './conclusion';
-import { Simulation } from './course';
+import { classifyOutcome } from './conclusion/outcomeOf';
+import { describeOutcome } from './conclusion/sentenceOf';
+import { predictVerdict } from './conclusion/verdictOf';
+import { describeNoEffect } from './conclusion/whyUnaffected';
+import { Simulation } from './course/Course';
 import { ForecastCase } from './ForecastCase';
-import {
-  simulateDrain,
-  simulateNodeLoss,
-  simulatePodLoss,
-  simulateRollout,
-  simulateScale,
-} from './questions';
+import { simulateDrain } from './questions/drainNode';
+import { simulateNodeLoss } from './questions/loseNode';
+import { simulatePodLoss } from './questions/losePods';
+import { simulateRollout } from './questions/rollOut';
+import { simulateScale } from './questions/scale';
 
 function follow(course: Simulation, question: ForecastQuestion): void {
   switch (question.type) {

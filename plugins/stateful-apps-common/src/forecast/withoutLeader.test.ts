@@ -1,5 +1,5 @@
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess';
+import { assessApp } from '../assess/assessApp';
 import { ForecastOutcome, ForecastQuestion } from '../model';
 import { forecast } from './forecast';
 

@@ -1,12 +1,10 @@
 import fc from 'fast-check';
-import { parseBackupSchedule } from '../backups';
-import { parseConsulInput } from '../create';
-import {
-  explainMissingApps,
-  findAnnotationErrors,
-  pointsBackAt,
-  selectAppsForEntity,
-} from '../entities';
+import { parseBackupSchedule } from '../backups/schedule';
+import { parseConsulInput } from '../create/input/parseConsulInput';
+import { explainMissingApps } from '../entities/explainMissingApps';
+import { pointsBackAt } from '../entities/pointsBackAt';
+import { findAnnotationErrors } from '../entities/readAnnotations';
+import { selectAppsForEntity } from '../entities/selectAppsForEntity';
 import { matchesNamespace, parseNamespaceList } from './namespaces';
 import { didYouMean, normalizeQuantity } from './text';
 

@@ -1,4 +1,4 @@
-import { matchesLabels } from '../labels';
+import { matchesLabels } from '../labels/matchesLabels';
 import { NodeFacts, PersistentVolumeFacts } from '../model';
 
 /**

@@ -1,5 +1,5 @@
 import { loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess';
+import { assessApp } from '../assess/assessApp';
 import { AppView, FailureMode, HealthState, ResourceFreshness } from '../model';
 import { nextNotice, NoticeCase } from './nextNotice';
 

@@ -1,5 +1,7 @@
 import { ProbeError, ProbeErrorKind } from '../model';
-import { asRecord, asSentence, cleanText } from '../raw';
+import { asRecord } from '../raw/asRecord';
+import { asSentence } from '../raw/asSentence';
+import { cleanText } from '../raw/cleanText';
 
 const TLS_PATTERN =
   /\btls: |x509: |HTTP request to an HTTPS server|HTTP response to HTTPS client/;

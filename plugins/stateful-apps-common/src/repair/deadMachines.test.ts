@@ -1,5 +1,6 @@
-import { nextHistory } from '../assess/history';
+import { nextHistory } from '../assess/history/nextHistory';
 import { AppInputs, IdentityIncarnation } from '../model';
+import { annotatedBy } from '../shell/__testUtils__/annotatedBy';
 import {
   LOST_AT,
   LOST_IDS,
@@ -7,7 +8,6 @@ import {
   quorumLostInputs,
   withProbe,
 } from './__testUtils__';
-import { annotatedBy } from '../shell/__testUtils__/annotatedBy';
 import { planRepair } from './planRepair';
 
 /** Addresses that the lost servers have in raft. */

@@ -1,7 +1,7 @@
 import { isAhead } from '../assess/history/isAhead';
 import { listNames } from '../assess/listNames';
 import { LossStatement, RepairStep } from '../model';
-import { RepairFacts } from './facts';
+import { RepairFacts } from './facts/RepairFacts';
 import { blockableServices, openServices } from './steps/heldServices';
 
 /** Nobody can tell any more whether a majority had the end of the log; by the repair it has. */

@@ -1,20 +1,17 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
-import {
-  awaitNext,
-  startedChanges,
-  checkPlanDrift,
-  abortEarly,
-  abortHalfway,
-  hasTimedOut,
-  isForwardOnly,
-  isAborting,
-  isUntouched,
-  mayHaveLeader,
-  requireOperator,
-  undoAndAbort,
-  unfinishedWork,
-  whoReturned,
-} from './moves';
+import { awaitNext } from './moves/awaitNext';
+import { startedChanges } from './moves/begunChanges';
+import { checkPlanDrift } from './moves/checkBasis';
+import { abortEarly, isAborting } from './moves/endEarly';
+import { abortHalfway } from './moves/endHalfway';
+import { hasTimedOut } from './moves/hasWaited';
+import { isForwardOnly } from './moves/isForwardOnly';
+import { isUntouched } from './moves/isUntouched';
+import { mayHaveLeader } from './moves/mayLead';
+import { requireOperator } from './moves/needsPerson';
+import { undoAndAbort } from './moves/takeBack';
+import { unfinishedWork } from './moves/unfinishedWork';
+import { whoReturned } from './moves/whoReturned';
 import { nextRestoreMove } from './restore/nextRestoreMove';
 
 /** No action takes longer; one without an outcome by then will not have one. */

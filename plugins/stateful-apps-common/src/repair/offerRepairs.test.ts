@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess';
+import { assessApp } from '../assess/assessApp';
 import { offerRepairs } from './offerRepairs';
 
 function offeredFor(name: FixtureName): string[] {

@@ -1,9 +1,10 @@
 import { AppInputs, RepairPlan, RepairStrategy } from '../model';
-import { gatherRepairFacts } from './facts';
-import { checkGuards } from './guards';
+import { gatherRepairFacts } from './facts/gatherRepairFacts';
+import { checkGuards } from './guards/checkGuards';
 import { estimateDataLoss } from './lossOf';
 import { planWithoutSteps } from './planWithoutSteps';
-import { restartInPlaceSteps, saveAndRebuildSteps } from './steps';
+import { restartInPlaceSteps } from './steps/restartInPlace';
+import { saveAndRebuildSteps } from './steps/saveAndRebuild';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':

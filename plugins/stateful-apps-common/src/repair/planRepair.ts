@@ -1,6 +1,6 @@
 import { AppInputs, RepairPlan, RepairRequest } from '../model';
 import { planQuorumRecovery } from './planQuorum';
-import { planOperation } from './small';
+import { planOperation } from './small/planSmall';
 
 /**
  * How an app is repaired, or changed with the same care: the guards, and the

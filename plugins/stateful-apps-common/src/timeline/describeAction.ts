@@ -1,5 +1,5 @@
-import { evidence } from '../assess/checks';
-import { nameObject } from '../create';
+import { evidence } from '../assess/checks/evidence';
+import { nameObject } from '../create/preflight/nameObject';
 import { CreateAppResult, DeleteAppResult, TimelineEntry } from '../model';
 
 const MAX_OBJECTS = 20;

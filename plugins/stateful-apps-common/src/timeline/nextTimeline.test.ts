@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess';
+import { assessApp } from '../assess/assessApp';
 import { AppInputs, ConsulProbe } from '../model';
 import { nextTimeline } from './nextTimeline';
 import { TimelineMarks } from './TimelineMarks';

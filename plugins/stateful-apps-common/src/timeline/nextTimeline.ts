@@ -2,7 +2,8 @@ import { AppInputs, AppView, PodFacts } from '../model';
 import { Observation } from './Observation';
 import { TimelineChange } from './TimelineChange';
 import { TimelineMarks } from './TimelineMarks';
-import { Track, TRACKS } from './tracks';
+import { Track } from './tracks/Track';
+import { TRACKS } from './tracks/TRACKS';
 
 /** What one observation adds to the timeline. @public */
 export interface NextTimeline {

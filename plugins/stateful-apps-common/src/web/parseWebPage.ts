@@ -1,6 +1,7 @@
 import { WebProbe } from '../model';
-import { bodyText, readProxyFailure } from '../proxy';
-import { asText } from '../raw';
+import { bodyText } from '../proxy/bodyText';
+import { readProxyFailure } from '../proxy/readProxyFailure';
+import { asText } from '../raw/asText';
 import { readTitle } from './readTitle';
 
 /** What a web server answered. @public */

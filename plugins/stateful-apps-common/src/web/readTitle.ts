@@ -1,4 +1,5 @@
-import { asText, detachString } from '../raw';
+import { asText } from '../raw/asText';
+import { detachString } from '../raw/copyOf';
 
 /** A title that starts later is not looked for. */
 const SEARCHED_LENGTH = 64 * 1024;

@@ -10,10 +10,11 @@ import {
   RepairGateway,
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock';
+import { Clock } from '../../clock/Clock';
 import { PodObject } from '../../repair/actions/readPod';
 import { sleep } from '../../watch/sleep';
-import { digestSnapshot, inspectSnapshot } from '../snapshot';
+import { digestSnapshot } from '../snapshot/contents';
+import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository } from '../types';
 import { DATA_PATH, podRef, scratchPod, scratchPodName } from './scratchPod';
 

@@ -1,7 +1,8 @@
 import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock, isoTime } from '../../clock';
-import { appColumns } from '../../database';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { appColumns } from '../../database/appColumns';
 
 /**
  * Only `verified` backups are listed. `saving` and `deleting` record the

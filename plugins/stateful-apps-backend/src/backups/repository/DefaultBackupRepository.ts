@@ -6,9 +6,10 @@ import {
   expiredBackups,
   RetentionPolicy,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../../clock';
-import { appColumns } from '../../database';
-import { inspectSnapshot } from '../snapshot';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { appColumns } from '../../database/appColumns';
+import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository, NewBackup, SnapshotSummary } from '../types';
 import { BackupFiles, BadBackupFileError } from './BackupFiles';
 import { BackupIndex, BackupState } from './BackupIndex';

@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
-import { Clock, isoTime } from '../../clock';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
 import { LocalBackupStore } from '../stores';
 
 const TABLE = 'backup_directories';

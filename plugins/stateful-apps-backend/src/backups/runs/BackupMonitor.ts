@@ -8,9 +8,10 @@ import {
   Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../clock';
-import { NotificationService, notifyOwners, Recipients } from '../../notices';
-import { AppRecord } from '../../state';
+import { Clock } from '../../clock/Clock';
+import { NotificationService } from '../../notices/NotificationService';
+import { notifyOwners, Recipients } from '../../notices/toNotification';
+import { AppRecord } from '../../state/AppRecord';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';

@@ -9,8 +9,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Clock, isoTime } from '../../clock';
-import { AppLookup, AppRecord } from '../../state';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { AppLookup } from '../../state/AppLookup';
+import { AppRecord } from '../../state/AppRecord';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { BackupRuns, StoredRun } from './BackupRuns';

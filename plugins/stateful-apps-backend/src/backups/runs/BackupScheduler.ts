@@ -6,10 +6,13 @@ import {
   stringifyAppRef,
   survivingServers,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock, isoTime } from '../../clock';
-import { OutageLog } from '../../database';
-import { AppRecord, AppStore, InputsSource } from '../../state';
-import { Rehearsals } from '../rehearsal';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { OutageLog } from '../../database/OutageLog';
+import { AppRecord } from '../../state/AppRecord';
+import { AppStore } from '../../state/AppStore';
+import { InputsSource } from '../../state/InputsSource';
+import { Rehearsals } from '../rehearsal/Rehearsals';
 import {
   BackupSettings,
   isActive,

@@ -1,6 +1,7 @@
 import { Knex } from 'knex';
-import { Clock, isoTime } from '../../clock';
-import { AppRecord } from '../../state';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { AppRecord } from '../../state/AppRecord';
 
 const TABLE = 'backup_states';
 

@@ -5,10 +5,10 @@ import {
   survivingServers,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock';
-import { BackupGateway, OpenSnapshot } from '../../clusters';
-import { probeTargets } from '../../probe';
-import { AppLookup } from '../../state';
+import { Clock } from '../../clock/Clock';
+import { BackupGateway, OpenSnapshot } from '../../clusters/BackupGateway';
+import { probeTargets } from '../../probe/probeTargets';
+import { AppLookup } from '../../state/AppLookup';
 import { sleep } from '../../watch/sleep';
 
 /** Consul refuses snapshots briefly during an election or a Raft configuration change. */

@@ -15,8 +15,8 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppPermission, AppAuthorizer } from '../../service/AppRights';
-import { AppStore } from '../../state';
+import { AppAuthorizer, AppPermission } from '../../service/AppRights';
+import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupCall, BackupService, Upload } from './BackupService';
 

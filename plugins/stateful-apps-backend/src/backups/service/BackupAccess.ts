@@ -13,7 +13,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppOwners } from '../../service/AppOwners';
 import { AppAuthorizer } from '../../service/AppRights';
-import { AppRecord, AppStore } from '../../state';
+import { AppRecord } from '../../state/AppRecord';
+import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
 

@@ -17,11 +17,15 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime } from '../../clock';
-import { TooManyOpenError } from '../../errors';
-import { AppLookup, AppRecord, AppStore, InputsSource } from '../../state';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { TooManyOpenError } from '../../errors/TooManyOpenError';
+import { AppLookup } from '../../state/AppLookup';
+import { AppRecord } from '../../state/AppRecord';
+import { AppStore } from '../../state/AppStore';
+import { InputsSource } from '../../state/InputsSource';
 import { diffSnapshots } from '../diffSnapshots';
-import { Rehearsals } from '../rehearsal';
+import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupStorage } from '../repository';
 import { BackupMonitor } from '../runs/BackupMonitor';
 import { BackupRunner } from '../runs/BackupRunner';

@@ -7,7 +7,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { WatchedCluster } from '../../watch/types';
-import { knownObjects, readNamespace } from '../gather';
+import { knownObjects } from '../gather/knownObjects';
+import { readNamespace } from '../gather/readNamespace';
 
 /** A cluster that does not answer holds up no form; whether its namespaces exist is then not known. */
 const TIMEOUT_MS = 5_000;

@@ -10,12 +10,10 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock';
-import {
-  CertificatePair,
-  checkAuthority,
-  renewalReason,
-} from '../certificates';
+import { Clock } from '../../clock/Clock';
+import { CertificatePair } from '../certificates/CertificatePair';
+import { checkAuthority } from '../certificates/checkAuthority';
+import { renewalReason } from '../certificates/reasonToRenew';
 import { KubeObject, readKubeObject } from '../write/KubeObject';
 import { gatewayRef } from '../write/objectRefs';
 import { requireManaged } from '../write/requireOurs';

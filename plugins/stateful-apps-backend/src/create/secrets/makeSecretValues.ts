@@ -1,10 +1,8 @@
 import { SecretNeed } from '@stateful-apps/backstage-plugin-common';
-import {
-  CertificatePair,
-  createAuthority,
-  issueServerCertificate,
-  ServerNames,
-} from '../certificates';
+import { CertificatePair } from '../certificates/CertificatePair';
+import { createAuthority } from '../certificates/createAuthority';
+import { issueServerCertificate } from '../certificates/issueServerCertificate';
+import { ServerNames } from '../certificates/ServerNames';
 import { generateBootstrapToken } from './makeBootstrapToken';
 import { generateGossipKey } from './makeGossipKey';
 import { SecretValues } from './SecretValues';

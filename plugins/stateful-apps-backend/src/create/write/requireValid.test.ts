@@ -5,7 +5,7 @@ import {
   parseNginxInput,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
-import { placeholderSecret } from '../secrets';
+import { placeholderSecret } from '../secrets/imagineSecret';
 import { objectRef } from './objectRefs';
 import { requireValid } from './requireValid';
 

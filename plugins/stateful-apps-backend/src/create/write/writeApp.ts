@@ -10,8 +10,10 @@ import {
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock';
-import { placeholderSecret, SecretProvisioner, secretRef } from '../secrets';
+import { Clock } from '../../clock/Clock';
+import { placeholderSecret } from '../secrets/imagineSecret';
+import { SecretProvisioner } from '../secrets/SecretKeeper';
+import { secretRef } from '../secrets/secretRef';
 import { explainFailure } from './explainFailure';
 import { objectRef } from './objectRefs';
 import { requireValid } from './requireValid';

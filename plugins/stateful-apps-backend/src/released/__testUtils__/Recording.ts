@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { BACKUP_KEY } from '../../__testUtils__/startChain';
-import { openDatabase } from '../../database';
-import { DatabaseRepairBackups } from '../../repair';
+import { openDatabase } from '../../database/openDatabase';
+import { DatabaseRepairBackups } from '../../repair/backup/DatabaseRepairBackups';
 import { ReleasedDriver, Strategy } from './ReleasedStage';
 
 const MIGRATIONS = join(__dirname, '../../../migrations');

@@ -7,9 +7,10 @@ import { Knex } from 'knex';
 import { PracticeClusterStage, startPracticeCluster } from 'practice-cluster';
 import { startChain } from '../../__testUtils__/startChain';
 import { OutputRecorder } from '../../__testUtils__/Told';
-import { clockServiceRef } from '../../clock';
-import { RepairGatewayClient, repairGatewayServiceRef } from '../../clusters';
-import { notificationServiceRef } from '../../notices';
+import { clockServiceRef } from '../../clock/clockServiceRef';
+import { RepairGatewayClient } from '../../clusters/DefaultRepairGateway';
+import { repairGatewayServiceRef } from '../../clusters/repairGatewayServiceRef';
+import { notificationServiceRef } from '../../notices/notificationServiceRef';
 
 const TURN_MS = 50;
 

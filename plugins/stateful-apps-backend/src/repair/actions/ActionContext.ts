@@ -6,9 +6,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { RestoreSource } from '../../backups/types';
-import { Clock } from '../../clock';
-import { RepairBackups } from '../backup';
-import { RepairHold } from '../journal';
+import { Clock } from '../../clock/Clock';
+import { RepairBackups } from '../backup/RepairBackups';
+import { RepairHold } from '../journal/RepairJournal';
 
 /** What carries out a repair; whether its credential may was seen before it began. */
 export type ActingGateway = Omit<RepairGateway, 'reviewAccess'>;

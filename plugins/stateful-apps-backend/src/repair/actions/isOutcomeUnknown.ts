@@ -2,7 +2,7 @@ import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
-import { UnconfirmedError } from '../journal';
+import { UnconfirmedError } from '../journal/UnconfirmedError';
 
 const REASONS: ReadonlySet<GatewayErrorReason> = new Set([
   'timeout',

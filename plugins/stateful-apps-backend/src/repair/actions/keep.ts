@@ -3,7 +3,7 @@ import {
   RepairTarget,
   ServerContent,
 } from '@stateful-apps/backstage-plugin-node';
-import { checkArchive } from '../backup';
+import { checkArchive } from '../backup/checkArchive';
 import { ActionContext } from './ActionContext';
 
 /**

@@ -1,7 +1,7 @@
 import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
 import { RegisteredAgent } from '@stateful-apps/backstage-plugin-node';
-import { LockLostError } from '../journal';
-import { ActionHandler, ActionContext } from './ActionContext';
+import { LockLostError } from '../journal/OvertakenError';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { restoreTarget } from './restorePath';
 import { runInServer } from './runIn';
 import { retryFor } from './tryFor';

@@ -4,8 +4,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
 import { sleep } from '../../watch/sleep';
-import { LockLostError, UnconfirmedError } from '../journal';
-import { ActionHandler, ActionContext } from './ActionContext';
+import { LockLostError } from '../journal/OvertakenError';
+import { UnconfirmedError } from '../journal/UnconfirmedError';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { arePeersStaged } from './arePeersStaged';
 import { runAll } from './atOnce';
 import { hasReadPeers } from './hasReadPeers';

@@ -4,7 +4,7 @@ import {
   ServerPin,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
-import { LockLostError } from '../journal';
+import { LockLostError } from '../journal/OvertakenError';
 import { ActionContext } from './ActionContext';
 import { arePeersStaged } from './arePeersStaged';
 import { hasReadPeers } from './hasReadPeers';

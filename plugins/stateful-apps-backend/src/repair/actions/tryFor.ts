@@ -1,5 +1,5 @@
 import { sleep } from '../../watch/sleep';
-import { LockLostError } from '../journal';
+import { LockLostError } from '../journal/OvertakenError';
 import { ActionContext } from './ActionContext';
 
 const PAUSE_MS = 1_000;

@@ -15,7 +15,7 @@ import {
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairRig';
-import { DatabaseRepairJournal } from '../journal';
+import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 jest.setTimeout(60_000);
 

@@ -1,5 +1,5 @@
 import { RepairBackup } from '@stateful-apps/backstage-plugin-common';
-import { RepairHold } from '../journal';
+import { RepairHold } from '../journal/RepairJournal';
 
 /** Data that repairs save, for all replicas of the backend. */
 export interface RepairBackups {

@@ -4,10 +4,10 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { openDatabase } from '../../database';
+import { openDatabase } from '../../database/openDatabase';
 import { saveVerified } from '../actions/keep';
 import { createRepairs } from '../createRepairs';
-import { readRepairSettings } from '../settings';
+import { readRepairSettings } from '../settings/readRepairSettings';
 
 const OLD_KEY = 'the key that was configured first';
 const NEW_KEY = 'the key that was configured later';

@@ -1,11 +1,11 @@
 import { toError } from '@backstage/errors';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
-import { isoTime } from '../../clock';
+import { isoTime } from '../../clock/isoTime';
 import { sleep } from '../../watch/sleep';
-import { OpenRepair } from '../journal';
-import { LOCK_TIMEOUT_MS, RepairLock } from '../lock';
+import { OpenRepair } from '../journal/RepairJournal';
+import { LOCK_TIMEOUT_MS, RepairLock } from '../lock/RepairLock';
 import { recordInterruption } from './recordInterruption';
-import { RepairRunner, RepairDependencies } from './RepairRunner';
+import { RepairDependencies, RepairRunner } from './RepairRunner';
 
 const POLL_INTERVAL_MS = 3_000;
 

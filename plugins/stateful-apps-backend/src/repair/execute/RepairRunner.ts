@@ -10,22 +10,24 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime } from '../../clock';
-import { ViewerTracker } from '../../probe';
-import { InputsSource } from '../../state';
-import { TimelineRecorder } from '../../timeline';
+import { Clock } from '../../clock/Clock';
+import { isoTime } from '../../clock/isoTime';
+import { ViewerTracker } from '../../probe/Interest';
+import { InputsSource } from '../../state/InputsSource';
+import { TimelineRecorder } from '../../timeline/TimelineKeeper';
 import { sleep } from '../../watch/sleep';
-import {
-  ActionContext,
-  isOutcomeUnknown,
-  performAction,
-  undoAction,
-  ActionUndoneError,
-  UnfinishedError,
-} from '../actions';
-import { RepairBackups } from '../backup';
-import { LockLostError, RepairJournal, UnconfirmedError } from '../journal';
-import { LockCheckingGateway, RepairLock } from '../lock';
+import { ActionContext } from '../actions/ActionContext';
+import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
+import { performAction } from '../actions/perform';
+import { undoAction } from '../actions/takeBack';
+import { ActionUndoneError } from '../actions/TakenBackError';
+import { UnfinishedError } from '../actions/UnfinishedError';
+import { RepairBackups } from '../backup/RepairBackups';
+import { LockLostError } from '../journal/OvertakenError';
+import { RepairJournal } from '../journal/RepairJournal';
+import { UnconfirmedError } from '../journal/UnconfirmedError';
+import { LockCheckingGateway } from '../lock/HeldGateway';
+import { RepairLock } from '../lock/RepairLock';
 import { NodeLeases } from '../NodeLeases';
 import { planIdOf } from '../planIdOf';
 

@@ -12,7 +12,7 @@ import {
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairRig';
-import { DatabaseRepairJournal } from '../journal';
+import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 const inputs = quorumLostInputs();
 const { namespace } = inputs.ref;

@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairRig';
-import { DatabaseRepairJournal } from '../journal';
+import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 import { RepairDependencies } from './RepairRunner';
 
 const inputs = quorumLostInputs();

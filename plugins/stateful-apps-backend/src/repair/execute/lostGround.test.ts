@@ -2,7 +2,7 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairRig';
-import { DatabaseRepairJournal } from '../journal';
+import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 import { RepairDependencies } from './RepairRunner';
 
 const inputs = quorumLostInputs();

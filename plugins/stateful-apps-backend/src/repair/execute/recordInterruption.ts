@@ -1,5 +1,5 @@
 import { AppRef, RepairStepRun } from '@stateful-apps/backstage-plugin-common';
-import { RepairHold, RepairJournal } from '../journal';
+import { RepairHold, RepairJournal } from '../journal/RepairJournal';
 
 /** Leaves room for a few unrelated crashes, such as evictions, during one step. */
 export const MAX_INTERRUPTIONS = 5;

@@ -6,7 +6,7 @@ import {
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { appColumns } from '../../database';
+import { appColumns } from '../../database/appColumns';
 
 /**
  * The first release stored these notes without a code. The sentences are a

@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { isSqlite } from '../../database';
+import { isSqlite } from '../../database/isSqlite';
 import { LockLostError } from './OvertakenError';
 import { RepairHold } from './RepairJournal';
 import { RepairRow } from './rows';

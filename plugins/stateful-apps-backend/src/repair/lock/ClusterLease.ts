@@ -6,9 +6,10 @@ import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock';
+import { Clock } from '../../clock/Clock';
 import { sleep } from '../../watch/sleep';
-import { LockLostError, RepairHold, RepairJournal } from '../journal';
+import { LockLostError } from '../journal/OvertakenError';
+import { RepairHold, RepairJournal } from '../journal/RepairJournal';
 import {
   heldSpec,
   LEASE_SECONDS,

@@ -5,7 +5,7 @@ import {
   ServerCommand,
   ServerContent,
 } from '@stateful-apps/backstage-plugin-node';
-import { ActingGateway } from '../actions';
+import { ActingGateway } from '../actions/ActionContext';
 
 interface CallOptions {
   signal?: AbortSignal;

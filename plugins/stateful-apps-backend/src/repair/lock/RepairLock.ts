@@ -2,13 +2,13 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Clock } from '../../clock';
+import { Clock } from '../../clock/Clock';
+import { LockLostError } from '../journal/OvertakenError';
 import {
   OpenRepair,
-  LockLostError,
   RepairHold,
   RepairJournal,
-} from '../journal';
+} from '../journal/RepairJournal';
 import { ClusterLease } from './ClusterLease';
 import { LEASE_SECONDS } from './leaseObject';
 

@@ -1,6 +1,6 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
-import { RepairHold } from '../journal';
+import { RepairHold } from '../journal/RepairJournal';
 
 /** How long a Lease holds after its last renewal. */
 export const LEASE_SECONDS = 60;

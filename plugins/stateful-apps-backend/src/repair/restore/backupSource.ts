@@ -6,7 +6,7 @@ import {
   SnapshotDigest,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
-import { digestSnapshot } from '../../backups/snapshot';
+import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
 import { ActionContext } from '../actions/ActionContext';
 import { currentServers } from '../actions/serverNow';

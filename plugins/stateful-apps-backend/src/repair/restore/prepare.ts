@@ -1,16 +1,16 @@
 import { diffKeys } from '@stateful-apps/backstage-plugin-common';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
-import { InvalidSnapshotError } from '../../backups/snapshot';
+import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { ActionHandler } from '../actions/ActionContext';
 import { checkRestorePath } from '../actions/restorePath';
 import { retryFor } from '../actions/tryFor';
-import { LockLostError } from '../journal';
+import { LockLostError } from '../journal/OvertakenError';
 import {
   digestLive,
+  errorSentence,
   openBackup,
   pickServer,
   requireSource,
-  errorSentence,
 } from './backupSource';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */

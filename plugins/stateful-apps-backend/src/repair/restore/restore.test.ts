@@ -8,7 +8,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { BackupDriver } from '../../__testUtils__/BackupStage';
 import { expectDescribed } from '../../__testUtils__/openApi';
-import { RepairGatewayClient, repairGatewayServiceRef } from '../../clusters';
+import { RepairGatewayClient } from '../../clusters/DefaultRepairGateway';
+import { repairGatewayServiceRef } from '../../clusters/repairGatewayServiceRef';
 
 jest.setTimeout(300_000);
 

@@ -1,19 +1,19 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { readKeys } from '../../backups/snapshot';
+import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../watch/sleep';
-import { ActionHandler, ActionContext } from '../actions/ActionContext';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
 import { restoreThrough } from '../actions/restorePath';
 import { ActionUndoneError } from '../actions/TakenBackError';
 import { retryFor } from '../actions/tryFor';
 import { writeKeys } from '../actions/writeKeys';
-import { LockLostError } from '../journal';
+import { LockLostError } from '../journal/OvertakenError';
 import {
+  errorSentence,
   LEADER_RETRY_MS,
   notesWithCode,
   openBackup,
   pickServer,
-  errorSentence,
 } from './backupSource';
 
 /**

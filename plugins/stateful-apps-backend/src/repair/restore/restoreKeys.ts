@@ -1,5 +1,5 @@
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
-import { readKeys } from '../../backups/snapshot';
+import { readKeys } from '../../backups/snapshot/contents';
 import { ActionHandler } from '../actions/ActionContext';
 import { retryFor } from '../actions/tryFor';
 import { writeKeys } from '../actions/writeKeys';

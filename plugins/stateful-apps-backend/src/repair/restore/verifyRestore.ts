@@ -6,17 +6,17 @@ import {
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
-import { isoTime } from '../../clock';
-import { ActionHandler, ActionContext } from '../actions/ActionContext';
+import { isoTime } from '../../clock/isoTime';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { objectRef } from '../actions/objectRef';
 import { UnfinishedError } from '../actions/UnfinishedError';
 import {
   digestLive,
+  errorSentence,
   notesWithCode,
   OpenBackup,
   openBackup,
   pickServer,
-  errorSentence,
 } from './backupSource';
 
 /** Compares a new snapshot of the cluster with the backup. */

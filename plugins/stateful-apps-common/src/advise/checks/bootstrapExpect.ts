@@ -1,9 +1,9 @@
-import { evidence } from '../../assess/checks';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { outsideJoins } from '../../assess/consul/joinTargets';
 import { AdviceCheck } from '../AdviceCheck';
+import { describeRolloutEffect } from '../afterChange';
 import { bootstrapExpectPatch } from '../expectOperations';
-import { patchFields } from '../patch';
-import { outsideJoins } from '../../assess/consul';
+import { patchFields } from '../patch/patchSet';
 import { lacksBootstrapExpect } from './clusterStart';
 
 /** Servers that wait for another number of servers than there are to be. @internal */

@@ -1,5 +1,8 @@
-import { evidence } from '../../assess/checks';
-import { namedClaims, sharedDataVolume } from '../../assess/volumes';
+import { evidence } from '../../assess/checks/evidence';
+import {
+  namedClaims,
+  sharedDataVolume,
+} from '../../assess/volumes/sharedVolumes';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** One PVC for all replicas, where each needs its own. There is no patch: the data has to be moved. @internal */

@@ -1,15 +1,16 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
+import { assessConsul } from '../../assess/consul/assessConsul';
 import {
-  assessConsul,
   joinFix,
   joinTargets,
   outsideJoins,
-} from '../../assess/consul';
-import { observeAgent } from '../../assess/context';
+} from '../../assess/consul/joinTargets';
+import { observeAgent } from '../../assess/context/observeAgent';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
 import { describeRolloutEffect } from '../afterChange';
-import { addArgument, patchFields } from '../patch';
+import { addArgument } from '../patch/argumentOperations';
+import { patchFields } from '../patch/patchSet';
 
 /** What the servers of the current revision report. */
 function reportedConfigs({ context: { inputs, slots }, set }: AdviceCase) {

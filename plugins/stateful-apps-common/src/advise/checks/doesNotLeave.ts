@@ -1,10 +1,11 @@
-import { evidence } from '../../assess/checks';
-import { LEAVE_SECONDS } from '../../assess/consul';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { AdviceCheck } from '../AdviceCheck';
+import { describeRolloutEffect } from '../afterChange';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
 import { isReplicated } from '../isReplicated';
-import { leaveOnTerminate, patchFields } from '../patch';
+import { leaveOnTerminate } from '../patch/argumentOperations';
+import { patchFields } from '../patch/patchSet';
 
 /** Servers that nothing has leave before they end. @internal */
 export const doesNotLeave: AdviceCheck = {

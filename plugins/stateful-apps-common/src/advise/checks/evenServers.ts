@@ -1,8 +1,8 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { AdviceCheck } from '../AdviceCheck';
 import { formatServerCount } from '../countServers';
 import { bootstrapExpectPatch } from '../expectOperations';
-import { patchFields } from '../patch';
+import { patchFields } from '../patch/patchSet';
 
 /** An even number of servers costs a server and bears no more losses than one less. @internal */
 export const evenServers: AdviceCheck = {

@@ -1,8 +1,9 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { ArgumentFacts, ConsulTraits } from '../../model';
-import { describeRolloutEffect } from '../afterChange';
 import { AdviceCheck } from '../AdviceCheck';
-import { changeArgument, patchFields } from '../patch';
+import { describeRolloutEffect } from '../afterChange';
+import { changeArgument } from '../patch/argumentOperations';
+import { patchFields } from '../patch/patchSet';
 
 /** The same words, looking in the set's own namespace. */
 function corrected({ value }: ArgumentFacts, namespace: string): string {

@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
 import { AdviceCheck } from '../AdviceCheck';
-import { patchTemplate } from '../patch';
+import { describeRolloutEffect } from '../afterChange';
+import { patchTemplate } from '../patch/patchSet';
 
 /** A probe that fails when there is no leader has the kubelet kill those that still have the data. @internal */
 export const leaderProbe: AdviceCheck = {

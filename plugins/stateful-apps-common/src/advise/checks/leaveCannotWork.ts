@@ -1,8 +1,9 @@
-import { evidence } from '../../assess/checks';
-import { leaveFailureReason } from '../../assess/consul';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { leaveFailureReason } from '../../assess/consul/whyLeaveFails';
 import { AdviceCheck } from '../AdviceCheck';
-import { leaveOnTerminate, patchFields, removeField } from '../patch';
+import { describeRolloutEffect } from '../afterChange';
+import { leaveOnTerminate, removeField } from '../patch/argumentOperations';
+import { patchFields } from '../patch/patchSet';
 
 /** `consul leave` in the preStop hook that is refused, or that asks where nobody listens. @internal */
 export const leaveCannotWork: AdviceCheck = {

@@ -1,9 +1,9 @@
-import { evidence } from '../../assess/checks';
-import { LEAVE_SECONDS } from '../../assess/consul';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { AdviceCheck } from '../AdviceCheck';
+import { describeRolloutEffect } from '../afterChange';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
-import { patchTemplate } from '../patch';
+import { patchTemplate } from '../patch/patchSet';
 
 /** A grace period that ends before the leave does. @internal */
 export const leaveCutShort: AdviceCheck = {

@@ -1,5 +1,7 @@
 import { AdviceCheck } from '../AdviceCheck';
-import { describeSource, findSource, pauseCommand } from '../source';
+import { describeSource } from '../source/describeSource';
+import { findSource } from '../source/findSource';
+import { pauseCommand } from '../source/pauseCommand';
 
 /** Argo CD, Flux or Helm has the manifest; whatever is changed in the cluster is not in it. @internal */
 export const managedBySource: AdviceCheck = {

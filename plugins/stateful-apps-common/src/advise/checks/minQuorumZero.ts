@@ -1,8 +1,9 @@
-import { evidence } from '../../assess/checks';
-import { execCommand } from '../../shell';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { execCommand } from '../../shell/execIn';
 import { AdviceCheck } from '../AdviceCheck';
-import { addArgument, patchFields } from '../patch';
+import { describeRolloutEffect } from '../afterChange';
+import { addArgument } from '../patch/argumentOperations';
+import { patchFields } from '../patch/patchSet';
 
 /** With two servers there is no dead one that autopilot could remove without losing the quorum. */
 const FEWEST = 3;

@@ -2,8 +2,8 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_SNAPSHOTS,
 } from '../../annotations';
-import { evidence } from '../../assess/checks';
-import { quote, shellCommand } from '../../shell';
+import { evidence } from '../../assess/checks/evidence';
+import { quote, shellCommand } from '../../shell/quote';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
 import { snapshotJob } from '../snapshotJob';

@@ -1,6 +1,7 @@
-import { evidence } from '../../assess/checks';
-import { hasData, unknownReason } from '../../assess/context';
-import { matchesLabels } from '../../labels';
+import { evidence } from '../../assess/checks/evidence';
+import { hasData } from '../../assess/context/hasData';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { matchesLabels } from '../../labels/matchesLabels';
 import { AdviceCheck } from '../AdviceCheck';
 import { isReplicated } from '../isReplicated';
 

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks';
-import { assessPages, expectsIndex } from '../../assess/web';
-import { shellCommand } from '../../shell';
+import { evidence } from '../../assess/checks/evidence';
+import { assessPages, expectsIndex } from '../../assess/web/assessPages';
+import { shellCommand } from '../../shell/quote';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** What nginx answers for a directory without an index, and for a page that is not there. */

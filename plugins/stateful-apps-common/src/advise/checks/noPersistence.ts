@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { coveringMount, hiddenMount } from '../../assess/volumes/coveringMount';
 import { DataDirectory } from '../../model';
 import { AdviceCase } from '../AdviceCase';

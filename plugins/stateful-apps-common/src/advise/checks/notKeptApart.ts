@@ -1,10 +1,11 @@
-import { evidence } from '../../assess/checks';
-import { separationOf, sharedNodes } from '../../assess/places';
-import { describeRolloutEffect } from '../afterChange';
+import { evidence } from '../../assess/checks/evidence';
+import { separationOf } from '../../assess/places/separationOf';
+import { sharedNodes } from '../../assess/places/sharedNodes';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck, PatchPlan } from '../AdviceCheck';
+import { describeRolloutEffect } from '../afterChange';
 import { isReplicated } from '../isReplicated';
-import { patchFields, patchTemplate } from '../patch';
+import { patchFields, patchTemplate } from '../patch/patchSet';
 
 const HOST = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';

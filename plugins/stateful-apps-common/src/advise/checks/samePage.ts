@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { coveringMount } from '../../assess/volumes/coveringMount';
-import { assessPages } from '../../assess/web';
-import { shellCommand } from '../../shell';
+import { assessPages } from '../../assess/web/assessPages';
+import { shellCommand } from '../../shell/quote';
 import { AdviceCase } from '../AdviceCase';
 import { AdviceCheck } from '../AdviceCheck';
 

@@ -1,5 +1,6 @@
-import { evidence } from '../../assess/checks';
-import { hasData, unknownReason } from '../../assess/context';
+import { evidence } from '../../assess/checks/evidence';
+import { hasData } from '../../assess/context/hasData';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** A governing Service with an address of its own. @internal */

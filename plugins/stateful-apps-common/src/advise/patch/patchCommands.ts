@@ -1,5 +1,5 @@
+import { quote, shellCommand } from '../../shell/quote';
 import { PatchPlan } from '../AdviceCheck';
-import { quote, shellCommand } from '../../shell';
 
 /** The file that a person saves the patch in. */
 const FILE = 'advice.yaml';

@@ -1,10 +1,10 @@
-import { AdviceSource, Evidence, StatefulSetFacts } from '../../model';
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
 } from '../../create/marks';
+import { AdviceSource, Evidence, StatefulSetFacts } from '../../model';
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';

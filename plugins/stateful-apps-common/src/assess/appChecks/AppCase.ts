@@ -1,8 +1,8 @@
 import { IdentityView } from '../../model';
-import { ConsulFinding } from '../consul';
-import { AssessContext } from '../context';
-import { Rollout } from '../identities';
-import { IdentityVerdict } from '../identityChecks';
+import { ConsulFinding } from '../consul/assessConsul';
+import { AssessContext } from '../context/AssessContext';
+import { Rollout } from '../identities/planRollout';
+import { IdentityVerdict } from '../identityChecks/IdentityVerdict';
 
 /** An app with all that its verdict is concluded from. @internal */
 export interface AppCase {

@@ -1,5 +1,5 @@
 import { AppVerdict, FailureMode } from '../../model';
-import { Check } from '../checks';
+import { Check } from '../checks/Check';
 import { AppCase } from './AppCase';
 
 /** Looks for some failure modes of an app. @internal */

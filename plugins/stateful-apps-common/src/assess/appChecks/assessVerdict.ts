@@ -1,5 +1,5 @@
 import { AppVerdict } from '../../model';
-import { seenSince } from '../context';
+import { seenSince } from '../context/seenSince';
 import { APP_CHECKS } from './APP_CHECKS';
 import { AppCase } from './AppCase';
 import { checkHealthy } from './checkHealthy';

@@ -1,5 +1,6 @@
 import { ANNOTATION_SNAPSHOTS } from '../../annotations';
-import { AssessContext, timeSince } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { timeSince } from '../context/timeSince';
 import { wholeSeconds } from '../wholeSeconds';
 
 const HOUR_MS = 3_600_000;

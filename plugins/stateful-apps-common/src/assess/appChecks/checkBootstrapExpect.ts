@@ -1,12 +1,10 @@
-import { evidence, operatorStep } from '../checks';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { outsideJoins } from '../consul/joinTargets';
+import { outsideServers } from '../consul/outsideServers';
+import { hasHadTimeToJoin, selfFact } from '../consul/whyNotJoined';
 import { AppCheck } from './AppCheck';
-import {
-  hasHadTimeToJoin,
-  outsideJoins,
-  outsideServers,
-  selfFact,
-} from '../consul';
-import { shellCommand } from '../../shell';
 
 /** Empty servers that wait for more than there will ever be. @internal */
 export const checkBootstrapExpect: AppCheck = {

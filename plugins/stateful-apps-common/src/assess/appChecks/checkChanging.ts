@@ -1,6 +1,9 @@
-import { nextStep } from '../checks';
-import { ConsulFinding, leaderFacts } from '../consul';
-import { isAccessDenied, seenSince, timeSince } from '../context';
+import { nextStep } from '../checks/nextStep';
+import { ConsulFinding } from '../consul/assessConsul';
+import { leaderFacts } from '../consul/leaderFacts';
+import { isAccessDenied } from '../context/isKeptOut';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';

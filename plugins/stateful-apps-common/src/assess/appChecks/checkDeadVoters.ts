@@ -1,9 +1,9 @@
-import { nextStep } from '../checks';
-import { voterFacts } from '../consul';
-import { seenSince } from '../context';
+import { nextStep } from '../checks/nextStep';
+import { voterFacts } from '../consul/voterFacts';
+import { seenSince } from '../context/seenSince';
+import { listNames } from '../listNames';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';
-import { listNames } from '../listNames';
 
 /** Voters that are not alive still count for the quorum. @internal */
 export const checkDeadVoters: AppCheck = {

@@ -1,4 +1,5 @@
-import { evidence, nextStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
 import { AppCheck } from './AppCheck';
 
 /** A set that is being deleted has nothing else to say. @internal */

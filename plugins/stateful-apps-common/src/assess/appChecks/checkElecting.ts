@@ -1,6 +1,6 @@
-import { nextStep } from '../checks';
-import { leaderFacts } from '../consul';
-import { seenSince } from '../context';
+import { nextStep } from '../checks/nextStep';
+import { leaderFacts } from '../consul/leaderFacts';
+import { seenSince } from '../context/seenSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';
 

@@ -1,5 +1,6 @@
-import { evidence, operatorStep } from '../checks';
-import { firstAliveServer } from '../consul';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { firstAliveServer } from '../consul/aliveAmong';
 import { AppCheck } from './AppCheck';
 
 /** Raft takes a server for one of its own whose log has grown apart from the others', and tells of no error. @internal */

@@ -1,22 +1,23 @@
-import { evidence, operatorStep } from '../checks';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { ConsulFinding } from '../consul/assessConsul';
+import { failsToForm } from '../consul/failsToForm';
+import { outsideJoins } from '../consul/joinTargets';
+import { expectedVoters, outsideServers } from '../consul/outsideServers';
+import { ServerView } from '../consul/ServerView';
 import {
-  ConsulFinding,
-  expectedVoters,
-  failsToForm,
+  diagnoseIsolation,
   findConflict,
   hasHadTimeToJoin,
   isIsolated,
   JoinCause,
-  outsideJoins,
-  outsideServers,
   selfFact,
-  ServerView,
-  diagnoseIsolation,
-} from '../consul';
-import { AssessContext, seenSince } from '../context';
-import { isReady } from '../identities';
+} from '../consul/whyNotJoined';
+import { AssessContext } from '../context/AssessContext';
+import { seenSince } from '../context/seenSince';
+import { isReady } from '../identities/isReady';
 import { AppCheck } from './AppCheck';
-import { shellCommand } from '../../shell';
 
 function serversSeen({ probe }: ServerView): number {
   const alive = probe.members?.filter(

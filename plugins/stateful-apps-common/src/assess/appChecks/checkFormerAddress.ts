@@ -1,14 +1,17 @@
-import { execCommand, quote } from '../../shell';
-import { operatorStep } from '../checks';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { operatorStep } from '../checks/personStep';
 import {
   canTransferLeadership,
-  gossipFacts,
-  hostOf,
-  RosterEntry,
-  voterFacts,
   transferUnsupportedReason,
-} from '../consul';
-import { AssessContext, IdentitySlot, serverContainer } from '../context';
+} from '../consul/canTransferLeadership';
+import { gossipFacts } from '../consul/gossipFacts';
+import { hostOf } from '../consul/hostOf';
+import { RosterEntry } from '../consul/RosterEntry';
+import { voterFacts } from '../consul/voterFacts';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { serverContainer } from '../context/serverContainer';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';
 

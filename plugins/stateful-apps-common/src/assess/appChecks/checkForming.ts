@@ -1,5 +1,6 @@
-import { evidence, nextStep } from '../checks';
-import { serverContainer } from '../context';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { serverContainer } from '../context/serverContainer';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';
 import { isForming } from './isForming';

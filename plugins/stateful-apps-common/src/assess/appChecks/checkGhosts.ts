@@ -1,11 +1,13 @@
 import { AppVerdict } from '../../model';
-import { execCommand, quote } from '../../shell';
-import { operatorStep } from '../checks';
-import { voterFacts } from '../consul';
-import { seenSince, timeSince } from '../context';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { operatorStep } from '../checks/personStep';
+import { voterFacts } from '../consul/voterFacts';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
+import { listNames } from '../listNames';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';
-import { listNames } from '../listNames';
 
 /**
  * Voters that exist no more. The leader removes them within seconds, unless it

@@ -1,6 +1,6 @@
 import { AppVerdict, QuorumView } from '../../model';
-import { evidence } from '../checks';
-import { configurationFact } from '../consul';
+import { evidence } from '../checks/evidence';
+import { configurationFact } from '../consul/configurationFact';
 import { AppCase } from './AppCase';
 
 function countOf({ leader, voters, aliveVoters, needed }: QuorumView): string {

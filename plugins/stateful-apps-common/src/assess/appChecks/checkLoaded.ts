@@ -1,5 +1,5 @@
 import { AppVerdict, ResourceName } from '../../model';
-import { evidence } from '../checks';
+import { evidence } from '../checks/evidence';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';
 

@@ -1,6 +1,9 @@
-import { operatorStep } from '../checks';
-import { ConsulFinding, leaderFacts } from '../consul';
-import { seenSince, serverContainer, timeSince } from '../context';
+import { operatorStep } from '../checks/personStep';
+import { ConsulFinding } from '../consul/assessConsul';
+import { leaderFacts } from '../consul/leaderFacts';
+import { seenSince } from '../context/seenSince';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';

@@ -2,7 +2,7 @@ import { loadFixture } from '../../__fixtures__';
 import { AppVerdict, ConsulProbe } from '../../model';
 import { replacePods } from '../__testUtils__/replacePods';
 import { assessApp } from '../assessApp';
-import { nextRaftRecord } from '../history';
+import { nextRaftRecord } from '../history/nextRaftRecord';
 
 /** Both others have lost their data after raft had let go of the last one, whose log is older. */
 function assessLast(nodeId?: string): AppVerdict {

@@ -6,27 +6,26 @@ import {
   NextStep,
   worstOf,
 } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
-import {
-  advertisedHost,
-  ConsulFinding,
-  formerIdentity,
-  leaderFacts,
-  RosterEntry,
-  ServerView,
-  voterFacts,
-} from '../consul';
-import { AssessContext } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { advertisedHost } from '../consul/advertisedHost';
+import { ConsulFinding } from '../consul/assessConsul';
+import { formerIdentity } from '../consul/formerIdentity';
+import { leaderFacts } from '../consul/leaderFacts';
+import { RosterEntry } from '../consul/RosterEntry';
+import { ServerView } from '../consul/ServerView';
+import { voterFacts } from '../consul/voterFacts';
+import { AssessContext } from '../context/AssessContext';
 import { findFormerServers } from '../history/formerAmong';
 import { mostUpToDate } from '../history/furthest';
 import { hasDivergedLog } from '../history/isAnotherLog';
+import { listNames } from '../listNames';
 import { AppCase } from './AppCase';
 import { AppCheck } from './AppCheck';
 import { describeBackups } from './backupWords';
 import { isVoterSetConfirmed } from './isConfirmed';
 import { latestStep } from './latestStep';
-import { listNames } from '../listNames';
 import { unreachableServers } from './unreachedServers';
 
 /** What keeps the quorum: who is lost, and whether they come back. */

@@ -1,8 +1,12 @@
 import { Evidence, NextStep } from '../../model';
-import { shellCommand } from '../../shell';
-import { accessStep, evidence, operatorStep, unreachableStep } from '../checks';
-import { ConsulFinding } from '../consul';
-import { AssessContext, isAccessDenied } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { accessStep } from '../checks/accessStep';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { unreachableStep } from '../checks/reachStep';
+import { ConsulFinding } from '../consul/assessConsul';
+import { AssessContext } from '../context/AssessContext';
+import { isAccessDenied } from '../context/isKeptOut';
 import { listNames } from '../listNames';
 import { AppCheck } from './AppCheck';
 import { isForming } from './isForming';

@@ -1,6 +1,8 @@
 import { ResourceName } from '../../model';
-import { evidence, nextStep } from '../checks';
-import { isLive, unknownReason } from '../context';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { isLive } from '../context/isLive';
+import { unknownReason } from '../context/whyUnknown';
 import { AppCheck } from './AppCheck';
 
 /** What every verdict rests on. Other resources degrade only what is read from them. */

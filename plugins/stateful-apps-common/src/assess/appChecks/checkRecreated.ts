@@ -1,10 +1,11 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AppVerdict, RaftMark } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
 import { wholeSeconds } from '../wholeSeconds';
-import { describeBackups } from './backupWords';
 import { AppCheck } from './AppCheck';
+import { describeBackups } from './backupWords';
 
 /**
  * New servers that find nobody with data form a cluster of their own within

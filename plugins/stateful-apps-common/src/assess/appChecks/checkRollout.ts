@@ -1,8 +1,12 @@
 import { AppVerdict } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, nextStep, operatorStep } from '../checks';
-import { AssessContext, seenSince, timeSince } from '../context';
-import { hasJoinedCluster } from '../identities';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { AssessContext } from '../context/AssessContext';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
+import { hasJoinedCluster } from '../identities/isTakenIn';
 import { THRESHOLDS } from '../thresholds';
 import { wholeSeconds } from '../wholeSeconds';
 import { AppCheck } from './AppCheck';

@@ -1,4 +1,4 @@
-import { evidence } from '../checks';
+import { evidence } from '../checks/evidence';
 import { AppCheck } from './AppCheck';
 
 /** No identity is expected, and none is left. @internal */

@@ -1,4 +1,5 @@
-import { evidence, operatorStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
 import { AppCheck } from './AppCheck';
 
 /** Two servers that both hold themselves for the leader: two histories may be growing. @internal */

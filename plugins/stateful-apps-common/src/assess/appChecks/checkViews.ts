@@ -1,6 +1,7 @@
-import { nextStep } from '../checks';
-import { leaderFacts } from '../consul';
-import { seenSince, timeSince } from '../context';
+import { nextStep } from '../checks/nextStep';
+import { leaderFacts } from '../consul/leaderFacts';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';
 

@@ -1,4 +1,5 @@
-import { serverContainer, timeSince } from '../context';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCase } from './AppCase';
 

@@ -1,4 +1,4 @@
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 
 /** A server that may run on, as nobody could end it. @internal */
 export interface UnreachableServer {

@@ -1,7 +1,8 @@
 import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { DetectedApp, NextStep } from '../../model';
-import { shellCommand } from '../../shell';
-import { AssessContext, IdentitySlot } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { isReady } from '../identities/isReady';
 import { operatorStep } from './personStep';
 

@@ -1,5 +1,5 @@
 import { RaftServerFacts } from '../../model';
-import { IdentitySlot } from '../context';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { AgreedGossip } from './agreedGossip';
 import { GossipObservation } from './GossipWord';
 

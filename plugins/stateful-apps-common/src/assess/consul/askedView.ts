@@ -1,11 +1,9 @@
 import { ConsulProbe } from '../../model';
-import {
-  AssessContext,
-  IdentitySlot,
-  serverContainer,
-  timeSince,
-  notProbedReason,
-} from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
+import { notProbedReason } from '../context/whyNotAsked';
 import { THRESHOLDS } from '../thresholds';
 import { ServerView } from './ServerView';
 

@@ -1,5 +1,7 @@
 import { MemberView, QuorumView } from '../../model';
-import { AssessContext, isLive, unknownReason } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { isLive } from '../context/isLive';
+import { unknownReason } from '../context/whyUnknown';
 import { toServerView } from './askedView';
 import { buildRoster } from './buildRoster';
 import { ServerStatus } from './Fate';
@@ -13,8 +15,8 @@ import { hasReplacementVoter } from './isSucceeded';
 import { memberView } from './memberView';
 import { QuorumFinding, quorumView } from './quorumView';
 import { raftConfiguration } from './raftConfiguration';
-import { recordedConfiguration } from './recordedConfiguration';
 import { raftPeers } from './raftPeers';
+import { recordedConfiguration } from './recordedConfiguration';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 

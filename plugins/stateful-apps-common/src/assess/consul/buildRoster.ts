@@ -1,5 +1,6 @@
 import { ConsulMemberFacts, RaftServerFacts } from '../../model';
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { AgreedGossip, agreedGossip } from './agreedGossip';
 import { hostOf } from './hostOf';
 import { isHiddenByAcl } from './isHidden';

@@ -1,6 +1,6 @@
 import { Evidence } from '../../model';
-import { evidence } from '../checks';
-import { AssessContext } from '../context';
+import { evidence } from '../checks/evidence';
+import { AssessContext } from '../context/AssessContext';
 import { ConsulFinding } from './assessConsul';
 
 /**

@@ -1,4 +1,6 @@
-import { AssessContext, serverContainer, timeSince } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { ConsulFinding } from './assessConsul';
 

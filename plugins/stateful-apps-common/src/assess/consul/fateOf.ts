@@ -1,11 +1,9 @@
-import {
-  AssessContext,
-  IdentitySlot,
-  isLive,
-  seenSince,
-  serverContainer,
-  timeSince,
-} from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { isLive } from '../context/isLive';
+import { seenSince } from '../context/seenSince';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { ServerStatus } from './Fate';
 import { formerIdentity } from './formerIdentity';

@@ -1,5 +1,5 @@
 import { ProbeError } from '../../model';
-import { isAccessError } from '../context';
+import { isAccessError } from '../context/isRefusal';
 import { ServerView } from './ServerView';
 
 /** What a server was asked and has not answered. @internal */

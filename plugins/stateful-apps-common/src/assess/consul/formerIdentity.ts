@@ -1,4 +1,6 @@
-import { AssessContext, IdentitySlot, identityAt } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { identityAt } from '../context/identityAt';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { matchesNodeName } from './isNamedAs';
 import { RosterEntry } from './RosterEntry';
 

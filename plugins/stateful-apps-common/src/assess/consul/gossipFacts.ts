@@ -1,6 +1,6 @@
 import { Evidence } from '../../model';
-import { evidence } from '../checks';
-import { IdentitySlot } from '../context';
+import { evidence } from '../checks/evidence';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { GossipObservation } from './GossipWord';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';

@@ -1,4 +1,4 @@
-import { CONSUL_ENDPOINTS } from '../../consul';
+import { CONSUL_ENDPOINTS } from '../../consul/CONSUL_ENDPOINTS';
 import { ServerView } from './ServerView';
 
 const SELF = CONSUL_ENDPOINTS['consul-agent-self'];

@@ -1,6 +1,6 @@
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { formerIdentity } from './formerIdentity';
-import { lastEndOf, FAILURE_DETECTION_MS } from './outlivesPod';
+import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './ServerView';
 

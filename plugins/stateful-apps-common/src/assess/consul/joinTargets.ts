@@ -1,4 +1,6 @@
-import { AssessContext, IdentitySlot, observeAgent } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { observeAgent } from '../context/observeAgent';
 
 /**
  * What one `retry-join` entry points at.

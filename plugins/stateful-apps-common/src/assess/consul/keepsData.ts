@@ -1,6 +1,10 @@
 import { NodeFacts, PodVolumeFacts } from '../../model';
-import { AssessContext, IdentitySlot, isLive } from '../context';
-import { identityVolumes, isPinnedTo, locateData } from '../volumes';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { isLive } from '../context/isLive';
+import { identityVolumes } from '../volumes/identityVolumes';
+import { isPinnedTo } from '../volumes/isPinnedTo';
+import { locateData } from '../volumes/locateData';
 import { lastSeenWith } from './lastSeenWith';
 
 /**

@@ -1,5 +1,6 @@
 import { IdentityIncarnation } from '../../model';
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 
 /** What an identity was when it was last seen to run a server. @internal */
 export function lastSeenWith(

@@ -1,5 +1,5 @@
 import { Evidence } from '../../model';
-import { evidence } from '../checks';
+import { evidence } from '../checks/evidence';
 import { ServerView } from './ServerView';
 
 /** As many as a reader takes in. */

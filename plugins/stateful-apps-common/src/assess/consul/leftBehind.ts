@@ -1,4 +1,5 @@
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { formerIdentity } from './formerIdentity';
 import { LeftoverData, leftoverData } from './leftData';
 import { RosterEntry } from './RosterEntry';

@@ -1,7 +1,9 @@
 import { ClaimedData, Evidence } from '../../model';
-import { evidence } from '../checks';
-import { AssessContext, IdentitySlot } from '../context';
-import { claimedDirectory, identityVolumes } from '../volumes';
+import { evidence } from '../checks/evidence';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { claimedDirectory } from '../volumes/claimedDirectory';
+import { identityVolumes } from '../volumes/identityVolumes';
 import { claimKeepsData, isReachable } from './keepsData';
 import { lastSeenWith } from './lastSeenWith';
 

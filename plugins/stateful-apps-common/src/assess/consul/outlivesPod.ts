@@ -1,4 +1,5 @@
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { THRESHOLDS } from '../thresholds';
 import { advertisedHost } from './advertisedHost';
 import { leaderSilence } from './leaderSilence';

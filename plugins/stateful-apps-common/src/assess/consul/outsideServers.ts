@@ -1,4 +1,5 @@
-import { AssessContext, observeAgent } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { observeAgent } from '../context/observeAgent';
 import { ConsulFinding } from './assessConsul';
 import { formerIdentity } from './formerIdentity';
 import { hostOf } from './hostOf';

@@ -1,5 +1,5 @@
 import { QuorumView } from '../../model';
-import { asSentence } from '../../raw';
+import { asSentence } from '../../raw/asSentence';
 import { countQuorum } from './countQuorum';
 import { LeaderFinding } from './findLeader';
 import { RosterEntry } from './RosterEntry';

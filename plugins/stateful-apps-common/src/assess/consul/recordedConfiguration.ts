@@ -1,4 +1,5 @@
-import { AssessContext, isAccessDenied } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { isAccessDenied } from '../context/isKeptOut';
 import { RaftConfiguration } from './raftConfiguration';
 import { ServerView } from './ServerView';
 

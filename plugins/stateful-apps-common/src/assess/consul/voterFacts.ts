@@ -1,5 +1,5 @@
 import { Evidence } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { ConsulFinding } from './assessConsul';
 import { configurationFact } from './configurationFact';
 import { RosterEntry } from './RosterEntry';

@@ -1,4 +1,5 @@
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 
 /** Whether a server was last seen in the very pod that an identity has now. @internal */
 export function wasSeenIn(

@@ -1,7 +1,10 @@
 import { ConsulProbe, Evidence } from '../../model';
-import { evidence } from '../checks';
-import { AssessContext, serverContainer, timeSince } from '../context';
-import { dnsView, isReady } from '../identities';
+import { evidence } from '../checks/evidence';
+import { AssessContext } from '../context/AssessContext';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
+import { dnsView } from '../identities/dnsView';
+import { isReady } from '../identities/isReady';
 import { THRESHOLDS } from '../thresholds';
 import { joinFix, JoinTarget, joinTargets } from './joinTargets';
 import { ServerView } from './ServerView';

@@ -5,9 +5,9 @@ import {
   IdentityIncarnation,
   PodFacts,
 } from '../../model';
-import { asTextMap } from '../../raw';
-import { observeAgent } from '../context';
-import { claimedDirectory } from '../volumes';
+import { asTextMap } from '../../raw/asTextMap';
+import { observeAgent } from '../context/observeAgent';
+import { claimedDirectory } from '../volumes/claimedDirectory';
 
 /** Only a server that has a leader knows who votes now. */
 function votes({ probes }: AppInputs, nodeId: string): boolean {

@@ -1,11 +1,9 @@
+import { matchesLabels } from '../../labels/matchesLabels';
 import { DnsView } from '../../model';
-import { matchesLabels } from '../../labels';
-import {
-  AssessContext,
-  IdentitySlot,
-  hasData,
-  unknownReason,
-} from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { hasData } from '../context/hasData';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { unknownReason } from '../context/whyUnknown';
 
 /**
  * Why no pod of the set can have a name; `undefined` if one can. The Service

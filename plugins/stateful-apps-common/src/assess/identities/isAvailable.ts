@@ -1,5 +1,6 @@
 import { PodFacts } from '../../model';
-import { AssessContext, timeSince } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { timeSince } from '../context/timeSince';
 import { isReady } from './isReady';
 
 /** Ready for `minReadySeconds` at least. @internal */

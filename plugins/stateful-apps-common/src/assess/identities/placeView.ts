@@ -1,5 +1,6 @@
 import { PlaceView, PodFacts } from '../../model';
-import { AssessContext, hasData } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { hasData } from '../context/hasData';
 
 /** @internal */
 export function placeView(

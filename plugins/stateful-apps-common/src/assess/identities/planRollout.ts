@@ -1,5 +1,6 @@
 import { PodFacts, TurnView } from '../../model';
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { isAvailable } from './isAvailable';
 import { isReady } from './isReady';
 import { hasJoinedCluster } from './isTakenIn';

@@ -1,5 +1,5 @@
 import { PodFacts, PodView } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { isReady } from './isReady';
 import { podReason } from './podReason';
 

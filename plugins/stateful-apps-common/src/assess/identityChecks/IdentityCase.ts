@@ -1,7 +1,8 @@
 import { IdentityView } from '../../model';
-import { ConsulFinding } from '../consul';
-import { AssessContext, IdentitySlot } from '../context';
-import { Rollout } from '../identities';
+import { ConsulFinding } from '../consul/assessConsul';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { Rollout } from '../identities/planRollout';
 
 /** One identity with all that its state is concluded from. @internal */
 export interface IdentityCase {

@@ -1,5 +1,5 @@
 import { FailureMode, Verdict } from '../../model';
-import { Check } from '../checks';
+import { Check } from '../checks/Check';
 import { IdentityCase } from './IdentityCase';
 
 /** What is concluded about an identity, and what that makes of the app. @internal */

@@ -1,6 +1,6 @@
 import { NextStep } from '../../model';
-import { nextStep } from '../checks';
-import { serverContainer } from '../context';
+import { nextStep } from '../checks/nextStep';
+import { serverContainer } from '../context/serverContainer';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 

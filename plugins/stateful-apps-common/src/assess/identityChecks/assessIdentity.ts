@@ -1,9 +1,10 @@
-import { firstVerdict } from '../checks';
-import { seenSince } from '../context';
+import { firstVerdict } from '../checks/firstVerdict';
+import { seenSince } from '../context/seenSince';
 import { checkClaims } from './checkClaims';
 import { checkCondemned } from './checkCondemned';
 import { checkContainers } from './checkContainers';
 import { checkHealthy } from './checkHealthy';
+import { checkJoin } from './checkJoin';
 import { checkLeftData } from './checkLeftData';
 import { checkMember } from './checkMember';
 import { checkMissing } from './checkMissing';
@@ -13,17 +14,16 @@ import { checkNode } from './checkNode';
 import { checkOverdue } from './checkOverdue';
 import { checkPage } from './checkPage';
 import { checkPodReady } from './checkPodReady';
+import { checkProbeKills } from './checkProbeKills';
 import { checkReadable } from './checkReadable';
 import { checkScheduled } from './checkScheduled';
+import { checkSharedVolume } from './checkSharedVolume';
 import { checkStart } from './checkStart';
 import { checkTerminating } from './checkTerminating';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
-import { withRollout } from './withRollout';
-import { checkJoin } from './checkJoin';
-import { checkProbeKills } from './checkProbeKills';
-import { checkSharedVolume } from './checkSharedVolume';
 import { withRejoinAge } from './withRejoinAge';
+import { withRollout } from './withRollout';
 
 /** From what makes all else unknown, over what keeps a pod from running, to what the app in it says. */
 const IDENTITY_CHECKS: readonly IdentityCheck[] = [

@@ -1,8 +1,9 @@
-import { operatorStep } from '../checks';
-import { isLive } from '../context';
-import { explainClaim, namedClaims } from '../volumes';
+import { shellCommand } from '../../shell/quote';
+import { operatorStep } from '../checks/personStep';
+import { isLive } from '../context/isLive';
+import { explainClaim } from '../volumes/explainClaim';
+import { namedClaims } from '../volumes/sharedVolumes';
 import { IdentityCheck } from './IdentityVerdict';
-import { shellCommand } from '../../shell';
 
 /** What a person does about a claim, by why it is not bound. */
 const REMEDIES = new Map([

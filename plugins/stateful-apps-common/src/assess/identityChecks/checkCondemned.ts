@@ -1,5 +1,6 @@
 import { NextStep, PodFacts } from '../../model';
-import { evidence, nextStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
 import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';
 

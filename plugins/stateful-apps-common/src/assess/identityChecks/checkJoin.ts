@@ -1,14 +1,15 @@
 import { StatefulSetFacts } from '../../model';
-import { execCommand, quote } from '../../shell';
-import { operatorStep } from '../checks';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { operatorStep } from '../checks/personStep';
+import { advertisedHost } from '../consul/advertisedHost';
+import { ServerView } from '../consul/ServerView';
 import {
-  advertisedHost,
+  diagnoseIsolation,
   findConflict,
   hasHadTimeToJoin,
   isIsolated,
-  ServerView,
-  diagnoseIsolation,
-} from '../consul';
+} from '../consul/whyNotJoined';
 import { IdentityCheck } from './IdentityVerdict';
 
 function gossipAddress(view: ServerView): string | undefined {

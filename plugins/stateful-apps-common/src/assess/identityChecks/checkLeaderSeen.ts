@@ -1,9 +1,14 @@
-import { evidence, nextStep, operatorStep } from '../checks';
-import { isLeaderless, leaderSilence, ServerView } from '../consul';
-import { seenSince, timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { isLeaderless } from '../consul/isLeaderless';
+import { leaderSilence } from '../consul/leaderSilence';
+import { ServerView } from '../consul/ServerView';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
-import { shellCommand } from '../../shell';
 
 /** Servers are asked one after the other, and elect within less. */
 const MOMENT_MS = 2_000;

@@ -1,5 +1,5 @@
-import { operatorStep } from '../checks';
-import { findLeftoverMembers } from '../consul';
+import { operatorStep } from '../checks/personStep';
+import { findLeftoverMembers } from '../consul/leftBehind';
 import { IdentityCheck } from './IdentityVerdict';
 
 /**

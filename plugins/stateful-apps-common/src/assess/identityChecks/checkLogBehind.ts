@@ -1,10 +1,14 @@
-import { evidence, nextStep, operatorStep } from '../checks';
-import { entriesBehind, trailingLogs } from '../consul';
-import { seenSince, timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { entriesBehind } from '../consul/entriesBehind';
+import { trailingLogs } from '../consul/trailingLogs';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
-import { shellCommand } from '../../shell';
 
 const LOG_BEHIND = 'LogBehind';
 

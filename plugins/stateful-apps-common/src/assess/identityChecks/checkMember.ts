@@ -1,7 +1,11 @@
 import { MemberView } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, nextStep, operatorStep } from '../checks';
-import { seenSince, serverContainer, timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { seenSince } from '../context/seenSince';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { checkLeaderSeen } from './checkLeaderSeen';

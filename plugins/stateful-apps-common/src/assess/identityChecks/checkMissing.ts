@@ -1,11 +1,14 @@
-import { evidence, nextStep, operatorStep } from '../checks';
-import { seenSince, timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { failedCreate } from './failedCreate';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
-import { shellCommand } from '../../shell';
 
 /** Said while a new pod is due at once. */
 const REASON = 'PodMissing';

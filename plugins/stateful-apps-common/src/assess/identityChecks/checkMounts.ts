@@ -1,4 +1,5 @@
-import { evidence, operatorStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
 import { stalledReason } from './standstillOf';

@@ -1,4 +1,5 @@
-import { evidence, operatorStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
 import { IdentityCheck } from './IdentityVerdict';
 
 /** A pod of somebody else under the identity's name keeps the set from making its own. @internal */

@@ -1,6 +1,9 @@
 import { NodeFacts, PodFacts } from '../../model';
-import { evidence, nextStep, operatorStep } from '../checks';
-import { AssessContext, isLive } from '../context';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { AssessContext } from '../context/AssessContext';
+import { isLive } from '../context/isLive';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
 

@@ -1,8 +1,9 @@
-import { evidence, operatorStep } from '../checks';
-import { timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
-import { shellCommand } from '../../shell';
 
 /** A pod that should have ended and has not. One that is wanted no more holds up roll-outs as well. @internal */
 export const checkOverdue: IdentityCheck = ({ context, slot }) => {

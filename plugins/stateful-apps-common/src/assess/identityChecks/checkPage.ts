@@ -1,9 +1,10 @@
 import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { PageView } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
-import { seenSince } from '../context';
-import { expectsIndex } from '../web';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { seenSince } from '../context/seenSince';
+import { expectsIndex } from '../web/assessPages';
 import { emptyVolumeReason } from '../web/whyEmpty';
 import { answerStep } from './answerStep';
 import { IdentityCase } from './IdentityCase';

@@ -1,9 +1,14 @@
 import { PodFacts } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, nextStep, operatorStep } from '../checks';
-import { seenSince, timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { seenSince } from '../context/seenSince';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
-import { isAvailable, isReady, podReason } from '../identities';
+import { isAvailable } from '../identities/isAvailable';
+import { isReady } from '../identities/isReady';
+import { podReason } from '../identities/podReason';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';

@@ -1,7 +1,8 @@
 import { ContainerFacts, EventFacts } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
-import { timeSince } from '../context';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck } from './IdentityVerdict';

@@ -1,16 +1,18 @@
 import { Evidence, MemberView } from '../../model';
-import { shellCommand } from '../../shell';
-import { evidence, nextStep, operatorStep } from '../checks';
-import {
-  configurationFact,
-  failsToForm,
-  gossipFacts,
-  isReadReplica,
-  leaderFacts,
-} from '../consul';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { configurationFact } from '../consul/configurationFact';
+import { failsToForm } from '../consul/failsToForm';
+import { gossipFacts } from '../consul/gossipFacts';
 import { matchesNodeName } from '../consul/isNamedAs';
 import { lastSeenWith } from '../consul/lastSeenWith';
-import { seenSince, serverContainer, timeSince } from '../context';
+import { leaderFacts } from '../consul/leaderFacts';
+import { isReadReplica } from '../consul/outsideServers';
+import { seenSince } from '../context/seenSince';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { THRESHOLDS } from '../thresholds';
 import { failedLeave } from './failedLeave';

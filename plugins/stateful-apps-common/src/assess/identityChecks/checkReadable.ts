@@ -1,5 +1,6 @@
-import { evidence } from '../checks';
-import { isLive, unknownReason } from '../context';
+import { evidence } from '../checks/evidence';
+import { isLive } from '../context/isLive';
+import { unknownReason } from '../context/whyUnknown';
 import { IdentityCheck } from './IdentityVerdict';
 
 /** Nothing about an identity is known while its pods are not. @internal */

@@ -1,10 +1,14 @@
 import { FailureMode } from '../../model';
-import { evidence, nextStep, operatorStep } from '../checks';
-import { AssessContext, IdentitySlot, timeSince } from '../context';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
+import { namedClaims } from '../volumes/sharedVolumes';
 import { IdentityCheck } from './IdentityVerdict';
 import { returnMode } from './returnMode';
-import { namedClaims } from '../volumes';
 
 const BRING_BACK =
   'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';

@@ -1,7 +1,9 @@
-import { evidence, operatorStep } from '../checks';
-import { serverContainer, timeSince } from '../context';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
-import { namedClaims, sharedDataVolume } from '../volumes';
+import { namedClaims, sharedDataVolume } from '../volumes/sharedVolumes';
 import { IdentityCase } from './IdentityCase';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
 

@@ -1,6 +1,6 @@
 import { Evidence, MemberView } from '../../model';
-import { evidence } from '../checks';
-import { seenSince } from '../context';
+import { evidence } from '../checks/evidence';
+import { seenSince } from '../context/seenSince';
 import { answerStep } from './answerStep';
 import { gossipOf } from './gossipOf';
 import { IdentityCase } from './IdentityCase';

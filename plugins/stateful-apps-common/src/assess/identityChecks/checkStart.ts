@@ -1,8 +1,9 @@
 import { EventFacts, PodFacts } from '../../model';
-import { asSentence } from '../../raw';
-import { shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
-import { podReason } from '../identities';
+import { asSentence } from '../../raw/asSentence';
+import { shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { podReason } from '../identities/podReason';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
 import { stalledReason } from './standstillOf';

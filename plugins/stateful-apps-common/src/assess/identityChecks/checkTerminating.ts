@@ -1,4 +1,5 @@
-import { evidence, nextStep } from '../checks';
+import { evidence } from '../checks/evidence';
+import { nextStep } from '../checks/nextStep';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';

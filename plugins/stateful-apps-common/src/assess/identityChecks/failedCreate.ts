@@ -1,5 +1,5 @@
 import { EventFacts } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 
 /** The newest word of the controller on this pod, if it is that it failed. @internal */
 export function failedCreate(

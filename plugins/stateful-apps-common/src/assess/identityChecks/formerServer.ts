@@ -1,5 +1,5 @@
-import { RosterEntry } from '../consul';
 import { matchesNodeName } from '../consul/isNamedAs';
+import { RosterEntry } from '../consul/RosterEntry';
 import { IdentityCase } from './IdentityCase';
 
 /** The server that an identity had before, where that one runs on without its pod. @internal */

@@ -1,5 +1,5 @@
 import { Evidence } from '../../model';
-import { gossipFacts } from '../consul';
+import { gossipFacts } from '../consul/gossipFacts';
 import { IdentityCase } from './IdentityCase';
 
 /**

@@ -1,4 +1,5 @@
-import { serverContainer, timeSince } from '../context';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { hasAnswered } from './hasAnswered';
 import { IdentityCase } from './IdentityCase';

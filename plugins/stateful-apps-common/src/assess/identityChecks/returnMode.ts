@@ -1,7 +1,8 @@
 import { FailureMode, PodFacts } from '../../model';
-import { serverContainer, timeSince } from '../context';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
-import { isReady } from '../identities';
+import { isReady } from '../identities/isReady';
 import { failedLeave } from './failedLeave';
 import { IdentityCase } from './IdentityCase';
 import { isMissed } from './isMissed';

@@ -1,5 +1,6 @@
 import { FailureMode } from '../../model';
-import { isProbeBlocked, timeSince } from '../context';
+import { isProbeBlocked } from '../context/isPrevented';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 

@@ -1,6 +1,9 @@
 import { FailureMode, NextStep } from '../../model';
-import { shellCommand } from '../../shell';
-import { accessStep, nextStep, operatorStep, unreachableStep } from '../checks';
+import { shellCommand } from '../../shell/quote';
+import { accessStep } from '../checks/accessStep';
+import { nextStep } from '../checks/nextStep';
+import { operatorStep } from '../checks/personStep';
+import { unreachableStep } from '../checks/reachStep';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCase } from './IdentityCase';
 

@@ -1,5 +1,6 @@
 import { EventFacts, PodFacts } from '../../model';
-import { AssessContext, timeSince } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { timeSince } from '../context/timeSince';
 
 /** A large image takes its time: each pull is a step of its own. */
 const PULLS = new Set(['Pulling', 'Pulled']);

@@ -1,8 +1,12 @@
 import { FailureMode } from '../../model';
-import { execCommand, quote, shellCommand } from '../../shell';
-import { evidence, operatorStep } from '../checks';
-import { observeAgent, serverContainer, timeSince } from '../context';
-import { locateData } from '../volumes';
+import { execCommand } from '../../shell/execIn';
+import { quote, shellCommand } from '../../shell/quote';
+import { evidence } from '../checks/evidence';
+import { operatorStep } from '../checks/personStep';
+import { observeAgent } from '../context/observeAgent';
+import { serverContainer } from '../context/serverContainer';
+import { timeSince } from '../context/timeSince';
+import { locateData } from '../volumes/locateData';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 

@@ -1,5 +1,5 @@
 import { FailureMode } from '../../model';
-import { operatorStep } from '../checks';
+import { operatorStep } from '../checks/personStep';
 import { IdentityCase } from './IdentityCase';
 import { IdentityVerdict } from './IdentityVerdict';
 

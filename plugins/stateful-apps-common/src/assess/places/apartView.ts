@@ -1,5 +1,5 @@
 import { ApartView } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { listFirst } from '../listFirst';
 import { Separation, separationOf } from './separationOf';
 import { sharedNodes } from './sharedNodes';

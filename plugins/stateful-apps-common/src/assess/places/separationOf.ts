@@ -1,5 +1,5 @@
 import { SeparationFacts } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { placeOf } from './placeOf';
 
 type Rule = SeparationFacts['rules'][number];

@@ -1,4 +1,4 @@
-import { IdentitySlot } from '../context';
+import { IdentitySlot } from '../context/IdentitySlot';
 
 /** The nodes that several pods of the set are on now, each with their names. @internal */
 export function sharedNodes(

@@ -1,5 +1,5 @@
 import { AppInputs, ServerViews } from '../../model';
-import { createContext } from '../context';
+import { createContext } from '../context/createContext';
 import { createComparison } from './createComparison';
 import { DIFFERENCE_CHECKS } from './differences';
 import { serverAnswers } from './serverAnswers';

@@ -1,10 +1,8 @@
-import {
-  toServerView,
-  buildRoster,
-  raftConfiguration,
-  ServerView,
-} from '../consul';
-import { AssessContext } from '../context';
+import { toServerView } from '../consul/askedView';
+import { buildRoster } from '../consul/buildRoster';
+import { raftConfiguration } from '../consul/raftConfiguration';
+import { ServerView } from '../consul/ServerView';
+import { AssessContext } from '../context/AssessContext';
 import { Comparison } from './Comparison';
 import { createGossipMatrix } from './createSights';
 import { nameAt } from './nameAt';

@@ -1,6 +1,6 @@
 import { ConsulMemberFacts, GossipSight } from '../../model';
-import { ServerView } from '../consul';
-import { AssessContext } from '../context';
+import { ServerView } from '../consul/ServerView';
+import { AssessContext } from '../context/AssessContext';
 import { GossipMatrix } from './Sights';
 
 /** A matrix with more columns tells nobody anything. */

@@ -1,4 +1,4 @@
-import { ServerView } from '../consul';
+import { ServerView } from '../consul/ServerView';
 
 /** Whether a server says that it has no data: no servers in raft, and no log. @internal */
 export function isEmpty({ probe }: ServerView): boolean {

@@ -1,5 +1,7 @@
-import { hostOf, RosterEntry, ServerView } from '../consul';
-import { AssessContext } from '../context';
+import { hostOf } from '../consul/hostOf';
+import { RosterEntry } from '../consul/RosterEntry';
+import { ServerView } from '../consul/ServerView';
+import { AssessContext } from '../context/AssessContext';
 
 const NAMELESS = '(unknown)';
 

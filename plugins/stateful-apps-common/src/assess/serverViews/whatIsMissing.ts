@@ -1,6 +1,6 @@
 import { ServerViews } from '../../model';
-import { ServerView } from '../consul';
-import { AssessContext } from '../context';
+import { ServerView } from '../consul/ServerView';
+import { AssessContext } from '../context/AssessContext';
 
 /** Told by the leader about all: no view of its own. */
 const AUTOPILOT = '/v1/operator/autopilot/';

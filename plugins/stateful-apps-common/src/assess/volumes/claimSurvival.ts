@@ -1,5 +1,7 @@
 import { ClaimFacts, Survival } from '../../model';
-import { AssessContext, hasData, unknownReason } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { hasData } from '../context/hasData';
+import { unknownReason } from '../context/whyUnknown';
 import { listFirst } from '../listFirst';
 import { pinnedNodes } from './pinnedNodes';
 

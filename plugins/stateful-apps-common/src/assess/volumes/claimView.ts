@@ -1,5 +1,5 @@
 import { ClaimFacts, ClaimView } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { explainClaim } from './explainClaim';
 import { pinnedNodes } from './pinnedNodes';
 

@@ -1,5 +1,8 @@
 import { ClaimFacts, Evidence } from '../../model';
-import { AssessContext, hasData, isLive, timeSince } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { hasData } from '../context/hasData';
+import { isLive } from '../context/isLive';
+import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { latestClaimEvent } from './latestClaimEvent';
 

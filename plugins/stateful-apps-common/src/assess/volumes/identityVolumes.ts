@@ -1,5 +1,6 @@
 import { PodVolumeFacts, VolumeMountFacts } from '../../model';
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 
 /** The service account's token, which Kubernetes mounts by itself. */
 const TOKEN_VOLUME = /^kube-api-access-/;

@@ -1,5 +1,5 @@
 import { ClaimFacts, EventFacts } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 
 /** The newest event of a claim with one of some reasons. @internal */
 export function latestClaimEvent(

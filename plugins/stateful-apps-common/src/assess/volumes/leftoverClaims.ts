@@ -1,5 +1,5 @@
 import { ClaimView } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { claimView } from './claimView';
 
 const BY_ORDINAL = new Intl.Collator('en', { numeric: true });

@@ -1,5 +1,7 @@
 import { DataDirectory, PodVolumeFacts, VolumeMountFacts } from '../../model';
-import { AssessContext, IdentitySlot, observeAgent } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { observeAgent } from '../context/observeAgent';
 import { coveringMount, hiddenMount } from './coveringMount';
 import { identityVolumes } from './identityVolumes';
 

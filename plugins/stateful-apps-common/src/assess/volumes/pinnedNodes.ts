@@ -1,5 +1,5 @@
 import { PersistentVolumeFacts } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 
 /**
  * The names of the nodes that the node affinity of a volume names, as far as

@@ -1,5 +1,5 @@
 import { PodVolumeFacts, StatefulSetFacts } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext } from '../context/AssessContext';
 import { coveringMount } from './coveringMount';
 
 /** The volumes that are the same in every pod. A PVC template overrides a volume of its name. */

@@ -4,12 +4,10 @@ import {
   VolumeMountFacts,
   VolumeView,
 } from '../../model';
-import {
-  AssessContext,
-  IdentitySlot,
-  hasData,
-  unknownReason,
-} from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { hasData } from '../context/hasData';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { unknownReason } from '../context/whyUnknown';
 import { claimSurvival } from './claimSurvival';
 import { claimView } from './claimView';
 import { sourceSurvival } from './sourceSurvival';

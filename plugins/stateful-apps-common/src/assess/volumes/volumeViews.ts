@@ -1,5 +1,6 @@
 import { VolumeMountFacts, VolumeView } from '../../model';
-import { AssessContext, IdentitySlot } from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 import { containerDirectory } from './containerDirectory';
 import { identityVolumes } from './identityVolumes';
 import { DataLocation, locateData } from './locateData';

@@ -1,10 +1,8 @@
 import { DetectedApp, PageView, WebProbe } from '../../model';
-import {
-  AssessContext,
-  IdentitySlot,
-  timeSince,
-  notProbedReason,
-} from '../context';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { timeSince } from '../context/timeSince';
+import { notProbedReason } from '../context/whyNotAsked';
 import { THRESHOLDS } from '../thresholds';
 
 function recentProbe(

@@ -1,6 +1,7 @@
 import { Evidence, IdentityView } from '../../model';
-import { evidence } from '../checks';
-import { AssessContext, IdentitySlot } from '../context';
+import { evidence } from '../checks/evidence';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
 
 /** More inodes than a file system has when it is made. */
 const INODES = 12;

@@ -1,10 +1,8 @@
 import { CreateAppRequest, EntityDescription } from '../../model';
-import {
-  ConsulInput,
-  NginxInput,
-  parseConsulInput,
-  parseNginxInput,
-} from '../input';
+import { ConsulInput } from '../input/ConsulInput';
+import { NginxInput } from '../input/NginxInput';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { pairwise } from './pairwise';
 
 type Varied<T> = Required<{

@@ -1,11 +1,8 @@
 import { CreateAppRequest, NodeFacts, StorageClassFacts } from '../../model';
 import { buildApp } from '../buildApp';
-import {
-  listNeededObjects,
-  listNeededRights,
-  PreflightFacts,
-  StandingObject,
-} from '../preflight';
+import { listNeededObjects } from '../preflight/listNeededObjects';
+import { listNeededRights } from '../preflight/listNeededRights';
+import { PreflightFacts, StandingObject } from '../preflight/PreflightFacts';
 
 const meta = { uid: 'u', resourceVersion: '1' };
 

@@ -1,4 +1,4 @@
-import { parseQuantity } from '../../kubernetes';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
 
 /** `10Gb`, `10 GiB`, `10gi`: what people write and what they mean by it. */
 const LOOKALIKE = /^(\d{1,12})\s*([kmgtpe])(?:i?b|i)?$/i;

@@ -1,16 +1,14 @@
 import fc from 'fast-check';
-import { parseQuantity } from '../../kubernetes';
-import {
-  checkAppName,
-  checkEntityRef,
-  checkGitRef,
-  checkGitRepository,
-  checkImageReference,
-  checkNamespaceName,
-  checkObjectName,
-  checkQuantity,
-  checkTopologyKey,
-} from '.';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
+import { checkAppName } from './checkAppName';
+import { checkEntityRef } from './checkEntityRef';
+import { checkGitRef } from './checkGitRef';
+import { checkGitRepository } from './checkGitRepository';
+import { checkImageReference } from './checkImageReference';
+import { checkNamespaceName } from './checkNamespaceName';
+import { checkObjectName } from './checkObjectName';
+import { checkQuantity } from './checkQuantity';
+import { checkTopologyKey } from './checkTopologyKey';
 
 const bytes = (text: string) => checkQuantity(text, 'bytes');
 const cores = (text: string) => checkQuantity(text, 'cores');

@@ -1,5 +1,6 @@
 import { buildApp } from '../buildApp';
-import { parseConsulInput, parseCreateAppRequest } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseCreateAppRequest } from '../input/parseCreateAppRequest';
 
 const ANNOTATION = 'stateful-apps.io/backup-schedule';
 const input = {

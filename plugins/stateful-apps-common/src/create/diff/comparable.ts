@@ -1,4 +1,4 @@
-import { asRecord } from '../../raw';
+import { asRecord } from '../../raw/asRecord';
 
 /** What the API server keeps of an object that nobody asked for. */
 const BOOKKEEPING = new Set([

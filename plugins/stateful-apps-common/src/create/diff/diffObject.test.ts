@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { parse } from 'yaml';
 import { buildApp } from '../buildApp';
 import { buildSecret } from '../buildSecret';
-import { parseConsulInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
 import { diffObject } from './diffObject';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

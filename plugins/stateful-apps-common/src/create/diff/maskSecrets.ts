@@ -1,4 +1,4 @@
-import { asRecord } from '../../raw';
+import { asRecord } from '../../raw/asRecord';
 
 type Values = Record<string, unknown>;
 

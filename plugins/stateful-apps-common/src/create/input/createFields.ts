@@ -1,5 +1,5 @@
 import { z } from 'zod/v3';
-import { checkEntityRef } from '../checks';
+import { checkEntityRef } from '../checks/checkEntityRef';
 import { fields } from './fields';
 import { toRefinement } from './refuse';
 

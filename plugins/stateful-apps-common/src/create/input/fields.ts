@@ -1,16 +1,14 @@
 import { z } from 'zod/v3';
-import {
-  checkAppName,
-  checkEntityRef,
-  checkGitRef,
-  checkGitRepository,
-  checkNamespaceName,
-  checkObjectName,
-  checkQuantity,
-  checkTopologyKey,
-} from '../checks';
-import { normalizeQuantity } from '../../input';
-import { asName } from '../../raw';
+import { normalizeQuantity } from '../../input/text';
+import { asName } from '../../raw/asName';
+import { checkAppName } from '../checks/checkAppName';
+import { checkEntityRef } from '../checks/checkEntityRef';
+import { checkGitRef } from '../checks/checkGitRef';
+import { checkGitRepository } from '../checks/checkGitRepository';
+import { checkNamespaceName } from '../checks/checkNamespaceName';
+import { checkObjectName } from '../checks/checkObjectName';
+import { checkQuantity } from '../checks/checkQuantity';
+import { checkTopologyKey } from '../checks/checkTopologyKey';
 import { toRefinement } from './refuse';
 
 const quantity = (unit: 'bytes' | 'cores') =>

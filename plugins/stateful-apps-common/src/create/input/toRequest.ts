@@ -1,5 +1,5 @@
 import { AppOptions, CreateAppRequest } from '../../model';
-import { checkImageReference } from '../checks';
+import { checkImageReference } from '../checks/checkImageReference';
 import { imagesOf } from '../imagesOf';
 import { createAppRequestSchema } from './createAppRequestSchema';
 import { CreateInput } from './CreateInput';

@@ -1,6 +1,6 @@
-import { detectApp } from '../../kubernetes';
+import { detectApp } from '../../kubernetes/detect/detectApp';
 import { NginxOptions } from '../../model';
-import { parseNginxInput } from '../input';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { KubernetesObject } from '../manifests';
 import { buildNginxApp } from './buildNginxApp';
 import { generatePage } from './generatePage';

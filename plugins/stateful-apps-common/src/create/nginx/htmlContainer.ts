@@ -1,5 +1,5 @@
 import type { Container } from 'kubernetes-types/core/v1';
-import { parseQuantity } from '../../kubernetes';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { CreateAppRequest, NginxOptions, ResourceOptions } from '../../model';
 import { checksumOf } from './checksumOf';
 

@@ -1,6 +1,6 @@
-import { parseConsulInput } from '../input';
 import { buildApp } from '../buildApp';
 import { buildSecret } from '../buildSecret';
+import { parseConsulInput } from '../input/parseConsulInput';
 import { keepClaimTemplates } from '../keepClaimTemplates';
 import { commonOwnership } from './commonOwnership';
 import { readOwnership } from './readOwnership';

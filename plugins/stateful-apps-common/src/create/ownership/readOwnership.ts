@@ -1,6 +1,7 @@
 import { ANNOTATION_ENTITY, ANNOTATION_OWNER } from '../../annotations';
-import { asName, asRecord } from '../../raw';
-import { checkEntityRef } from '../checks';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { checkEntityRef } from '../checks/checkEntityRef';
 
 /** To whom an object belongs that was created here, as it says itself. @public */
 export interface Ownership {

@@ -1,8 +1,8 @@
 import {
-  preflightFacts,
   existingObjects,
+  preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseNginxInput } from '../input';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { assessPreflight } from './assessPreflight';
 
 const VIOLATION =

@@ -1,11 +1,12 @@
 import { PreflightCheckName, PreflightFinding } from '../../model';
 import {
   classFacts,
+  existingObjects,
   nodeFacts,
   preflightFacts,
-  existingObjects,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { assessPreflight } from './assessPreflight';
 import { PreflightFacts } from './PreflightFacts';
 

@@ -1,6 +1,6 @@
-import { projectObject } from '../../kubernetes';
+import { projectObject } from '../../kubernetes/projectObject';
 import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
-import { patchSpecCommand } from '../../shell';
+import { patchSpecCommand } from '../../shell/mergeSpec';
 import { describeSetChange, SetChange } from './describeSetChange';
 import { isOurs } from './isOurs';
 import { leavesOnShutdown } from './leavesFirst';

@@ -1,10 +1,11 @@
 import { PreflightFinding } from '../../model';
 import {
+  existingObjects,
   nodeFacts,
   preflightFacts,
-  existingObjects,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { assessPreflight } from './assessPreflight';
 import { judgedVersion } from './changeFindings';
 import { PreflightFacts } from './PreflightFacts';

@@ -1,4 +1,5 @@
-import { asCount, asRecord } from '../../raw';
+import { asCount } from '../../raw/asCount';
+import { asRecord } from '../../raw/asRecord';
 import { diffObject } from '../diff/diffObject';
 
 /** What a change of a StatefulSet does to its pods. @internal */

@@ -1,5 +1,5 @@
 import { PreflightFinding, stringifyAppRef } from '../../model';
-import { ORIGIN_PREFIX } from '../ownership';
+import { ORIGIN_PREFIX } from '../ownership/ORIGIN_PREFIX';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
 import { statefulSetExists } from './standsAlready';
 

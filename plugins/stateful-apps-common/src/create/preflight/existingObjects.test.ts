@@ -1,10 +1,11 @@
 import { PodFacts, PreflightCheckName, PreflightFinding } from '../../model';
 import {
+  existingObjects,
   nodeFacts,
   preflightFacts,
-  existingObjects,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { assessPreflight } from './assessPreflight';
 import { PreflightFacts } from './PreflightFacts';
 

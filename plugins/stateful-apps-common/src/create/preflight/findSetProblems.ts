@@ -3,8 +3,8 @@ import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
 } from '../../annotations';
-import { pointsBackAt } from '../../entities';
-import { projectObject } from '../../kubernetes';
+import { pointsBackAt } from '../../entities/pointsBackAt';
+import { projectObject } from '../../kubernetes/projectObject';
 import {
   ClaimTemplateFacts,
   ConsulOptions,

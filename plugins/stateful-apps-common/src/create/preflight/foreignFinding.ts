@@ -1,5 +1,6 @@
 import { ObjectRef, PreflightCheckName, PreflightFinding } from '../../model';
-import { asRecord, cleanText } from '../../raw';
+import { asRecord } from '../../raw/asRecord';
+import { cleanText } from '../../raw/cleanText';
 import { LABEL_INSTANCE, LABEL_MANAGED_BY } from '../marks';
 import { nameObject } from './nameObject';
 

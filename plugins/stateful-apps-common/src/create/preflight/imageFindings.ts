@@ -1,5 +1,5 @@
 import { PreflightFinding } from '../../model';
-import { checkImageReference } from '../checks';
+import { checkImageReference } from '../checks/checkImageReference';
 import { imagesOf } from '../imagesOf';
 import { PreflightFacts } from './PreflightFacts';
 

@@ -1,4 +1,4 @@
-import { asRecord } from '../../raw';
+import { asRecord } from '../../raw/asRecord';
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../marks';
 
 /**

@@ -1,9 +1,9 @@
 import {
-  preflightFacts,
   existingObjects,
+  preflightFacts,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
 import { leftoverFindings } from './leftFindings';
 
 const request = (servers: number) =>

@@ -1,6 +1,6 @@
-import { projectObject } from '../../kubernetes';
+import { projectObject } from '../../kubernetes/projectObject';
 import { PreflightFinding } from '../../model';
-import { Ownership, readOwnership } from '../ownership';
+import { Ownership, readOwnership } from '../ownership/readOwnership';
 import { isOurs } from './isOurs';
 import { nameObject } from './nameObject';
 import { PreflightFacts } from './PreflightFacts';

@@ -1,5 +1,6 @@
 import { buildApp } from '../buildApp';
-import { parseConsulInput, parseNginxInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
+import { parseNginxInput } from '../input/parseNginxInput';
 import { listNeededRights } from './listNeededRights';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

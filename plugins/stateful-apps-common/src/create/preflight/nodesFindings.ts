@@ -1,6 +1,7 @@
+import { placeOf } from '../../assess/places/placeOf';
+import { takesPods } from '../../assess/places/takesPods';
 import { NodeFacts, PreflightFinding } from '../../model';
-import { placeOf, takesPods } from '../../assess/places';
-import { quote } from '../../shell';
+import { quote } from '../../shell/quote';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'nodes';

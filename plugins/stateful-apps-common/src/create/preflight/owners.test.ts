@@ -1,10 +1,10 @@
 import { PreflightFinding } from '../../model';
 import {
-  preflightFacts,
   existingObjects,
+  preflightFacts,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
 import { assessPreflight } from './assessPreflight';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
 

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { assessApp } from '../../assess';
+import { assessApp } from '../../assess/assessApp';
 import { AppView, ConsulProbe } from '../../model';
 import { describeProgress } from './describeProgress';
 

@@ -1,6 +1,6 @@
-import { AppView } from '../../model';
-import { assessApp } from '../../assess';
 import { FixtureName, loadFixture } from '../../__fixtures__';
+import { assessApp } from '../../assess/assessApp';
+import { AppView } from '../../model';
 import { describeProgress } from './describeProgress';
 import { formatMembers } from './formatMembers';
 

@@ -1,5 +1,5 @@
-import { quote } from '../../shell';
 import { LABEL_GOSSIP_KEY } from '../../annotations';
+import { quote } from '../../shell/quote';
 import { reloadCommand } from '../consul/reloadCommand';
 import { AppManifests, SecretNeed } from '../manifests';
 import { secretCommand } from './secretCommand';

@@ -1,7 +1,7 @@
 import { parseAllDocuments } from 'yaml';
 import { createCases } from '../__testUtils__';
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input';
+import { parseConsulInput } from '../input/parseConsulInput';
 import { renderYaml } from './renderYaml';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

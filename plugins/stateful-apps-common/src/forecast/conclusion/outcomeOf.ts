@@ -1,6 +1,7 @@
 import { ForecastOutcome } from '../../model';
-import { Simulation } from '../course';
-import { hasQuorum, quorumOf } from '../raft';
+import { Simulation } from '../course/Course';
+import { hasQuorum } from '../raft/hasQuorum';
+import { quorumOf } from '../raft/quorumOf';
 
 /** Whether the app ends with less than it had: pods, or losses that it bears. */
 function endsWithLess({

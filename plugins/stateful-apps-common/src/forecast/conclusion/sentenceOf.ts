@@ -1,10 +1,11 @@
-import { LEAVE_SECONDS } from '../../assess/consul';
+import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { ForecastOutcome } from '../../model';
 import { pluralizeVerb } from '../agree';
-import { Simulation } from '../course';
-import { keepsData } from '../facts';
+import { Simulation } from '../course/Course';
+import { keepsData } from '../facts/keepsData';
 import { joinNames } from '../nameAll';
-import { hasQuorum, quorumOf } from '../raft';
+import { hasQuorum } from '../raft/hasQuorum';
+import { quorumOf } from '../raft/quorumOf';
 import { reportNoReturn } from '../staysAway';
 
 /** Pods that stay away. */

@@ -1,5 +1,5 @@
 import { FailureMode, ForecastBlocker, ForecastOutcome } from '../../model';
-import { Simulation } from '../course';
+import { Simulation } from '../course/Course';
 
 const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
   AntiAffinity: 'PendingByAntiAffinity',

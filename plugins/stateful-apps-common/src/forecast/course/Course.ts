@@ -4,9 +4,12 @@ import {
   IdentityView,
   StatefulSetFacts,
 } from '../../model';
-import { Tristate } from '../facts';
+import { Tristate } from '../facts/Answer';
 import { ForecastCase } from '../ForecastCase';
-import { hasQuorum, quorumOf, RaftState, currentRaftState } from '../raft';
+import { hasQuorum } from '../raft/hasQuorum';
+import { quorumOf } from '../raft/quorumOf';
+import { RaftState } from '../raft/Raft';
+import { currentRaftState } from '../raft/raftOfNow';
 
 /**
  * - `stopped`: writes, or what an identity serves, stopped for a while.

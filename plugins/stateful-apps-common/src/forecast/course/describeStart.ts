@@ -1,6 +1,6 @@
 import { pluralizeVerb } from '../agree';
 import { joinNames } from '../nameAll';
-import { hasQuorum } from '../raft';
+import { hasQuorum } from '../raft/hasQuorum';
 import { Simulation } from './Course';
 
 /** Claims that are there before the pod is, from a time when there were more. */

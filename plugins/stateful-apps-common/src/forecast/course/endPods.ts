@@ -1,8 +1,11 @@
 import { ForecastStep } from '../../model';
 import { pluralizeVerb } from '../agree';
-import { leavesGracefully } from '../facts';
+import { leavesGracefully } from '../facts/leavesInOrder';
 import { joinNames } from '../nameAll';
-import { advance, hasQuorum, leaveServers, loseServers } from '../raft';
+import { advance } from '../raft/advance';
+import { hasQuorum } from '../raft/hasQuorum';
+import { leaveServers } from '../raft/leaveServers';
+import { loseServers } from '../raft/loseServers';
 import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { Simulation } from './Course';
 import { hangsOnLeave } from './hangsOnLeave';

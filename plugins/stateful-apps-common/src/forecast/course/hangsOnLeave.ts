@@ -1,6 +1,7 @@
-import { LEAVE_SECONDS } from '../../assess/consul';
-import { keepsData } from '../facts';
-import { hasQuorum, loseServers } from '../raft';
+import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
+import { keepsData } from '../facts/keepsData';
+import { hasQuorum } from '../raft/hasQuorum';
+import { loseServers } from '../raft/loseServers';
 import { Simulation } from './Course';
 
 /** Whether the next pod of a server has its data, and with them its vote. */

@@ -1,5 +1,5 @@
 import { ForecastBlocker } from '../../model';
-import { findPlacement } from '../places';
+import { findPlacement } from '../places/findPlace';
 import { Simulation } from './Course';
 
 /** With `OrderedReady` a pod is made when all before it are ready. */

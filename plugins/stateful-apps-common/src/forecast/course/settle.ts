@@ -1,4 +1,6 @@
-import { advance, hasQuorum, quorumOf } from '../raft';
+import { advance } from '../raft/advance';
+import { hasQuorum } from '../raft/hasQuorum';
+import { quorumOf } from '../raft/quorumOf';
 import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { Simulation } from './Course';
 

@@ -1,14 +1,18 @@
+import { isReadReplica } from '../../assess/consul/outsideServers';
 import { IdentityView } from '../../model';
-import { keepsData } from '../facts';
-import { advance, hasNoData, hasQuorum, quorumOf, startServers } from '../raft';
+import { keepsData } from '../facts/keepsData';
+import { describeDataLoss } from '../lostOnDisk';
+import { advance } from '../raft/advance';
+import { hasNoData } from '../raft/hasNoData';
+import { hasQuorum } from '../raft/hasQuorum';
+import { quorumOf } from '../raft/quorumOf';
+import { startServers } from '../raft/startServers';
 import { reportNoReturn } from '../staysAway';
 import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { simulateBootstrap } from './bootstrap';
 import { Simulation } from './Course';
 import { describeStart } from './describeStart';
 import { placePods } from './placePods';
-import { describeDataLoss } from '../lostOnDisk';
-import { isReadReplica } from '../../assess/consul';
 
 const [START] = TYPICAL_DURATIONS.start;
 

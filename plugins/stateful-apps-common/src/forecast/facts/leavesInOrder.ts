@@ -1,5 +1,5 @@
+import { leaveFailureReason } from '../../assess/consul/whyLeaveFails';
 import { StatefulSetFacts } from '../../model';
-import { leaveFailureReason } from '../../assess/consul';
 import { Tristate } from './Answer';
 
 /** Within this time a leaving server is out of raft, in seconds. */

@@ -1,4 +1,6 @@
-import { AssessContext, hasData, unknownReason } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { hasData } from '../../assess/context/hasData';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { applySeparationRules } from './keptApart';
 import { Occupancy } from './Occupied';
 import { schedulableNodes } from './openNodes';

@@ -1,6 +1,7 @@
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { placeOf } from '../../assess/places/placeOf';
 import { ForecastBlocker, NodeFacts, SeparationFacts } from '../../model';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { placeOf } from '../../assess/places';
 import { UnschedulableReason } from './Place';
 
 type Rule = SeparationFacts['rules'][number];

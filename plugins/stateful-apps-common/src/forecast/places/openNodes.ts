@@ -1,6 +1,6 @@
+import { AssessContext } from '../../assess/context/AssessContext';
+import { takesPods } from '../../assess/places/takesPods';
 import { NodeFacts } from '../../model';
-import { AssessContext } from '../../assess/context';
-import { takesPods } from '../../assess/places';
 import { tolerates } from './tolerates';
 
 /**

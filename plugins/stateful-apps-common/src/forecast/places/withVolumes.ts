@@ -1,6 +1,8 @@
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { identityVolumes } from '../../assess/volumes/identityVolumes';
+import { isPinnedTo } from '../../assess/volumes/isPinnedTo';
 import { NodeFacts } from '../../model';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { identityVolumes, isPinnedTo } from '../../assess/volumes';
 import { joinNames } from '../nameAll';
 import { UnschedulableReason } from './Place';
 

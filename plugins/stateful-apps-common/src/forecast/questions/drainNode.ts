@@ -1,7 +1,11 @@
+import { hasData } from '../../assess/context/hasData';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { matchesLabels } from '../../labels/matchesLabels';
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
-import { hasData, unknownReason } from '../../assess/context';
-import { matchesLabels } from '../../labels';
-import { Simulation, terminatePods, settle, startPods } from '../course';
+import { Simulation } from '../course/Course';
+import { terminatePods } from '../course/endPods';
+import { settle } from '../course/settle';
+import { startPods } from '../course/startPods';
 import { joinNames } from '../nameAll';
 import { podsOn } from './podsOn';
 

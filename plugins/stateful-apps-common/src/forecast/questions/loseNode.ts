@@ -1,9 +1,11 @@
-import { Simulation, terminatePods, settle } from '../course';
-import { keepsData } from '../facts';
-import { joinNames } from '../nameAll';
-import { hasNoData } from '../raft';
-import { podsOn } from './podsOn';
+import { Simulation } from '../course/Course';
+import { terminatePods } from '../course/endPods';
+import { settle } from '../course/settle';
+import { keepsData } from '../facts/keepsData';
 import { describeDataLoss } from '../lostOnDisk';
+import { joinNames } from '../nameAll';
+import { hasNoData } from '../raft/hasNoData';
+import { podsOn } from './podsOn';
 
 /** What would be gone with the machine: for Consul only what no other server has. */
 function lostWithNode(

@@ -1,4 +1,7 @@
-import { Simulation, terminatePods, settle, startPods } from '../course';
+import { Simulation } from '../course/Course';
+import { terminatePods } from '../course/endPods';
+import { settle } from '../course/settle';
+import { startPods } from '../course/startPods';
 
 /** Pods of these identities end together, and the StatefulSet makes others. @internal */
 export function simulatePodLoss(

@@ -1,9 +1,12 @@
+import { updatesAtOnce } from '../../assess/identities/updatesAtOnce';
 import { ForecastBlocker } from '../../model';
-import { advance } from '../raft';
-import { Simulation, terminatePods, settle, startPods } from '../course';
+import { Simulation } from '../course/Course';
+import { terminatePods } from '../course/endPods';
+import { settle } from '../course/settle';
+import { startPods } from '../course/startPods';
 import { joinNames } from '../nameAll';
+import { advance } from '../raft/advance';
 import { blockedByUnreadyPod } from './heldUpBy';
-import { updatesAtOnce } from '../../assess/identities';
 
 function hold(
   course: Simulation,

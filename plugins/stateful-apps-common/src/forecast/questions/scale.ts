@@ -1,4 +1,6 @@
-import { Simulation, settle, startPods } from '../course';
+import { Simulation } from '../course/Course';
+import { settle } from '../course/settle';
+import { startPods } from '../course/startPods';
 import { simulateScaleDown } from './scaleDown';
 
 /** Another number of replicas. @internal */

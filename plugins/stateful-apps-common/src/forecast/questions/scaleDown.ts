@@ -1,10 +1,12 @@
-import { Simulation, terminatePods, settle } from '../course';
-import { keepsData } from '../facts';
+import { StatefulSetFacts } from '../../model';
 import { pluralizeVerb } from '../agree';
+import { Simulation } from '../course/Course';
+import { terminatePods } from '../course/endPods';
+import { settle } from '../course/settle';
+import { keepsData } from '../facts/keepsData';
+import { describeDataLoss } from '../lostOnDisk';
 import { joinNames } from '../nameAll';
 import { blockedByUnreadyPod } from './heldUpBy';
-import { describeDataLoss } from '../lostOnDisk';
-import { StatefulSetFacts } from '../../model';
 
 /** The PVCs that Kubernetes deletes when these replicas are removed. @internal */
 export function claimsDeletedByScaling(

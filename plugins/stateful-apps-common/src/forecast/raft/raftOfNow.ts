@@ -1,8 +1,9 @@
-import { ConsulFinding, isReadReplica } from '../../assess/consul';
+import { ConsulFinding } from '../../assess/consul/assessConsul';
 import { matchesNodeName } from '../../assess/consul/isNamedAs';
-import { TYPICAL_DURATIONS } from '../TYPICAL';
-import { keepsData } from '../facts';
+import { isReadReplica } from '../../assess/consul/outsideServers';
+import { keepsData } from '../facts/keepsData';
 import { ForecastCase } from '../ForecastCase';
+import { TYPICAL_DURATIONS } from '../TYPICAL';
 import { RaftState } from './Raft';
 import { RaftServer } from './RaftServer';
 

@@ -5,8 +5,9 @@ import {
   ANNOTATION_WEB_PATH,
 } from '../../annotations';
 import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
-import { asRecord, cleanText } from '../../raw';
-import { isWebPath } from '../../web';
+import { asRecord } from '../../raw/asRecord';
+import { cleanText } from '../../raw/cleanText';
+import { isWebPath } from '../../web/isWebPath';
 import { TemplateContainer } from './TemplateContainer';
 
 const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];

@@ -4,7 +4,7 @@ import {
   DetectedApp,
   DetectedSetting,
 } from '../../model';
-import { cleanText } from '../../raw';
+import { cleanText } from '../../raw/cleanText';
 import { formatEnabled } from './switched';
 
 type Configs = readonly ConsulConfigFacts[];

@@ -1,6 +1,6 @@
 import { redactJoinAddress } from '../../consul/showJoin';
 import { DetectedSetting } from '../../model';
-import { cleanText } from '../../raw';
+import { cleanText } from '../../raw/cleanText';
 import { ConsulEndpoint } from './consulEndpoint';
 import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
 import { hasToken } from './hasToken';

@@ -1,5 +1,5 @@
 import { ArgumentFacts, ConsulCommandAccess, ConsulTraits } from '../../model';
-import { cleanText } from '../../raw';
+import { cleanText } from '../../raw/cleanText';
 import { leaderDependentRequest } from './asksForLeader';
 import { baseName } from './baseName';
 import { hasToken } from './hasToken';

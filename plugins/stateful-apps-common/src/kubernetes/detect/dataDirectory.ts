@@ -1,5 +1,5 @@
 import { DetectedSetting } from '../../model';
-import { cleanText } from '../../raw';
+import { cleanText } from '../../raw/cleanText';
 import { ConsulConfig } from './readConsulConfig';
 import { ConsulFlags } from './readConsulFlags';
 import { readHcl } from './readHcl';

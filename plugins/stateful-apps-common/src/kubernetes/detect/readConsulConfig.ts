@@ -1,4 +1,7 @@
-import { asFlag, asInteger, asList, asRecord } from '../../raw';
+import { asFlag } from '../../raw/asFlag';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asRecord } from '../../raw/asRecord';
 import { TemplateContainer } from './TemplateContainer';
 
 /** Settings of Consul that stand in the template as configuration text. @internal */

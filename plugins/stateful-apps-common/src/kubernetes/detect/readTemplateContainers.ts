@@ -1,4 +1,7 @@
-import { asInteger, asList, asName, asRecord } from '../../raw';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { baseName } from './baseName';
 import { shellWords } from './shellWords';
 import {

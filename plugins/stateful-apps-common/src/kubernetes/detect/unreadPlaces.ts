@@ -1,4 +1,4 @@
-import { cleanText } from '../../raw';
+import { cleanText } from '../../raw/cleanText';
 import { ConsulConfig } from './readConsulConfig';
 import { ConsulFlags, isOfficialImage } from './readConsulFlags';
 import { TemplateContainer } from './TemplateContainer';

@@ -1,5 +1,5 @@
 import { DetectedApp, DetectedSetting } from '../../model';
-import { isWebPath } from '../../web';
+import { isWebPath } from '../../web/isWebPath';
 import { AppDetector } from './AppDetector';
 import { baseName } from './baseName';
 import { TemplateContainer } from './TemplateContainer';

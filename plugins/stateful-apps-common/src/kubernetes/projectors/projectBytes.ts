@@ -1,4 +1,4 @@
-import { asRecord } from '../../raw';
+import { asRecord } from '../../raw/asRecord';
 import { parseQuantity } from '../parseQuantity';
 
 /** The `storage` entry of a resource list in whole bytes, rounded up as Kubernetes does. @internal */

@@ -1,5 +1,7 @@
 import { ClaimFacts } from '../../model';
-import { asName, asRecord, asTextMap } from '../../raw';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asTextMap } from '../../raw/asTextMap';
 import { projectBytes } from './projectBytes';
 import { projectLabels } from './projectLabels';
 import { projectMeta } from './projectMeta';

@@ -1,5 +1,6 @@
 import { ClaimTemplateFacts } from '../../model';
-import { asName, asRecord } from '../../raw';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectBytes } from './projectBytes';
 import { projectNames } from './projectNames';
 

@@ -1,5 +1,5 @@
 import { ControllerRevisionFacts } from '../../model';
-import { asCount } from '../../raw';
+import { asCount } from '../../raw/asCount';
 import { projectMeta } from './projectMeta';
 import { projectOwner } from './projectOwner';
 

@@ -1,5 +1,8 @@
 import { DisruptionBudgetFacts } from '../../model';
-import { asCount, asInteger, asName, asRecord } from '../../raw';
+import { asCount } from '../../raw/asCount';
+import { asInteger } from '../../raw/asInteger';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectMeta } from './projectMeta';
 import { projectSelector } from './projectSelector';
 

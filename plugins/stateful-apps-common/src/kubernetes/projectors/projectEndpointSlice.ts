@@ -1,5 +1,7 @@
 import { EndpointSliceFacts } from '../../model';
-import { asList, asName, asRecord } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectMeta } from './projectMeta';
 import { projectNames } from './projectNames';
 

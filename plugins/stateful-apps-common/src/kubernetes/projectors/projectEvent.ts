@@ -1,5 +1,9 @@
 import { EventFacts } from '../../model';
-import { asCount, asTimestamp, asName, asRecord, asText } from '../../raw';
+import { asCount } from '../../raw/asCount';
+import { asTimestamp } from '../../raw/asInstant';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 import { projectMeta } from './projectMeta';
 
 const MESSAGE_LENGTH = 1024;

@@ -1,5 +1,7 @@
 import { ObjectFacts } from '../../model';
-import { asTimestamp, asName, asRecord } from '../../raw';
+import { asTimestamp } from '../../raw/asInstant';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 
 /**
  * Names of Kubernetes objects are DNS subdomains, at most 253 characters.

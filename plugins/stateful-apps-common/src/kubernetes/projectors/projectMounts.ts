@@ -1,5 +1,8 @@
 import { VolumeMountFacts } from '../../model';
-import { asList, asName, asRecord, asText } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 
 const POD_FIELDS = ['metadata.uid', 'status.podIP', 'status.podIPs'];
 const NODE_FIELDS = ['spec.nodeName', 'status.hostIP', 'status.hostIPs'];

@@ -1,4 +1,5 @@
-import { asList, asName } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
 
 /** The names in a list of texts. @internal */
 export function projectNames(

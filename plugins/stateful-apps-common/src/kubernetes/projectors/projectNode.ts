@@ -1,5 +1,9 @@
 import { NodeFacts } from '../../model';
-import { asTimestamp, asList, asName, asRecord, asTextMap } from '../../raw';
+import { asTimestamp } from '../../raw/asInstant';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asTextMap } from '../../raw/asTextMap';
 import { projectMeta } from './projectMeta';
 
 const READY_STATES = ['True', 'False', 'Unknown'] as const;

@@ -1,5 +1,7 @@
 import { OwnerFacts } from '../../model';
-import { asList, asName, asRecord } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 
 /** The owner reference with `controller: true`. @internal */
 export function projectOwner(

@@ -1,5 +1,6 @@
 import { PersistentVolumeFacts } from '../../model';
-import { asName, asRecord } from '../../raw';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectBytes } from './projectBytes';
 import { projectMeta } from './projectMeta';
 import { projectVolumeAffinity } from './projectVolumeAffinity';

@@ -1,13 +1,11 @@
 import { PodFacts } from '../../model';
-import {
-  asCount,
-  asTimestamp,
-  asInteger,
-  asList,
-  asName,
-  asRecord,
-  asText,
-} from '../../raw';
+import { asCount } from '../../raw/asCount';
+import { asTimestamp } from '../../raw/asInstant';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 import { projectContainers } from './projectContainers';
 import { projectLabels } from './projectLabels';
 import { projectMeta } from './projectMeta';

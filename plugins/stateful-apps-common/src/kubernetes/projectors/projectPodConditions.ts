@@ -1,5 +1,9 @@
 import { PodFacts } from '../../model';
-import { asTimestamp, asList, asName, asRecord, asText } from '../../raw';
+import { asTimestamp } from '../../raw/asInstant';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 
 /** `.status.conditions` of a pod. @internal */
 export function projectPodConditions(

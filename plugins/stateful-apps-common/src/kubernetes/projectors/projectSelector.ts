@@ -1,5 +1,7 @@
 import { LabelRequirement } from '../../model';
-import { asList, asName, asRecord } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectLabels } from './projectLabels';
 import { projectNames } from './projectNames';
 

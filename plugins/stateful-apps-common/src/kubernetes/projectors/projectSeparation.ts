@@ -1,6 +1,8 @@
+import { matchesLabels } from '../../labels/matchesLabels';
 import { SeparationFacts } from '../../model';
-import { matchesLabels } from '../../labels';
-import { asList, asName, asRecord } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectNames } from './projectNames';
 import { projectSelector } from './projectSelector';
 

@@ -1,5 +1,8 @@
 import { ServiceFacts } from '../../model';
-import { asInteger, asList, asName, asRecord } from '../../raw';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectLabels } from './projectLabels';
 import { projectMeta } from './projectMeta';
 

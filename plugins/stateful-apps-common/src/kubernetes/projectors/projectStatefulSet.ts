@@ -1,23 +1,21 @@
 import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
 import { StatefulSetFacts } from '../../model';
-import {
-  asCount,
-  asInteger,
-  asList,
-  asName,
-  asRecord,
-  asText,
-  asTextMap,
-} from '../../raw';
-import { detectApp } from '../detect';
+import { asCount } from '../../raw/asCount';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
+import { asTextMap } from '../../raw/asTextMap';
+import { detectApp } from '../detect/detectApp';
 import { projectClaimTemplate } from './projectClaimTemplate';
 import { projectLabels } from './projectLabels';
 import { projectMeta } from './projectMeta';
 import { projectMounts } from './projectMounts';
-import { projectSeparation } from './projectSeparation';
-import { projectSelector } from './projectSelector';
-import { projectVolumes } from './projectVolumes';
 import { projectOwner } from './projectOwner';
+import { projectSelector } from './projectSelector';
+import { projectSeparation } from './projectSeparation';
+import { projectVolumes } from './projectVolumes';
 
 const ANNOTATION_PREFIXES = [
   'stateful-apps.io/',

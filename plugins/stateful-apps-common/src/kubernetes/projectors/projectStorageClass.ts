@@ -1,5 +1,6 @@
 import { StorageClassFacts } from '../../model';
-import { asName, asRecord } from '../../raw';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 import { projectMeta } from './projectMeta';
 
 const DEFAULT_CLASS_ANNOTATIONS = [

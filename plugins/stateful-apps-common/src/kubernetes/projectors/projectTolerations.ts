@@ -1,5 +1,8 @@
 import { TolerationFacts } from '../../model';
-import { asInteger, asList, asName, asRecord } from '../../raw';
+import { asInteger } from '../../raw/asInteger';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
 
 /**
  * `.spec.tolerations` of a pod, those for a time left out: with them Kubernetes

@@ -1,5 +1,7 @@
 import { VolumeAttachmentFacts } from '../../model';
-import { asName, asRecord, asText } from '../../raw';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 import { projectMeta } from './projectMeta';
 
 /** Projects a VolumeAttachment. @internal */

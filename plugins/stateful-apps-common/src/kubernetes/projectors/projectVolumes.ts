@@ -1,5 +1,8 @@
 import { PodVolumeFacts } from '../../model';
-import { asList, asName, asRecord, asText } from '../../raw';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { asText } from '../../raw/asText';
 
 /**
  * `.spec.volumes` of a pod or a template.

@@ -1,6 +1,6 @@
-import { AssessContext } from '../../assess/context';
-import { ConsulFinding } from '../../assess/consul';
-import { Rollout } from '../../assess/identities';
+import { ConsulFinding } from '../../assess/consul/assessConsul';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { Rollout } from '../../assess/identities/planRollout';
 import { AdviceSource } from '../../model';
 import { LostServer } from './LostServer';
 import { Survivor } from './Survivor';

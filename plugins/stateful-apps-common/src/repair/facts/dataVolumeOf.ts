@@ -1,5 +1,6 @@
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { locateData } from '../../assess/volumes';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { locateData } from '../../assess/volumes/locateData';
 import { PodVolumeFacts } from '../../model';
 
 /**

@@ -1,4 +1,4 @@
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { PodTermination } from './Ending';
 import { podTerminationsOf } from './endingsOf';
 import { KnownServer } from './KnownServer';

@@ -1,7 +1,8 @@
-import { evidence } from '../../assess/checks';
-import { ServerView } from '../../assess/consul';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { shellCommand } from '../../shell';
+import { evidence } from '../../assess/checks/evidence';
+import { ServerView } from '../../assess/consul/ServerView';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { shellCommand } from '../../shell/quote';
 import { Fence } from './Fence';
 import { isOnLostNode } from './isOnLostNode';
 import { KnownServer } from './KnownServer';

@@ -1,7 +1,10 @@
-import { evidence } from '../../assess/checks';
-import { ServerView, wasSeenIn } from '../../assess/consul';
+import { evidence } from '../../assess/checks/evidence';
 import { matchesNodeName } from '../../assess/consul/isNamedAs';
-import { AssessContext, identityAt, IdentitySlot } from '../../assess/context';
+import { ServerView } from '../../assess/consul/ServerView';
+import { wasSeenIn } from '../../assess/consul/wasSeenIn';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { identityAt } from '../../assess/context/identityAt';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
 import { PodTermination } from './Ending';
 import { podTerminationsOf } from './endingsOf';
 import { Fence } from './Fence';

@@ -1,8 +1,10 @@
-import { evidence } from '../../assess/checks';
-import { leftoverData, ServerView } from '../../assess/consul';
+import { evidence } from '../../assess/checks/evidence';
 import { keepsRaftData } from '../../assess/consul/keepsData';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { shellCommand } from '../../shell';
+import { leftoverData } from '../../assess/consul/leftData';
+import { ServerView } from '../../assess/consul/ServerView';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { shellCommand } from '../../shell/quote';
 import { dataVolumeOf } from './dataVolumeOf';
 import { PodTermination } from './Ending';
 import { Fence } from './Fence';

@@ -1,12 +1,10 @@
-import { evidence } from '../../assess/checks';
-import {
-  AssessContext,
-  isLive,
-  timeSince,
-  unknownReason,
-} from '../../assess/context';
+import { evidence } from '../../assess/checks/evidence';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { isLive } from '../../assess/context/isLive';
+import { timeSince } from '../../assess/context/timeSince';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { NodeFacts } from '../../model';
-import { shellCommand } from '../../shell';
+import { shellCommand } from '../../shell/quote';
 import { PodTermination } from './Ending';
 import { Fence } from './Fence';
 import { findLostHost } from './lostMachine';

@@ -1,5 +1,5 @@
-import { ServerView } from '../../assess/consul';
-import { AssessContext } from '../../assess/context';
+import { ServerView } from '../../assess/consul/ServerView';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { Fence } from './Fence';
 import { isEmptyServer } from './isNewcomer';
 import { isOnLostNode } from './isOnLostNode';

@@ -1,14 +1,14 @@
-import {
-  AssessContext,
-  createContext,
-  serverContainer,
-} from '../../assess/context';
-import { advertisedHost, assessConsul, ServerView } from '../../assess/consul';
+import { findSource } from '../../advise/source/findSource';
+import { advertisedHost } from '../../assess/consul/advertisedHost';
+import { assessConsul } from '../../assess/consul/assessConsul';
 import { keepsRaftData } from '../../assess/consul/keepsData';
+import { ServerView } from '../../assess/consul/ServerView';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { createContext } from '../../assess/context/createContext';
+import { serverContainer } from '../../assess/context/serverContainer';
 import { isAhead } from '../../assess/history/isAhead';
-import { planRollout } from '../../assess/identities';
-import { locateData } from '../../assess/volumes';
-import { findSource } from '../../advise/source';
+import { planRollout } from '../../assess/identities/planRollout';
+import { locateData } from '../../assess/volumes/locateData';
 import { AppInputs } from '../../model';
 import { fenceOf } from './fenceOf';
 import { isEmptyServer } from './isNewcomer';

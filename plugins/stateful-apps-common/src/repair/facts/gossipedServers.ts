@@ -1,5 +1,5 @@
-import { ConsulFinding } from '../../assess/consul';
-import { AssessContext } from '../../assess/context';
+import { ConsulFinding } from '../../assess/consul/assessConsul';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { podTerminationsOf } from './endingsOf';
 import { KnownServer } from './KnownServer';
 

@@ -1,5 +1,5 @@
-import { ServerView } from '../../assess/consul';
 import { isHiddenByAcl } from '../../assess/consul/isHidden';
+import { ServerView } from '../../assess/consul/ServerView';
 
 /**
  * Whether a server is empty. One that access control hides tells its peers all

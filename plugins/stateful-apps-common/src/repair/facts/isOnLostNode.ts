@@ -1,4 +1,5 @@
-import { AssessContext, isLive } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { isLive } from '../../assess/context/isLive';
 import { PodFacts } from '../../model';
 
 /** Whether nobody is left who could end a pod: its node does not answer, or is gone. @internal */

@@ -1,4 +1,4 @@
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { ClaimFacts } from '../../model';
 
 /** What a shortened name has at least of the claim's uid. */

@@ -1,6 +1,6 @@
-import { ConsulFinding } from '../../assess/consul';
+import { ConsulFinding } from '../../assess/consul/assessConsul';
 import { hostOf } from '../../assess/consul/hostOf';
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { terminatedServers } from './endedServers';
 import { gossipedServers } from './gossipedServers';
 import { KnownServer } from './KnownServer';

@@ -1,5 +1,6 @@
 import { StatefulSetFacts } from '../../model';
-import { execCommand, quote } from '../../shell';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
 
 /**
  * The line by which a person tells gossip that a member is gone for good.

@@ -1,4 +1,4 @@
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 
 /**
  * Since when the quorum is seen lost without a break.

@@ -1,5 +1,5 @@
-import { evidence } from '../../assess/checks';
-import { AssessContext } from '../../assess/context';
+import { evidence } from '../../assess/checks/evidence';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { Evidence } from '../../model';
 import { hostOffCommand } from './machineOffCommand';
 import { hostOffEvidence } from './offEvidence';

@@ -1,6 +1,6 @@
 import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { evidence } from '../../assess/checks';
-import { AssessContext } from '../../assess/context';
+import { evidence } from '../../assess/checks/evidence';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { Evidence } from '../../model';
 import { HostOffConfirmation } from './offWords';
 

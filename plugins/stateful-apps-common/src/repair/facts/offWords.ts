@@ -1,5 +1,5 @@
 import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 
 /** A person's word that a machine is off for good. @internal */
 export interface HostOffConfirmation {

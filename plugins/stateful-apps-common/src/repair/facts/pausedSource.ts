@@ -1,8 +1,8 @@
-import { pauseCommand } from '../../advise/source';
+import { pauseCommand } from '../../advise/source/pauseCommand';
 import { ANNOTATION_SOURCE_PAUSED } from '../../annotations';
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { AdviceSource } from '../../model';
-import { quote } from '../../shell';
+import { quote } from '../../shell/quote';
 import { annotateCommand } from './sayOnSet';
 
 /** For so long a person's word counts: the objects do not tell when the tool goes on. */

@@ -1,10 +1,10 @@
-import { evidence } from '../../assess/checks';
-import { execCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { evidence } from '../../assess/checks/evidence';
+import { isReadReplica } from '../../assess/consul/outsideServers';
+import { execCommand } from '../../shell/execIn';
+import { RepairFacts } from '../facts/RepairFacts';
 import { Guard } from './Guard';
 import { previouslyExcludedLog } from './leftOutBefore';
 import { showStatefulSetCommand } from './showSet';
-import { isReadReplica } from '../../assess/consul';
 
 /** Before it, `peers.json` has addresses and no ids. */
 const RAFT_PROTOCOL = 3;

@@ -1,12 +1,12 @@
-import { evidence } from '../../assess/checks';
-import { locateData } from '../../assess/volumes';
-import { execCommand } from '../../shell';
+import { evidence } from '../../assess/checks/evidence';
+import { outsideJoins } from '../../assess/consul/joinTargets';
+import { locateData } from '../../assess/volumes/locateData';
+import { execCommand } from '../../shell/execIn';
 import { usesAcls } from '../facts/usesAcls';
 import { changedTemplate } from './changedTemplate';
 import { Guard } from './Guard';
 import { showStatefulSetCommand } from './showSet';
 import { describeAbsentServers } from './whyAway';
-import { outsideJoins } from '../../assess/consul';
 
 /** Asked only where the survivors' data go with their containers. @internal */
 export const canFormAgainGuard: Guard = {

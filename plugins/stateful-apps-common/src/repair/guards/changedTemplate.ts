@@ -1,8 +1,8 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { listNames } from '../../assess/listNames';
 import { StatefulSetFacts } from '../../model';
-import { shellCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { shellCommand } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { Guard } from './Guard';
 import { showStatefulSetCommand } from './showSet';
 

@@ -1,11 +1,11 @@
 import { GuardResult } from '../../model';
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 import { bestSurvivorGuard } from './bestSurvivor';
 import { canFormAgainGuard } from './canFormAgain';
 import { Guard } from './Guard';
 import { lostServersFencedGuard } from './lostServersFenced';
-import { noWayBackGuard } from './noWayBack';
 import { nobodyElseActsGuard } from './nobodyElseActs';
+import { noWayBackGuard } from './noWayBack';
 import { quorumLostGuard } from './quorumLost';
 
 const GUARDS: readonly Guard[] = [

@@ -1,9 +1,9 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { keepsRaftData } from '../../assess/consul/keepsData';
-import { AssessContext } from '../../assess/context';
-import { shellCommand } from '../../shell';
-import { Survivor } from '../facts';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { shellCommand } from '../../shell/quote';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
+import { Survivor } from '../facts/Survivor';
 import { Guard } from './Guard';
 
 /**

@@ -1,4 +1,4 @@
-import { shellCommand } from '../../shell';
+import { shellCommand } from '../../shell/quote';
 
 /** Where they are gone already, nothing is changed. */
 const FREE = JSON.stringify({

@@ -1,7 +1,8 @@
-import { LeftoverMember } from '../../assess/consul';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { locateData } from '../../assess/volumes';
-import { quote, shellCommand } from '../../shell';
+import { LeftoverMember } from '../../assess/consul/leftBehind';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { locateData } from '../../assess/volumes/locateData';
+import { quote, shellCommand } from '../../shell/quote';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
 import { isOnLostNode } from '../facts/isOnLostNode';
 import { isClaimRecreated } from '../facts/isRemade';

@@ -1,6 +1,7 @@
-import { formerIdentity, RosterEntry } from '../../assess/consul';
-import { RepairFacts } from '../facts';
+import { formerIdentity } from '../../assess/consul/formerIdentity';
+import { RosterEntry } from '../../assess/consul/RosterEntry';
 import { leaveCommand } from '../facts/leaveCommand';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /**
  * What a person does about a voter that may come back and ran outside of the

@@ -1,9 +1,10 @@
 import { keepsRaftData } from '../../assess/consul/keepsData';
-import { IdentitySlot, serverContainer } from '../../assess/context';
+import { IdentitySlot } from '../../assess/context/IdentitySlot';
+import { serverContainer } from '../../assess/context/serverContainer';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
-import { shellCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { shellCommand } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { partitionCommand } from './partitionCommand';
 
 type RolloutSubject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;

@@ -1,9 +1,9 @@
-import { LeftoverMember } from '../../assess/consul';
 import { isReachable } from '../../assess/consul/keepsData';
+import { LeftoverMember } from '../../assess/consul/leftBehind';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
-import { quote } from '../../shell';
-import { RepairFacts } from '../facts';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { releaseVolumeCommand } from './freeVolume';
 import { discardDataCommand } from './giveUpCommand';
 

@@ -1,6 +1,7 @@
-import { evidence } from '../../assess/checks';
-import { execCommand, quote } from '../../shell';
-import { RepairFacts } from '../facts';
+import { evidence } from '../../assess/checks/evidence';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { discardDataCommand } from './giveUpCommand';
 import { Guard } from './Guard';
 

@@ -1,4 +1,4 @@
-import { execCommand } from '../../shell';
+import { execCommand } from '../../shell/execIn';
 import { Guard } from './Guard';
 
 /** @internal */

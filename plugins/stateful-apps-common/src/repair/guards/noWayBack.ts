@@ -1,12 +1,10 @@
-import {
-  configurationFact,
-  formerIdentity,
-  findLeftoverMembers,
-} from '../../assess/consul';
+import { configurationFact } from '../../assess/consul/configurationFact';
+import { formerIdentity } from '../../assess/consul/formerIdentity';
+import { findLeftoverMembers } from '../../assess/consul/leftBehind';
 import { listNames } from '../../assess/listNames';
 import { isOnLostNode } from '../facts/isOnLostNode';
-import { Guard } from './Guard';
 import { discardDataCommand } from './giveUpCommand';
+import { Guard } from './Guard';
 import { forceLeaveHint } from './haveLeave';
 import { retainedVolumesHint } from './keptVolumes';
 import { showPodsCommand } from './showPods';

@@ -1,18 +1,20 @@
-import { evidence } from '../../assess/checks';
-import { describeSource, findSource, pauseCommand } from '../../advise/source';
+import { describeSource } from '../../advise/source/describeSource';
+import { findSource } from '../../advise/source/findSource';
+import { pauseCommand } from '../../advise/source/pauseCommand';
+import { evidence } from '../../assess/checks/evidence';
 import { hasJoinedCluster } from '../../assess/identities/isTakenIn';
-import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
-import { RepairFacts } from '../facts';
-import { findSourcePause } from '../facts/pausedSource';
-import { cordonedSurvivor } from './cordonedSurvivor';
-import { Guard } from './Guard';
-import { pauseRolloutHint } from './holdRollout';
-import { showStatefulSetCommand } from './showSet';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
 } from '../../create/marks';
+import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
+import { findSourcePause } from '../facts/pausedSource';
+import { RepairFacts } from '../facts/RepairFacts';
+import { cordonedSurvivor } from './cordonedSurvivor';
+import { Guard } from './Guard';
+import { pauseRolloutHint } from './holdRollout';
+import { showStatefulSetCommand } from './showSet';
 
 /** Without Consul and its survivors for a small repair: the forecast knows what its pods can bear. */
 type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &

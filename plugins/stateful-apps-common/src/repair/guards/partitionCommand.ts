@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../../model';
-import { patchSpecCommand } from '../../shell';
+import { patchSpecCommand } from '../../shell/mergeSpec';
 
 /** The line that keeps a roll-out from all pods below an ordinal, or lets it go on. @internal */
 export function partitionCommand(

@@ -1,6 +1,6 @@
-import { timeSince } from '../../assess/context';
-import { evidence } from '../../assess/checks';
-import { serverRequestCommand } from '../../shell';
+import { evidence } from '../../assess/checks/evidence';
+import { timeSince } from '../../assess/context/timeSince';
+import { serverRequestCommand } from '../../shell/askServer';
 import { lossSeenSince } from '../facts/lossSeenSince';
 import { Guard } from './Guard';
 

@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { failedCreate } from '../../assess/identityChecks/failedCreate';
 import { Evidence } from '../../model';
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /** What Kubernetes says of servers that do not run: of a quota that is used up, or of an image that is not to be had. @internal */
 export function describeAbsentServers({

@@ -1,4 +1,4 @@
-import { createContext } from '../../assess/context';
+import { createContext } from '../../assess/context/createContext';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun, ServerPin } from '../../model';
 import { isOnLostNode } from '../facts/isOnLostNode';

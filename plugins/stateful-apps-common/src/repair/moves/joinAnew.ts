@@ -1,5 +1,5 @@
-import { assessConsul } from '../../assess/consul';
-import { createContext } from '../../assess/context';
+import { assessConsul } from '../../assess/consul/assessConsul';
+import { createContext } from '../../assess/context/createContext';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun } from '../../model';
 import { isOnLostNode } from '../facts/isOnLostNode';

@@ -1,4 +1,4 @@
-import { firstAliveServer } from '../../assess/consul';
+import { firstAliveServer } from '../../assess/consul/aliveAmong';
 import { AppInputs, RepairRun } from '../../model';
 
 /**

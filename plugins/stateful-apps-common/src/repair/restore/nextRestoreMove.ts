@@ -1,5 +1,5 @@
-import { assessConsul } from '../../assess/consul';
-import { createContext } from '../../assess/context';
+import { assessConsul } from '../../assess/consul/assessConsul';
+import { createContext } from '../../assess/context/createContext';
 import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
 import { awaitNext } from '../moves/awaitNext';
 import { hasTimedOut } from '../moves/hasWaited';

@@ -1,4 +1,5 @@
-import { isLive, unknownReason } from '../../assess/context';
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { createForecastCase } from '../../forecast/createCase';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import {

@@ -1,7 +1,8 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context/AssessContext';
 import { RepairStep, RestoreRequest } from '../../model';
-import { serverRequestCommand, quote, shellCommand } from '../../shell';
+import { serverRequestCommand } from '../../shell/askServer';
+import { quote, shellCommand } from '../../shell/quote';
 import { consulCli, execWithToken } from '../steps/consulCli';
 import { describeSelection, isPartial } from './selection';
 

@@ -1,7 +1,7 @@
-import { Rollout } from '../../assess/identities';
+import { Rollout } from '../../assess/identities/planRollout';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import { AdviceSource } from '../../model';
-import { Survivor } from '../facts';
+import { Survivor } from '../facts/Survivor';
 
 /** An app with all that a small repair of it looks at. @internal */
 export interface OperationCase extends ForecastCase {

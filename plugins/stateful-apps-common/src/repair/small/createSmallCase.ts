@@ -1,8 +1,8 @@
-import { findSource } from '../../advise/source';
-import { planRollout } from '../../assess/identities';
+import { findSource } from '../../advise/source/findSource';
+import { planRollout } from '../../assess/identities/planRollout';
 import { createForecastCase } from '../../forecast/createCase';
 import { AppInputs } from '../../model';
-import { gatherRepairFacts } from '../facts';
+import { gatherRepairFacts } from '../facts/gatherRepairFacts';
 import { OperationCase } from './SmallCase';
 
 /** @internal */

@@ -1,7 +1,9 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { leaveCommand } from '../facts/leaveCommand';
 import { awaitLeaderStep } from '../steps/awaitLeader';
-import { listServersCommand, hasLeaderGuard, failedGuard } from './guards';
+import { listServersCommand } from './guards/askServers';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { failedGuard } from './guards/refuse';
 import { pickServer } from './serverToAsk';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';

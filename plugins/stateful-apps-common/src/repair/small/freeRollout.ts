@@ -1,16 +1,15 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { listNames } from '../../assess/listNames';
-import { shellCommand } from '../../shell';
+import { shellCommand } from '../../shell/quote';
 import { brokenPods } from './brokenPods';
-import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { forecastAllowsGuard } from './guards/forecastAllows';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  deletePodsStep,
-  transferLeadershipSteps,
-  warnOfElection,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { deletePodsStep } from './steps/deletePods';
+import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
 
 /**
  * A roll-out waits for a broken pod, also where the template was put right

@@ -1,4 +1,5 @@
-import { isLive, unknownReason } from '../../assess/context';
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { AppInputs, RepairPlan, RepairRequest } from '../../model';
 import { showPodsCommand } from '../guards/showPods';
 import { planWithoutSteps } from '../planWithoutSteps';

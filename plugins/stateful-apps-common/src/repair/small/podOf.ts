@@ -1,5 +1,5 @@
 import { GuardResult, PodFacts } from '../../model';
-import { failedGuard } from './guards';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 
 /** @returns the pod of an identity, or why there is none to do anything with. @internal */

@@ -1,5 +1,5 @@
 import { GuardResult, PodFacts } from '../../model';
-import { failedGuard } from './guards';
+import { failedGuard } from './guards/refuse';
 import { podOf } from './podOf';
 import { OperationCase } from './SmallCase';
 

@@ -1,20 +1,17 @@
-import { isLive, unknownReason } from '../../assess/context';
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { isClaimRecreated } from '../facts/isRemade';
-import {
-  hasLeaderGuard,
-  noOtherActorGuard,
-  othersHaveDataGuard,
-  failedGuard,
-  volumeIsGoneGuard,
-} from './guards';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { othersHaveDataGuard } from './guards/othersHaveData';
+import { failedGuard } from './guards/refuse';
+import { volumeIsGoneGuard } from './guards/volumeIsGone';
 import { podToReplace } from './podToReplace';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  deleteClaimStep,
-  replaceClaimPodSteps,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { deleteClaimStep } from './steps/deleteClaim';
+import { replaceClaimPodSteps } from './steps/giveWay';
 
 /** A claim that is gone, or has lost its volume, is made anew: for the same pod where that has no node yet, else for the next one. @internal */
 export function planRecreateClaim(

@@ -1,20 +1,16 @@
 import { isClaimRecreated } from '../facts/isRemade';
-import {
-  hasLeaderGuard,
-  noOtherActorGuard,
-  othersHaveDataGuard,
-  failedGuard,
-} from './guards';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { othersHaveDataGuard } from './guards/othersHaveData';
+import { failedGuard } from './guards/refuse';
 import { podToReplace } from './podToReplace';
 import { pickServer } from './serverToAsk';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  deleteClaimStep,
-  replaceClaimPodSteps,
-  saveSnapshotStep,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { deleteClaimStep } from './steps/deleteClaim';
+import { replaceClaimPodSteps } from './steps/giveWay';
+import { saveSnapshotStep } from './steps/saveSnapshot';
 
 /** One server starts anew on an empty claim, and copies the data from the others. @internal */
 export function planRefreshVolume(

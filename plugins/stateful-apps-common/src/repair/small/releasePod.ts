@@ -1,13 +1,15 @@
-import { isLive, unknownReason } from '../../assess/context';
-import { keepsData } from '../../forecast/facts';
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { keepsData } from '../../forecast/facts/keepsData';
 import { GuardResult, LossStatement, PodFacts } from '../../model';
-import { shellCommand } from '../../shell';
+import { shellCommand } from '../../shell/quote';
 import { findLostHost } from '../facts/lostMachine';
-import { failedGuard } from './guards';
+import { failedGuard } from './guards/refuse';
 import { podOf } from './podOf';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import { awaitHealthyStep, deletePodsStep } from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { deletePodsStep } from './steps/deletePods';
 
 /** A node that does not answer may still run the pod. That its machine is off only a person can know. */
 function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {

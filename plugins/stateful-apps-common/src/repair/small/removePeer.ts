@@ -1,8 +1,12 @@
-import { configurationFact, ServerStatus } from '../../assess/consul';
+import { configurationFact } from '../../assess/consul/configurationFact';
+import { ServerStatus } from '../../assess/consul/Fate';
 import { GuardResult } from '../../model';
-import { execCommand, quote } from '../../shell';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
 import { awaitLeaderStep } from '../steps/awaitLeader';
-import { listServersCommand, hasLeaderGuard, failedGuard } from './guards';
+import { listServersCommand } from './guards/askServers';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { failedGuard } from './guards/refuse';
 import { pickServer } from './serverToAsk';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';

@@ -1,20 +1,15 @@
 import { GuardResult, RepairStep } from '../../model';
-import { shellCommand } from '../../shell';
-import {
-  forecastAllowsGuard,
-  hasLeaderGuard,
-  noOtherActorGuard,
-  failedGuard,
-} from './guards';
+import { shellCommand } from '../../shell/quote';
+import { forecastAllowsGuard } from './guards/forecastAllows';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  changeSetStep,
-  deletePodsStep,
-  transferLeadershipSteps,
-  warnOfElection,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { changeSetStep } from './steps/changeSet';
+import { deletePodsStep } from './steps/deletePods';
+import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
 
 /** Followers first, the highest ordinal first; the leader last, so that there is one change of leaders only. */
 function restartOrder({ context, servers }: OperationCase) {

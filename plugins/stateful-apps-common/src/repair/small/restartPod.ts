@@ -1,17 +1,12 @@
-import {
-  forecastAllowsGuard,
-  hasLeaderGuard,
-  noOtherActorGuard,
-} from './guards';
+import { forecastAllowsGuard } from './guards/forecastAllows';
+import { hasLeaderGuard } from './guards/hasLeader';
+import { noOtherActorGuard } from './guards/nobodyActs';
 import { podToReplace } from './podToReplace';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  deletePodsStep,
-  transferLeadershipSteps,
-  warnOfElection,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { deletePodsStep } from './steps/deletePods';
+import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
 
 /** One pod is replaced by another; a leader hands over first. @internal */
 export function planRestartPod(

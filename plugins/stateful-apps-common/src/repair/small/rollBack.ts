@@ -1,17 +1,17 @@
-import { isLive, unknownReason } from '../../assess/context';
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
 import { GuardResult } from '../../model';
-import { shellCommand } from '../../shell';
+import { shellCommand } from '../../shell/quote';
 import { brokenPods } from './brokenPods';
-import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { forecastAllowsGuard } from './guards/forecastAllows';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  changeSetStep,
-  deletePodsStep,
-  transferLeadershipSteps,
-  warnOfElection,
-} from './steps';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { changeSetStep } from './steps/changeSet';
+import { deletePodsStep } from './steps/deletePods';
+import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
 
 /** Only the pods that are replaced: all of them at once at worst, one after the other at best. */
 function allows(subject: OperationCase, ordinals: number[]): GuardResult {

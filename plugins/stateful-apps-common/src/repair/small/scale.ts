@@ -1,17 +1,17 @@
-import { LossStatement } from '../../model';
+import { locateData } from '../../assess/volumes/locateData';
+import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
+import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
 import { runQuestion } from '../../forecast/runQuestion';
-import { forecastAllowsGuard, noOtherActorGuard, failedGuard } from './guards';
+import { LossStatement } from '../../model';
+import { shellCommand } from '../../shell/quote';
+import { forecastAllowsGuard } from './guards/forecastAllows';
+import { noOtherActorGuard } from './guards/nobodyActs';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import {
-  awaitHealthyStep,
-  changeSetStep,
-  transferLeadershipSteps,
-  warnOfElection,
-} from './steps';
-import { locateData, sharedDataVolume } from '../../assess/volumes';
-import { claimsDeletedByScaling } from '../../forecast/questions/scaleDown';
-import { shellCommand } from '../../shell';
+import { awaitHealthyStep } from './steps/awaitWhole';
+import { changeSetStep } from './steps/changeSet';
+import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
 
 /** Another number of replicas. @internal */
 export function planScale(

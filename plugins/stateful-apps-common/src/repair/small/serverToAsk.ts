@@ -1,6 +1,7 @@
 import { GuardResult } from '../../model';
-import { Survivor } from '../facts';
-import { listServersCommand, failedGuard } from './guards';
+import { Survivor } from '../facts/Survivor';
+import { listServersCommand } from './guards/askServers';
+import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 
 /** The server that is asked for what all of them take in: the leader, if it answers itself. @internal */

@@ -1,6 +1,6 @@
 import { RepairStep } from '../../model';
-import { serverRequestCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { serverRequestCommand } from '../../shell/askServer';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /** @internal */
 export function awaitLeaderStep(

@@ -1,7 +1,7 @@
 import { LABEL_HELD } from '../../annotations';
 import { RepairStep } from '../../model';
-import { quote } from '../../shell';
-import { RepairFacts } from '../facts';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { blockableServices } from './heldServices';
 
 /** What clients write to a cluster that is still empty would be lost. @internal */

@@ -1,6 +1,7 @@
 import { StatefulSetFacts } from '../../model';
-import { execCommand, quote } from '../../shell';
-import { RepairFacts } from '../facts';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { usesAcls } from '../facts/usesAcls';
 
 /** The `consul` CLI, pointed at the API on loopback unless that has the default address. @internal */

@@ -1,4 +1,4 @@
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /** The name of a file that no other repair writes: with the namespace and the instant of the plan. */
 export function backupFileName(

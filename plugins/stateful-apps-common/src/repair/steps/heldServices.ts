@@ -1,6 +1,6 @@
 import { LABEL_HELD } from '../../annotations';
 import { ServiceFacts } from '../../model';
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 import { joinServices } from './joinServices';
 
 /** Every Service that selects the servers, or does again once it is let go. */

@@ -1,6 +1,7 @@
 import { RepairStep } from '../../model';
-import { quote, serverPath } from '../../shell';
-import { RepairFacts } from '../facts';
+import { serverPath } from '../../shell/askServer';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { usesAcls } from '../facts/usesAcls';
 
 /**

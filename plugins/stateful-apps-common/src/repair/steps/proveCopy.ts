@@ -1,6 +1,7 @@
 import { RepairStep } from '../../model';
-import { execCommand, quote, shellCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { execCommand } from '../../shell/execIn';
+import { quote, shellCommand } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { usesAcls } from '../facts/usesAcls';
 import { consulCli, execWithToken } from './consulCli';
 import { dataFile, snapshotFile } from './fileName';

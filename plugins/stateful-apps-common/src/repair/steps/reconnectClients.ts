@@ -1,5 +1,5 @@
 import { AppInputs, ClientAgent, RepairStep } from '../../model';
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 import { consulCli, execWithToken } from './consulCli';
 
 /** Member addresses come from gossip, and end up in commands. */

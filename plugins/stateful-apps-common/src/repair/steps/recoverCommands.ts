@@ -1,5 +1,6 @@
 import { RaftPeer, ServerPin, StatefulSetFacts } from '../../model';
-import { execCommand, quote } from '../../shell';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
 
 /**
  * Written beside its place and moved there, so that raft never reads half of

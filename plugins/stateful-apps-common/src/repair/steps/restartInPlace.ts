@@ -1,5 +1,5 @@
 import { RepairStep } from '../../model';
-import { RepairFacts } from '../facts';
+import { RepairFacts } from '../facts/RepairFacts';
 import { awaitLeaderStep } from './awaitLeader';
 import { awaitVotersStep } from './awaitVoters';
 import { cleanCatalogStep } from './mendCatalog';

@@ -1,13 +1,13 @@
 import { RepairStep } from '../../model';
-import { quote, shellCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { quote, shellCommand } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { awaitLeaderStep } from './awaitLeader';
 import { awaitVotersStep } from './awaitVoters';
 import { clientTrafficSteps } from './clients';
 import { consulCli, execWithToken } from './consulCli';
 import { snapshotFile } from './fileName';
 import { cleanCatalogStep } from './mendCatalog';
-import { verifyCopyStep, rescuePodOf } from './proveCopy';
+import { rescuePodOf, verifyCopyStep } from './proveCopy';
 import { clientAgentsOf, reconnectClientsStep } from './reconnectClients';
 import { saveDataStep } from './saveData';
 import { verifyStep } from './verify';

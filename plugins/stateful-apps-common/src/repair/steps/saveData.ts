@@ -1,6 +1,7 @@
 import { RepairStep } from '../../model';
-import { execCommand, quote } from '../../shell';
-import { RepairFacts } from '../facts';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../shell/quote';
+import { RepairFacts } from '../facts/RepairFacts';
 import { dataFile } from './fileName';
 
 /** The copies by which everything can be tried again, whatever goes wrong later. @internal */

@@ -1,6 +1,6 @@
 import { RepairStep } from '../../model';
-import { execCommand } from '../../shell';
-import { RepairFacts } from '../facts';
+import { execCommand } from '../../shell/execIn';
+import { RepairFacts } from '../facts/RepairFacts';
 import { usesAcls } from '../facts/usesAcls';
 import { consulCli } from './consulCli';
 

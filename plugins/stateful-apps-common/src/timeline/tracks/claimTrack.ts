@@ -1,5 +1,5 @@
+import { evidence } from '../../assess/checks/evidence';
 import { AppView, ClaimFacts } from '../../model';
-import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
 import { EntryDraft, Track, TrackChange } from './Track';
 

@@ -1,5 +1,5 @@
+import { evidence } from '../../assess/checks/evidence';
 import { MemberView } from '../../model';
-import { evidence } from '../../assess/checks';
 import { servers } from '../servers';
 import { Track } from './Track';
 

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { Track } from './Track';
 
 /** The id that each Consul server keeps in its data directory. @internal */

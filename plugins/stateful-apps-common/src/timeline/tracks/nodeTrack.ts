@@ -1,6 +1,6 @@
-import { AppView, NodeFacts } from '../../model';
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { listFirst } from '../../assess/listFirst';
+import { AppView, NodeFacts } from '../../model';
 import { isKnown } from '../isKnown';
 import { Track } from './Track';
 

@@ -1,5 +1,5 @@
+import { evidence } from '../../assess/checks/evidence';
 import { PodFacts } from '../../model';
-import { evidence } from '../../assess/checks';
 import { isKnown } from '../isKnown';
 import { Track } from './Track';
 

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks';
+import { evidence } from '../../assess/checks/evidence';
 import { servers } from '../servers';
 import { Track } from './Track';
 

@@ -5,16 +5,16 @@ import { join, relative } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import { Knex } from 'knex';
-import { createBackupStorage } from '..';
 import { ManualClock } from '../../../__testUtils__/ManualClock';
 import {
   buildSnapshot,
   keyRecord,
   streamOf,
 } from '../../../__testUtils__/snapshots';
-import { openDatabase } from '../../../database';
+import { openDatabase } from '../../../database/openDatabase';
 import { NewBackup } from '../../types';
 import { backupPaths } from '../manifest';
+import { createBackupStorage } from '..';
 import { testKey } from './keys';
 
 export const APP = { cluster: 'prod', namespace: 'shop', name: 'consul' };

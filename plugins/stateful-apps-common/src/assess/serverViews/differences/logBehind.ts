@@ -1,4 +1,6 @@
-import { entriesBehind, ServerView, trailingLogs } from '../../consul';
+import { entriesBehind } from '../../consul/entriesBehind';
+import { ServerView } from '../../consul/ServerView';
+import { trailingLogs } from '../../consul/trailingLogs';
 import { DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';
 

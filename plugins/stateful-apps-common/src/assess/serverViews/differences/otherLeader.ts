@@ -1,8 +1,8 @@
 import { ServerDifference } from '../../../model';
-import { ServerView } from '../../consul';
+import { ServerView } from '../../consul/ServerView';
+import { listNames } from '../../listNames';
 import { Comparison, DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';
-import { listNames } from '../../listNames';
 
 const ordinals = (views: readonly ServerView[]) =>
   views.map(({ slot }) => slot.ordinal);

@@ -1,8 +1,8 @@
 import { RaftPeerView } from '../../../model';
-import { ServerView } from '../../consul';
+import { ServerView } from '../../consul/ServerView';
+import { listNames } from '../../listNames';
 import { Comparison, DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';
-import { listNames } from '../../listNames';
 import { peersOf } from '../peersOf';
 
 /** By what two sets of peers are compared: node ids, which outlive addresses, where both servers tell them. */

@@ -1,7 +1,7 @@
 import { GossipSight } from '../../../model';
-import { ServerView } from '../../consul';
-import { DifferenceCheck } from '../Comparison';
+import { ServerView } from '../../consul/ServerView';
 import { listNames } from '../../listNames';
+import { DifferenceCheck } from '../Comparison';
 
 type Status = GossipSight['status'];
 

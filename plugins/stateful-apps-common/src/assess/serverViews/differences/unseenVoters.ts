@@ -1,6 +1,6 @@
-import { hostOf } from '../../consul';
-import { DifferenceCheck } from '../Comparison';
+import { hostOf } from '../../consul/hostOf';
 import { listNames } from '../../listNames';
+import { DifferenceCheck } from '../Comparison';
 
 /** Voters that no server sees alive. @internal */
 export const findUnseenVoters: DifferenceCheck = ({

@@ -1,4 +1,4 @@
-import { nextRaftRecord } from '../../../assess/history';
+import { nextRaftRecord } from '../../../assess/history/nextRaftRecord';
 import { ConsulProbe } from '../../../model';
 import { entriesOf } from './logs';
 import { observe } from './observe';

@@ -1,5 +1,5 @@
-import { assessConsul } from '../../../assess/consul';
-import { createContext } from '../../../assess/context';
+import { assessConsul } from '../../../assess/consul/assessConsul';
+import { createContext } from '../../../assess/context/createContext';
 import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
 

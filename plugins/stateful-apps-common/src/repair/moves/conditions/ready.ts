@@ -1,4 +1,4 @@
-import { createContext } from '../../../assess/context';
+import { createContext } from '../../../assess/context/createContext';
 import { isAvailable } from '../../../assess/identities/isAvailable';
 import { Condition } from './Condition';
 

@@ -1,15 +1,16 @@
+import { assessConsul } from '../../../assess/consul/assessConsul';
+import { isLeaderless } from '../../../assess/consul/isLeaderless';
+import { leaderSilence } from '../../../assess/consul/leaderSilence';
 import {
-  assessConsul,
   expectedVoters,
-  hasHadTimeToJoin,
-  isLeaderless,
   isReadReplica,
-  leaderSilence,
   outsideServers,
-  ServerView,
-  trailingLogs,
-} from '../../../assess/consul';
-import { AssessContext, createContext } from '../../../assess/context';
+} from '../../../assess/consul/outsideServers';
+import { ServerView } from '../../../assess/consul/ServerView';
+import { trailingLogs } from '../../../assess/consul/trailingLogs';
+import { hasHadTimeToJoin } from '../../../assess/consul/whyNotJoined';
+import { AssessContext } from '../../../assess/context/AssessContext';
+import { createContext } from '../../../assess/context/createContext';
 import { ConsulProbe } from '../../../model';
 import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';

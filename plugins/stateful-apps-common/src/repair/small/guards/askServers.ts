@@ -1,4 +1,4 @@
-import { execCommand } from '../../../shell';
+import { execCommand } from '../../../shell/execIn';
 import { OperationCase } from '../SmallCase';
 
 /** The line that has one of Consul's servers tell what all of them know. @internal */

@@ -1,4 +1,4 @@
-import { evidence } from '../../../assess/checks';
+import { evidence } from '../../../assess/checks/evidence';
 import { answerQuestion } from '../../../forecast/answerQuestion';
 import { runQuestion } from '../../../forecast/runQuestion';
 import {

@@ -1,12 +1,12 @@
-import { evidence } from '../../../assess/checks';
+import { evidence } from '../../../assess/checks/evidence';
 import {
   canTransferLeadership,
   transferUnsupportedReason,
-} from '../../../assess/consul';
+} from '../../../assess/consul/canTransferLeadership';
 import { GuardResult } from '../../../model';
-import { execCommand } from '../../../shell';
+import { execCommand } from '../../../shell/execIn';
 import { OperationCase } from '../SmallCase';
-import { versionOf } from '../steps';
+import { versionOf } from '../steps/handOver';
 import { listServersCommand } from './askServers';
 import { failedGuard } from './refuse';
 

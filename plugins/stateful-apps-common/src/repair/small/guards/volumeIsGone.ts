@@ -1,8 +1,9 @@
-import { evidence } from '../../../assess/checks';
-import { isLive, unknownReason } from '../../../assess/context';
+import { evidence } from '../../../assess/checks/evidence';
+import { isLive } from '../../../assess/context/isLive';
+import { unknownReason } from '../../../assess/context/whyUnknown';
 import { listNames } from '../../../assess/listNames';
 import { GuardResult, PodFacts } from '../../../model';
-import { shellCommand } from '../../../shell';
+import { shellCommand } from '../../../shell/quote';
 import { releaseVolumeCommand } from '../../guards/freeVolume';
 import { OperationCase } from '../SmallCase';
 import { failedGuard } from './refuse';

@@ -1,7 +1,8 @@
+import { expectedVoters } from '../../../assess/consul/outsideServers';
 import { RepairStep } from '../../../model';
-import { execCommand, quote, shellCommand } from '../../../shell';
+import { execCommand } from '../../../shell/execIn';
+import { quote, shellCommand } from '../../../shell/quote';
 import { OperationCase } from '../SmallCase';
-import { expectedVoters } from '../../../assess/consul';
 
 /**
  * Waits until the app is as it is wanted: Consul's servers all vote and have

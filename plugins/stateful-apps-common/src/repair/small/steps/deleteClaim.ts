@@ -1,5 +1,5 @@
 import { ClaimFacts, RepairStep } from '../../../model';
-import { shellCommand } from '../../../shell';
+import { shellCommand } from '../../../shell/quote';
 
 /** Before its pod: the next pod would take it as it is. @internal */
 export function deleteClaimStep(

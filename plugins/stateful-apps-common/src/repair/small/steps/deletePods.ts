@@ -1,6 +1,6 @@
-import { PodFacts, RepairStep } from '../../../model';
 import { listNames } from '../../../assess/listNames';
-import { shellCommand } from '../../../shell';
+import { PodFacts, RepairStep } from '../../../model';
+import { shellCommand } from '../../../shell/quote';
 
 /** The StatefulSet makes others of these names. @internal */
 export function deletePodsStep(

@@ -1,10 +1,11 @@
 import {
   canTransferLeadership,
-  trailingLogs,
   transferUnsupportedReason,
-} from '../../../assess/consul';
+} from '../../../assess/consul/canTransferLeadership';
+import { trailingLogs } from '../../../assess/consul/trailingLogs';
 import { RepairStep } from '../../../model';
-import { execCommand, quote } from '../../../shell';
+import { execCommand } from '../../../shell/execIn';
+import { quote } from '../../../shell/quote';
 import { Survivor } from '../../facts/Survivor';
 import { awaitLeaderStep } from '../../steps/awaitLeader';
 import { OperationCase } from '../SmallCase';

@@ -1,5 +1,6 @@
 import { RepairStep } from '../../../model';
-import { execCommand, quote } from '../../../shell';
+import { execCommand } from '../../../shell/execIn';
+import { quote } from '../../../shell/quote';
 import { Survivor } from '../../facts/Survivor';
 import { snapshotFile } from '../../steps/fileName';
 import { OperationCase } from '../SmallCase';

@@ -1,2 +1,0 @@
-export * from './createOutput';
-export * from './createStep';

@@ -1,3 +1,0 @@
-export * from './appRefShape';
-export * from './parseInput';
-export * from './reasonShape';

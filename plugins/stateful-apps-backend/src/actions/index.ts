@@ -1,2 +1,0 @@
-export { actionsRegistryServiceRef } from './actionsRegistry';
-export * from './registerActions';

@@ -1,1 +1,0 @@
-export { Rehearsals } from './Rehearsals';

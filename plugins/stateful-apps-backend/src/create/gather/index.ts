@@ -1,4 +1,0 @@
-export * from './gatherPreflightFacts';
-export * from './knownObjects';
-export * from './messageOf';
-export * from './readNamespace';

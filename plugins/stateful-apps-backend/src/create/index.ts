@@ -1,4 +1,0 @@
-export * from './AppCreator';
-export * from './DefaultAppCreator';
-export * from './deletion/findLeftOwnership';
-export * from './settings';

@@ -1,3 +1,0 @@
-export * from './askConsulMembers';
-export * from './askConsulVoters';
-export type { ServerCommandRequest } from './askServers';

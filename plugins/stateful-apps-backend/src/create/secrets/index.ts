@@ -1,3 +1,0 @@
-export * from './imagineSecret';
-export * from './SecretKeeper';
-export * from './secretRef';

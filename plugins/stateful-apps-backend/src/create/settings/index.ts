@@ -1,4 +1,0 @@
-export * from './CreateSettings';
-export * from './readCreateSettings';
-export * from './namespacesInDecision';
-export * from './listTargets';

@@ -1,2 +1,0 @@
-export * from './eventsServiceRef';
-export * from './publishVerdicts';

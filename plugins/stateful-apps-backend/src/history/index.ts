@@ -1,5 +1,0 @@
-export * from './AppHistory';
-export * from './DatabaseHistoryStore';
-export * from './HistoryKeeper';
-export * from './HistoryStore';
-export * from './scheduleRetention';

@@ -1,2 +1,0 @@
-export * from './AppLog';
-export * from './AppLogs';

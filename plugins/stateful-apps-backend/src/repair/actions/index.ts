@@ -1,8 +1,0 @@
-export * from './ActionContext';
-export * from './isOutcomeUnknown';
-export * from './perform';
-export { checkRebuildPath } from './proveCopy';
-export * from './serverNow';
-export * from './takeBack';
-export * from './TakenBackError';
-export * from './UnfinishedError';

@@ -1,3 +1,0 @@
-export * from './checkArchive';
-export * from './DatabaseRepairBackups';
-export * from './RepairBackups';

@@ -1,2 +1,0 @@
-export * from './RepairExecutor';
-export * from './RepairRunner';

@@ -1,2 +1,0 @@
-export * from './HeldGateway';
-export * from './RepairLock';

@@ -1,3 +1,0 @@
-export * from './readRepairSettings';
-export * from './RepairSettings';
-export * from './whyOff';

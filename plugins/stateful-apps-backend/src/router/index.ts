@@ -1,4 +1,0 @@
-export * from './createCreationRouter';
-export * from './createRepairRouter';
-export * from './createRouter';
-export * from './createTrendsRouter';

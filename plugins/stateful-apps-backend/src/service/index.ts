@@ -1,3 +1,0 @@
-export * from './createService';
-export * from './principalKey';
-export * from './StatefulAppsService';

@@ -1,3 +1,0 @@
-export * from './DatabaseTimelineStore';
-export * from './TimelineKeeper';
-export * from './TimelineStore';

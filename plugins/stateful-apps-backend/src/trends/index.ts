@@ -1,3 +1,0 @@
-export * from './TrendRecorder';
-export * from './TrendsService';
-export * from './TrendTable';

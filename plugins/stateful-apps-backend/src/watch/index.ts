@@ -1,3 +1,0 @@
-export { DefaultFleetWatcher } from './DefaultFleetWatcher';
-export type { FleetWatcherOptions } from './DefaultFleetWatcher';
-export * from './types';

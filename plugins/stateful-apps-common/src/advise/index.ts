@@ -1,2 +1,0 @@
-export * from './advise';
-export * from './countAdvice';

@@ -1,3 +1,0 @@
-export * from './argumentOperations';
-export * from './patchCommands';
-export * from './patchSet';

@@ -1,3 +1,0 @@
-export * from './describeSource';
-export * from './findSource';
-export * from './pauseCommand';

@@ -1,2 +1,0 @@
-export * from './AppCase';
-export * from './assessVerdict';

@@ -1,2 +1,0 @@
-export * from './nextHistory';
-export * from './nextRaftRecord';

@@ -1,3 +1,0 @@
-export * from './assessIdentity';
-export * from './IdentityCase';
-export type * from './IdentityVerdict';

@@ -1,5 +1,0 @@
-export * from './diff';
-export * from './loss';
-export * from './ownership';
-export * from './retention';
-export * from './schedule';

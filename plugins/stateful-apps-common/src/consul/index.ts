@@ -1,3 +1,0 @@
-export * from './CONSUL_ENDPOINTS';
-export * from './ConsulOperation';
-export * from './parseConsulAnswer';

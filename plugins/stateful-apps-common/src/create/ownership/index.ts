@@ -1,3 +1,0 @@
-export * from './commonOwnership';
-export * from './ORIGIN_PREFIX';
-export * from './readOwnership';

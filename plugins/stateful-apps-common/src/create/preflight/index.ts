@@ -1,9 +1,0 @@
-export * from './afterRefusal';
-export * from './assessPreflight';
-export { judgedVersion } from './changeFindings';
-export * from './isOurs';
-export * from './listNeededObjects';
-export * from './listNeededRights';
-export * from './nameObject';
-export * from './NeededRight';
-export * from './PreflightFacts';

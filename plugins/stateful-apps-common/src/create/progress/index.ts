@@ -1,3 +1,0 @@
-export * from './AppProgress';
-export * from './describeProgress';
-export * from './formatMembers';

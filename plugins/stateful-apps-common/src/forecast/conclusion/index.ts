@@ -1,4 +1,0 @@
-export * from './outcomeOf';
-export * from './sentenceOf';
-export * from './verdictOf';
-export * from './whyUnaffected';

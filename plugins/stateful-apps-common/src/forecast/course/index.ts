@@ -1,4 +1,0 @@
-export * from './Course';
-export * from './endPods';
-export * from './settle';
-export * from './startPods';

@@ -1,3 +1,0 @@
-export * from './Answer';
-export * from './keepsData';
-export * from './leavesInOrder';

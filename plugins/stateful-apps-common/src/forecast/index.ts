@@ -1,2 +1,0 @@
-export * from './drainOrder';
-export * from './forecast';

@@ -1,3 +1,0 @@
-export * from './findPlace';
-export * from './Occupied';
-export * from './Place';

@@ -1,5 +1,0 @@
-export * from './drainNode';
-export * from './loseNode';
-export * from './losePods';
-export * from './rollOut';
-export * from './scale';

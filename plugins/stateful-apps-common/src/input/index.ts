@@ -1,3 +1,0 @@
-export * from './configProblems';
-export * from './namespaces';
-export { didYouMean, normalizeQuantity, splitList } from './text';

@@ -1,4 +1,0 @@
-export * from './detect';
-export * from './parseQuantity';
-export * from './projectObject';
-export * from './resolveNodeAffinity';

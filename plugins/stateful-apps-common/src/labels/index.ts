@@ -1,2 +1,0 @@
-export * from './matchesLabels';
-export * from './parseLabelSelector';

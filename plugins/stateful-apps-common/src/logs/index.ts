@@ -1,5 +1,0 @@
-export * from './insertLogEntries';
-export * from './logSourcesOf';
-export * from './parseLogLine';
-export * from './releaseLogEntries';
-export * from './whyContainerEnded';

@@ -1,2 +1,0 @@
-export * from './nextNotice';
-export * from './Notice';

@@ -1,2 +1,0 @@
-export * from './bodyText';
-export * from './readProxyFailure';

@@ -1,2 +1,0 @@
-export * from './restartInPlace';
-export * from './saveAndRebuild';

@@ -1,4 +1,0 @@
-export * from './askServer';
-export * from './execIn';
-export * from './mergeSpec';
-export * from './quote';

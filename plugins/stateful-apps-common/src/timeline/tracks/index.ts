@@ -1,2 +1,0 @@
-export * from './Track';
-export * from './TRACKS';

@@ -1,2 +1,0 @@
-export * from './isWebPath';
-export * from './parseWebPage';

@@ -1,3 +1,0 @@
-export * from './BackupsService';
-export * from './StatefulAppsService';
-export * from './statefulAppsServiceRef';
