@@ -1,8 +1,8 @@
-// Rules of the whole workspace, beside Backstage's own in each package: which
-// room may import which, and how long a file may be. docs/architecture.md
-// says why the rooms are as they are.
+// Workspace-wide lint rules, on top of Backstage's rules in each package: which
+// package or folder may import which, and how long a file may be.
+// docs/architecture.md explains the layers.
 
-const ROOMS = {
+const PACKAGES = {
   common: 'plugins/stateful-apps-common',
   node: 'plugins/stateful-apps-node',
   backend: 'plugins/stateful-apps-backend',
@@ -15,8 +15,8 @@ const ROOMS = {
   backendApp: 'packages/backend',
 };
 
-/** What each room may import of the others. */
-const MAY_IMPORT = {
+/** The workspace packages that each package may import. */
+const ALLOWED_IMPORTS = {
   common: [],
   node: ['common'],
   backend: ['common', 'node'],
@@ -29,62 +29,76 @@ const MAY_IMPORT = {
   backendApp: ['backend', 'gateway', 'catalog', 'scaffolder', 'common', 'node'],
 };
 
-function roomZones() {
-  return Object.entries(MAY_IMPORT).flatMap(([room, allowed]) =>
-    Object.keys(ROOMS)
-      .filter(other => other !== room && !allowed.includes(other))
+/** The layers in each package's src/, lowest first. A layer may not import a higher one. */
+const LAYERS = {
+  common: [
+    ['model'],
+    ['lib'],
+    ['kubernetes', 'members'],
+    ['assess'],
+    ['forecast', 'advise', 'repair', 'create'],
+    ['timeline', 'notices.ts', 'explainApp.ts'],
+  ],
+  backend: [
+    ['lib'],
+    ['gateway'],
+    ['watch', 'probe'],
+    ['state'],
+    ['auth'],
+    ['apps', 'create', 'repair', 'backups', 'logs', 'trends'],
+    ['actions'],
+  ],
+  gateway: [
+    ['config'],
+    ['apiServer'],
+    ['consul'],
+    ['http'],
+    ['read', 'create', 'repair', 'backup'],
+  ],
+  scaffolder: [['lib'], ['actions']],
+  frontend: [['api'], ['hooks'], ['viewModel'], ['components']],
+};
+
+/** Files that a layer may import from a higher one. */
+const LAYER_EXCEPTIONS = {
+  // The owner of a created app depends on where creation is enabled.
+  'backend/auth': { create: ['./settings.ts'] },
+};
+
+function packageZones() {
+  return Object.entries(ALLOWED_IMPORTS).flatMap(([name, allowed]) =>
+    Object.keys(PACKAGES)
+      .filter(other => other !== name && !allowed.includes(other))
       .map(other => ({
-        target: `./${ROOMS[room]}`,
-        from: `./${ROOMS[other]}`,
-        message: `${ROOMS[room]} may import ${
-          allowed.map(name => ROOMS[name]).join(', ') || 'no other room'
-        }, and not ${ROOMS[other]}.`,
+        target: `./${PACKAGES[name]}`,
+        from: `./${PACKAGES[other]}`,
+        message: `${PACKAGES[name]} may not import ${
+          PACKAGES[other]
+        }. Allowed workspace packages: ${
+          allowed.map(each => PACKAGES[each]).join(', ') || 'none'
+        }.`,
       })),
   );
 }
 
-/** Inside a room: a folder may import those to its left, and none to its right. */
-function layerZones(room, layers) {
+function layerZones([name, layers]) {
+  const order = layers.map(layer => layer.join(', ')).join(' <- ');
   return layers.flatMap((layer, i) =>
     layer.flatMap(folder =>
       layers
         .slice(i + 1)
         .flat()
-        .map(later => ({
-          target: `./${ROOMS[room]}/src/${folder}`,
-          from: `./${ROOMS[room]}/src/${later}`,
-          message: `${folder}/ may not import ${later}/: the order is ${layers
-            .map(each => each.join(', '))
-            .join(' <- ')}.`,
+        .map(higher => ({
+          target: `./${PACKAGES[name]}/src/${folder}`,
+          from: `./${PACKAGES[name]}/src/${higher}`,
+          except: LAYER_EXCEPTIONS[`${name}/${folder}`]?.[higher] ?? [],
+          message: `${folder} may not import ${higher}. The layers are: ${order}.`,
         })),
     ),
   );
 }
 
-const layers = [
-  ...layerZones('common', [
-    ['model'],
-    ['kubernetes'],
-    ['assess'],
-    ['forecast', 'advise', 'repair', 'create'],
-    ['timeline', 'notices', 'explain'],
-  ]),
-  ...layerZones('backend', [
-    ['clusters'],
-    ['watch'],
-    ['gather'],
-    ['state'],
-    ['create', 'logs', 'repair'],
-    ['service'],
-    ['router', 'actions'],
-  ]),
-  ...layerZones('frontend', [
-    ['api'],
-    ['hooks'],
-    ['viewModel'],
-    ['components'],
-  ]),
-];
+const layers = Object.entries(LAYERS).flatMap(layerZones);
 
 const restrictedPaths = zones => ['error', { basePath: __dirname, zones }];
 
@@ -95,18 +109,21 @@ module.exports = {
     'import/resolver': {
       node: {
         extensions: ['.ts', '.tsx', '.d.ts', '.js', '.jsx', '.json'],
-        // Rooms are links in node_modules; the rules speak of where they are.
+        // Workspace packages are symlinks in node_modules; the zones use real paths.
         preserveSymlinks: false,
       },
     },
   },
   rules: {
     'max-lines': ['error', 400],
-    'import/no-restricted-paths': restrictedPaths([...roomZones(), ...layers]),
+    'import/no-restricted-paths': restrictedPaths([
+      ...packageZones(),
+      ...layers,
+    ]),
   },
   overrides: [
     {
-      // Tests use real parts of other rooms.
+      // Tests use real parts of other packages.
       files: [
         '**/*.test.{ts,tsx}',
         '**/__testUtils__/**',
@@ -115,6 +132,11 @@ module.exports = {
         '**/setupTests.ts',
       ],
       rules: { 'import/no-restricted-paths': restrictedPaths(layers) },
+    },
+    {
+      // A test file covers all of its subject, so it may be longer.
+      files: ['**/*.test.{ts,tsx}'],
+      rules: { 'max-lines': ['error', 500] },
     },
     {
       files: ['**/*.tsx'],
@@ -136,7 +158,7 @@ module.exports = {
       rules: { 'no-undef': 'off' },
     },
     {
-      // Node.js versions that are far too old have to read it, and say so.
+      // Old Node.js versions must be able to parse this file to report that they are too old.
       files: ['scripts/run.js'],
       parserOptions: { ecmaVersion: 2015 },
       extends: ['eslint:recommended', 'prettier'],

@@ -9,7 +9,7 @@ import { run } from '../lib/run.mjs';
 const TESTS = [
   'packages/practice-cluster/src/(scenarios|http)/',
   'plugins/stateful-apps-backend/src/scenarios.test.ts',
-  'plugins/stateful-apps-backend/src/router/api.test.ts',
+  'plugins/stateful-apps-backend/src/apps/api.test.ts',
 ];
 
 /** The practice cluster against what was recorded from a real one, and against the APIs; arguments are Jest's. */

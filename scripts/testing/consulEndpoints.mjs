@@ -7,4 +7,4 @@ require('@backstage/cli-node/config/nodeTransform.cjs');
 /** What the gateway asks Consul's servers, by the name of each question. */
 export const {
   CONSUL_ENDPOINTS,
-} = require('../../plugins/stateful-apps-common/src/consul/CONSUL_ENDPOINTS.ts');
+} = require('../../plugins/stateful-apps-common/src/members/consul/CONSUL_ENDPOINTS.ts');

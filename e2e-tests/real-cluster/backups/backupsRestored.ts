@@ -11,7 +11,7 @@ import { appPath } from '../backend/appPath';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { completed } from '../create/created';
 import { documentedCommands } from '../documented';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { Skip } from '../Report';
 import { refOf, Run } from '../Run';
 import { eventually } from '../settle';

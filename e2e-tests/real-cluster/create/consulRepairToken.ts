@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { documentedCommands } from '../documented';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import {

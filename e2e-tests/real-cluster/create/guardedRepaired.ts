@@ -1,4 +1,4 @@
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { inNamespace } from './created';

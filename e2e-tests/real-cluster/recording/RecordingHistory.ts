@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import {
   HistoryRecorder,
   PriorAppState,
-} from '../../../plugins/stateful-apps-backend/src/history/HistoryKeeper';
+} from '../../../plugins/stateful-apps-backend/src/history/HistoryRecorder';
 
 /** Sees whatever is assessed, and writes it down: a line of JSON for each assessment, in a file for each namespace. */
 export class RecordingHistory extends HistoryRecorder {

@@ -4,12 +4,12 @@ import {
   RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
 import { createInterface } from 'node:readline';
-import { CredentialSource } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/clusters/CredentialSource';
+import { CredentialSource } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/config/CredentialSource';
 import { toGatewayError } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/router/toGatewayError';
-import { ApiServerClient } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/ApiServerClient';
-import { requestMember } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/askMember';
+import { ApiServerClient } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/ApiServerClient';
+import { requestMember } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/podProxy';
 import { parseJson } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/parseJson';
-import { readBody } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/readBody';
+import { readBody } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/body';
 import { resourcePath } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/resourcePath';
 import { readConnection } from '../cluster/connection';
 import { Kubectl } from '../cluster/Kubectl';

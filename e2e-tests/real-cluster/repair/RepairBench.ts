@@ -6,7 +6,7 @@ import {
   RepairTarget,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
-import { RepairGatewayClient } from '../../../plugins/stateful-apps-backend/src/clusters/DefaultRepairGateway';
+import { RepairGatewayClient } from '../../../plugins/stateful-apps-backend/src/gateway/RepairGatewayClient';
 import { AppUnderTest } from '../AppUnderTest';
 import { CLUSTER, namespaceOf, Run } from '../Run';
 import { eventually, Final } from '../settle';

@@ -1,7 +1,7 @@
 import { AppUnderTest } from '../AppUnderTest';
 import { namespaceOf, refOf, Run } from '../Run';
 import { consulWhole } from '../stages/consulWhole';
-import { RepairApiDriver } from './RepairDesk';
+import { RepairApiDriver } from './RepairApiDriver';
 
 const REQUEST = { repair: 'restart-pod', ordinal: 2 } as const;
 

@@ -5,7 +5,7 @@ import { consulWhole } from '../stages/consulWhole';
 import { repairByPlugin } from '../stages/repairByPlugin';
 import { writeKept } from '../stages/writeKept';
 import { RepairBench } from './RepairBench';
-import { RepairApiDriver } from './RepairDesk';
+import { RepairApiDriver } from './RepairApiDriver';
 
 export const REFUSED: AppUnderTest = {
   ...APPS.consulEmptyDir,

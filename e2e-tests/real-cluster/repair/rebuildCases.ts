@@ -8,7 +8,7 @@ import {
   RebuildCase,
   rebuildManifest,
 } from './rebuildManifests';
-import { RepairApiDriver } from './RepairDesk';
+import { RepairApiDriver } from './RepairApiDriver';
 
 const SECOND = 1000;
 

@@ -3,7 +3,7 @@ import { disturb } from '../cluster/disturb';
 import { failuresOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { RepairBench } from './RepairBench';
-import { RepairApiDriver } from './RepairDesk';
+import { RepairApiDriver } from './RepairApiDriver';
 
 const REQUEST = { repair: 'quorum' } as const;
 const MACHINES_OFF = 'stateful-apps.io/machines-off';

@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { Backend } from '../backend/startBackend';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { Skip } from '../Report';
 import { namespaceOf, refOf, Run } from '../Run';
 import { calledHealthy } from './calledHealthy';

@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { disturb } from '../cluster/disturb';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { failuresOf, namespaceOf, refOf, Run } from '../Run';
 import { placeLeader } from '../scenarios/placeLeader';
 import { eventually } from '../settle';

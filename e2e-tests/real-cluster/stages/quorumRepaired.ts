@@ -1,6 +1,6 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { namespaceOf, refOf, Run } from '../Run';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { placeLeader } from '../scenarios/placeLeader';
 import { eventually } from '../settle';
 import { consulWhole, makeWhole } from './consulWhole';

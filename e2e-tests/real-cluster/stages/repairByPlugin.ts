@@ -1,5 +1,5 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { Run } from '../Run';
 import { Repaired } from './Repaired';
 import { writeDuring } from './writeDuring';

@@ -1,6 +1,6 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { APPS, AppUnderTest } from '../AppUnderTest';
-import { RepairApiDriver } from '../repair/RepairDesk';
+import { RepairApiDriver } from '../repair/RepairApiDriver';
 import { namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { calledHealthy } from './calledHealthy';

@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
-import { GatewayHarness } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayHarness';
 
 jest.setTimeout(60_000);
 

@@ -1,5 +1,5 @@
 import { forwardPorts } from './__testUtils__/forwardPorts';
-import { GatewayHarness } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayHarness';
 import { makeCertificates } from './__testUtils__/makeCertificates';
 import { outcomesOf } from './__testUtils__/outcomesOf';
 import { startStack } from './__testUtils__/startStack';

@@ -2,7 +2,7 @@ import http from 'node:http';
 import { AddressInfo } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { forwardPorts } from './__testUtils__/forwardPorts';
-import { GatewayHarness } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayHarness';
 import { outcomesOf } from './__testUtils__/outcomesOf';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';

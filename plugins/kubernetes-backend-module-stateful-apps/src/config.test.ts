@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { GatewayHarness } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayHarness';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
 import gatewayModule from '.';

@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { gzipSync } from 'node:zlib';
 import { eventually } from './__testUtils__/eventually';
-import { GatewayHarness } from './__testUtils__/GatewayRig';
+import { GatewayHarness } from './__testUtils__/GatewayHarness';
 
 jest.setTimeout(60_000);
 

@@ -1,3 +1,3 @@
 export { kubernetesModuleStatefulApps as default } from './module';
-export { createGatewayRouter } from './router/createGatewayRouter';
-export type { GatewayRouterOptions } from './router/createGatewayRouter';
+export { createGatewayRouter } from './router';
+export type { GatewayRouterOptions } from './router';

@@ -8,7 +8,7 @@ import express from 'express';
 import gatewayModule, { createGatewayRouter } from '.';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
-import { readClusterSettings } from './clusters/readClusterSettings';
+import { readClusterSettings } from './config/clusterSettings';
 
 /** A module of an adopter that needs the router slot itself. */
 const ownModule = createBackendModule({

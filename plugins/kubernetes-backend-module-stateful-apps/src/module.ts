@@ -5,7 +5,7 @@ import {
 import { kubernetesRouterExtensionPoint } from '@backstage/plugin-kubernetes-node';
 import PromiseRouter from 'express-promise-router';
 import { claimRouterSlot } from './claimRouterSlot';
-import { createGatewayRouter } from './router/createGatewayRouter';
+import { createGatewayRouter } from './router';
 
 /**
  * The module of plugin-kubernetes by which the stateful apps backend reaches

@@ -8,7 +8,7 @@ import express from 'express';
 import { FakeGateway } from './__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from './__testUtils__/rawObjects';
 import { startPlugin } from './__testUtils__/startPlugin';
-import { eventually } from './clusters/__testUtils__/eventually';
+import { eventually } from './gateway/__testUtils__/eventually';
 import { eventsServiceRef } from './events/eventsServiceRef';
 
 // A backend starts in seconds on a machine that has other work.

@@ -7,7 +7,7 @@ import {
   runScenario,
   Step,
 } from 'practice-cluster';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(300_000);
 

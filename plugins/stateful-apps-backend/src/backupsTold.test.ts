@@ -1,5 +1,5 @@
 import { ANNOTATION_SNAPSHOTS } from '@stateful-apps/backstage-plugin-common';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(60_000);
 

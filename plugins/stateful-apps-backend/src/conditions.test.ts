@@ -1,6 +1,6 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { CONDITIONS, judgeCondition, objectsOf } from 'practice-cluster';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(300_000);
 

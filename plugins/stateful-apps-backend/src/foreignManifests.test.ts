@@ -3,8 +3,8 @@ import { loadManifest } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import request from 'supertest';
 import { startChain } from './__testUtils__/startChain';
-import { createAuthority } from './create/certificates/createAuthority';
-import { issueServerCertificate } from './create/certificates/issueServerCertificate';
+import { createAuthority } from './create/certificates/authority';
+import { issueServerCertificate } from './create/certificates/serverCertificate';
 
 // Several Consul clusters come up one after another.
 jest.setTimeout(120_000);

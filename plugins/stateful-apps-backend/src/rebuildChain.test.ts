@@ -1,4 +1,4 @@
-import { RepairDriver } from './__testUtils__/RepairStage';
+import { RepairDriver } from './__testUtils__/RepairDriver';
 
 // Real HTTP all the way to the practice cluster, and minutes of its time.
 jest.setTimeout(600_000);

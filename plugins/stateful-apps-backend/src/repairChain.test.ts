@@ -4,7 +4,7 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { DataPlace } from 'practice-cluster';
-import { RepairDriver } from './__testUtils__/RepairStage';
+import { RepairDriver } from './__testUtils__/RepairDriver';
 
 // Real HTTP all the way to the practice cluster, and minutes of its time.
 jest.setTimeout(600_000);

@@ -4,7 +4,7 @@ import {
   RECORDED,
   SCENARIOS,
 } from 'practice-cluster';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(300_000);
 

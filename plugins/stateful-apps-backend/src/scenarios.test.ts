@@ -9,7 +9,7 @@ import {
 } from 'practice-cluster';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(120_000);
 

@@ -1,6 +1,6 @@
 import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
 import { expectDescribed } from './__testUtils__/openApi';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 const PATH = '/apps/{cluster}/{namespace}/{name}/server-views';
 

@@ -1,6 +1,6 @@
 import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { Deed } from 'practice-cluster';
-import { PracticeDriver } from './__testUtils__/PracticeStage';
+import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(60_000);
 

@@ -1,16 +1,16 @@
 import { loadFixture } from './__fixtures__';
 import { readRecording } from './__testUtils__/readRecording';
 import { keepsRaftData } from './assess/consul/keepsData';
-import { forecast } from './forecast/forecast';
+import { forecast } from './forecast/forecast.part';
 import { AppInputs, ConsulProbe } from './model';
 import {
   onClaims,
   quorumLostInputs,
   withProbe,
 } from './repair/__testUtils__/quorumLostInputs';
-import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
-import { planRepair } from './repair/planRepair';
-import { recoverCommands } from './repair/steps/recoverCommands';
+import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
+import { planRepair } from './repair/planRepair.part';
+import { recoverCommands } from './repair/consul/steps/commands';
 import { saveDataStep } from './repair/steps/saveData';
 
 // Constructed cases: each is a recording with further volumes or other answers.

@@ -33,8 +33,8 @@ export {
 } from './annotations';
 export { assessApp } from './assess/assessApp';
 export { completedSet } from './assess/completedSet';
-export { type NextHistory, nextHistory } from './assess/history/nextHistory';
-export { nextRaftRecord } from './assess/history/nextRaftRecord';
+export { type NextHistory, nextHistory } from './assess/history';
+export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
 export { replacementView } from './assess/identities/replacementView';
 export { knownAsOf } from './assess/knownAsOf';
 export { takesPods } from './assess/places/takesPods';
@@ -45,7 +45,7 @@ export {
   type SentVolumeView,
   wholeView,
 } from './assess/sentView';
-export { compareServerViews } from './assess/serverViews/compareServerViews';
+export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
 export { summarizeApp } from './assess/summarizeApp';
 export { THRESHOLDS } from './assess/thresholds';
 export {
@@ -69,37 +69,37 @@ export {
   nextBackupAttempt,
   parseBackupSchedule,
 } from './backups/schedule';
-export { CONSUL_ENDPOINTS } from './consul/CONSUL_ENDPOINTS';
-export type { ConsulOperation } from './consul/ConsulOperation';
+export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
+export type { ConsulOperation } from './members/consul/ConsulOperation';
 export {
   type ConsulAnswer,
   type ConsulAnswerFacts,
   parseConsulAnswer,
-} from './consul/parseConsulAnswer';
+} from './members/consul/parseConsulAnswer';
 export { buildApp } from './create/buildApp';
 export { buildSecret } from './create/buildSecret';
-export { checkAppName } from './create/checks/checkAppName';
+export { checkAppName } from './create/input/checkNames';
 export { checkEntityRef } from './create/checks/checkEntityRef';
 export { checkGitRef } from './create/checks/checkGitRef';
-export { checkGitRepository } from './create/checks/checkGitRepository';
+export { checkGitRepository } from './create/input/checkGit';
 export { checkHtml } from './create/checks/checkHtml';
 export { checkImageReference } from './create/checks/checkImageReference';
 export { checkNamespaceName } from './create/checks/checkNamespaceName';
 export { checkObjectName } from './create/checks/checkObjectName';
-export { checkQuantity } from './create/checks/checkQuantity';
+export { checkQuantity } from './create/input/checkPodSettings';
 export { checkTopologyKey } from './create/checks/checkTopologyKey';
 export { buildConsulApp } from './create/consul/buildConsulApp';
 export { reloadCommand } from './create/consul/reloadCommand';
 export {
   type ConsulChoices,
   resolveConsulOptions,
-} from './create/consul/resolveConsulOptions';
+} from './create/consul/options';
 export { describedEntity } from './create/describedEntity';
 export { diffObject } from './create/diff/diffObject';
 export type { ClaimInput } from './create/input/ClaimInput';
-export type { ConsulInput } from './create/input/ConsulInput';
-export { consulInputSchema } from './create/input/consulInputSchema';
-export { createAppRequestSchema } from './create/input/createAppRequestSchema';
+export type { ConsulInput } from './create/input/types';
+export { consulInputSchema } from './create/input/inputSchemas';
+export { createAppRequestSchema } from './create/input/requestSchema';
 export type { CreateInput } from './create/input/CreateInput';
 export type { NginxInput } from './create/input/NginxInput';
 export { nginxInputSchema } from './create/input/nginxInputSchema';
@@ -125,19 +125,19 @@ export { buildNginxApp } from './create/nginx/buildNginxApp';
 export {
   type NginxChoices,
   resolveNginxOptions,
-} from './create/nginx/resolveNginxOptions';
+} from './create/nginx/options';
 export { commonOwnership } from './create/ownership/commonOwnership';
 export { ORIGIN_PREFIX } from './create/ownership/ORIGIN_PREFIX';
 export {
   type Ownership,
   readOwnership,
-} from './create/ownership/readOwnership';
+} from './create/ownership';
 export { afterRefusal } from './create/preflight/afterRefusal';
 export { assessPreflight } from './create/preflight/assessPreflight';
-export { judgedVersion } from './create/preflight/changeFindings';
+export { judgedVersion } from './create/preflight/changes';
 export { isOurs } from './create/preflight/isOurs';
 export { listNeededObjects } from './create/preflight/listNeededObjects';
-export { listNeededRights } from './create/preflight/listNeededRights';
+export { listNeededRights } from './create/preflight/permissions';
 export { nameObject } from './create/preflight/nameObject';
 export type { NeededRight } from './create/preflight/NeededRight';
 export type {
@@ -156,26 +156,26 @@ export type {
   StepProgress,
 } from './create/progress/AppProgress';
 export { describeProgress } from './create/progress/describeProgress';
-export { formatMembers } from './create/progress/formatMembers';
+export { formatMembers } from './create/consul/formatMembers';
 export { type RenderedFile, renderYaml } from './create/render/renderYaml';
 export { appPagePath } from './entities/appPagePath';
 export type { EntityLike } from './entities/EntityLike';
-export { type EntityPaths, entityPaths } from './entities/entityPaths';
-export { explainMissingApps } from './entities/explainMissingApps';
+export { type EntityPaths, entityPaths } from './entities/paths';
+export { explainMissingApps } from './entities/selectAppsForEntity';
 export {
   type ParsedStatefulSetAnnotation,
   parseStatefulSetAnnotation,
   type StatefulSetReference,
 } from './entities/parseStatefulSetAnnotation';
 export { pointBackCommand } from './entities/pointBackCommand';
-export { pointsBackAt } from './entities/pointsBackAt';
+export { pointsBackAt } from './entities/entityLink';
 export { findAnnotationErrors } from './entities/readAnnotations';
 export {
   type EntityApps,
   selectAppsForEntity,
   type StatefulSetCandidate,
-} from './entities/selectAppsForEntity';
-export { explainApp, type ExplainedApp } from './explain/explainApp';
+} from './entities/selectAppsForEntity.part';
+export { explainApp, type ExplainedApp } from './explainApp';
 export {
   APP_SORT_KEYS,
   type AppSortKey,
@@ -185,7 +185,7 @@ export {
   isDataAtRisk,
 } from './fleet/query';
 export { drainOrder } from './forecast/drainOrder';
-export { forecast } from './forecast/forecast';
+export { forecast } from './forecast/forecast.part';
 export {
   type ConfigProblem,
   describeConfigProblems,
@@ -198,14 +198,14 @@ export {
 } from './input/namespaces';
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
 export type { AppDetector } from './kubernetes/detect/AppDetector';
-export { consulDetector } from './kubernetes/detect/consulDetector';
+export { consulDetector } from './kubernetes/detect/consul/detector';
 export { APP_DETECTORS, detectApp } from './kubernetes/detect/detectApp';
 export type {
   ProbeQuestion,
   TemplateContainer,
   TemplateProbe,
-} from './kubernetes/detect/TemplateContainer';
-export { webDetector } from './kubernetes/detect/webDetector';
+} from './kubernetes/detect/templateContainer';
+export { webDetector } from './kubernetes/detect/web';
 export { parseQuantity } from './kubernetes/parseQuantity';
 export { projectObject } from './kubernetes/projectObject';
 export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
@@ -213,9 +213,9 @@ export { matchesLabels } from './labels/matchesLabels';
 export {
   type ParsedLabelSelector,
   parseLabelSelector,
-} from './labels/parseLabelSelector';
+} from './lib/labels';
 export { insertLogEntries } from './logs/insertLogEntries';
-export { type LogSource, logSourcesOf } from './logs/logSourcesOf';
+export { type LogSource, logSourcesOf } from './logs';
 export { parseLogLine } from './logs/parseLogLine';
 export { type HeldLogEntry, releaseLogEntries } from './logs/releaseLogEntries';
 export { whyContainerEnded } from './logs/whyContainerEnded';
@@ -224,7 +224,7 @@ export {
   type NextNotice,
   nextNotice,
   type NoticeCase,
-} from './notices/nextNotice';
+} from './notices';
 export type { Notice } from './notices/Notice';
 export {
   RESOURCE_TYPE_STATEFUL_APP,
@@ -239,14 +239,14 @@ export {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
-export { cleanText } from './raw/cleanText';
+export { cleanText } from './lib/text';
 export { escapeMarkdown } from './raw/escapeMarkdown';
 export {
   canGoWithoutToken,
   CONSUL_RIGHTS,
   type ConsulRight,
   consulRightsOf,
-} from './repair/consulRightsOf';
+} from './repair/consul/aclPermissions';
 export { describeRun } from './repair/describeRun';
 export { usesAcls } from './repair/facts/usesAcls';
 export { lossOfRun } from './repair/lossOfRun';
@@ -255,10 +255,10 @@ export { nameRepair } from './repair/nameRepair';
 export { nextMove } from './repair/nextMove';
 export { nodesToHear } from './repair/nodesToHear';
 export { offerRepairs } from './repair/offerRepairs';
-export { planRepair } from './repair/planRepair';
+export { planRepair } from './repair/planRepair.part';
 export { planRestore } from './repair/restore/planRestore';
-export { whyNoConsent } from './repair/whyNoConsent';
-export { shellCommand } from './shell/quote';
+export { whyNoConsent } from './repair/consent';
+export { shellCommand } from './lib/shell';
 export { type Action, describeAction } from './timeline/describeAction';
 export { describeRepair } from './timeline/describeRepair';
 export { type NextTimeline, nextTimeline } from './timeline/nextTimeline';
@@ -269,4 +269,4 @@ export {
   parseWebPage,
   type WebAnswer,
   type WebAnswerFacts,
-} from './web/parseWebPage';
+} from './members/web';

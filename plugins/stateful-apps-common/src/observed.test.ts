@@ -3,18 +3,18 @@ import { advise } from './advise/advise';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
 import { completedSet } from './assess/completedSet';
-import { nextHistory } from './assess/history/nextHistory';
+import { nextHistory } from './assess/history';
 import { sentView, wholeView } from './assess/sentView';
 import { summarizeApp } from './assess/summarizeApp';
 import { detectApp } from './kubernetes/detect/detectApp';
 import { projectObject } from './kubernetes/projectObject';
-import { projectMounts } from './kubernetes/projectors/projectMounts';
+import { projectMounts } from './kubernetes/project/podVolumes';
 import { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
 import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
-import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
-import { canFormAgainGuard } from './repair/guards/canFormAgain';
-import { discardDataCommand } from './repair/guards/giveUpCommand';
-import { planRepair } from './repair/planRepair';
+import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
+import { canFormAgainGuard } from './repair/consul/guards/canFormAgain';
+import { discardDataCommand } from './repair/commands';
+import { planRepair } from './repair/planRepair.part';
 
 // Constructed cases: each is a recording with another template or other answers.
 

@@ -2,8 +2,8 @@ export {
   type BackupStore,
   type BackupStoreExtensionPoint,
   backupStoreExtensionPoint,
-} from './backups';
-export { VERDICT_TOPIC, type VerdictEvent } from './events/VerdictEvent';
+} from './backupStore';
+export { VERDICT_TOPIC, type VerdictEvent } from './events';
 export type {
   AccessAttributes,
   ContainerOperation,
@@ -52,8 +52,8 @@ export {
   type RepairResourceVerb,
 } from './gateway/repairResources';
 export { sealed } from './gateway/sealed';
-export { unpackOutcomes } from './gateway/unpackOutcomes';
-export { unsealed } from './gateway/unsealed';
+export { unpackOutcomes } from './gateway/outcomes';
+export { unsealed } from './gateway/checksum';
 export {
   WRITABLE_RESOURCES,
   type WritableResourceDefinition,
@@ -64,7 +64,7 @@ export type { AppResourceQuery } from './permissions/AppResourceQuery';
 export {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,
-} from './permissions/conditionExports';
+} from './permissions';
 export { inCluster } from './permissions/inCluster';
 export { inNamespace } from './permissions/inNamespace';
 export { isEntityOwner } from './permissions/isEntityOwner';

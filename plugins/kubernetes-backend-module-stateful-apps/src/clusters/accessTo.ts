@@ -1,5 +1,5 @@
 import { ConsulAccess } from './ConsulAccess';
-import { ClusterSettings } from './readClusterSettings';
+import { ClusterSettings } from '../config/clusterSettings';
 
 /** What the configuration has for the servers of one StatefulSet. */
 export function consulAccessFor(

@@ -1,10 +1,10 @@
 import { AuditorService } from '@backstage/backend-plugin-api';
-import { ClusterDirectory } from '../clusters/ClusterDirectory';
-import { WriteUse } from '../clusters/readWriteSettings';
-import { ApiServerClient } from '../upstream/ApiServerClient';
-import { MemberClient } from '../upstream/MemberClient';
-import { AppSecrets } from '../upstream/consul/AppSecrets';
-import { MemberTunnels } from '../upstream/tunnel/MemberTunnels';
+import { ClusterDirectory } from '../config/ClusterDirectory';
+import { WriteUse } from '../config/writeSettings';
+import { ApiServerClient } from '../apiServer/ApiServerClient';
+import { MemberClient } from '../consul/MemberClient';
+import { AppSecrets } from '../consul/AppSecrets';
+import { MemberTunnels } from '../consul/tunnel/MemberTunnels';
 
 /** What every route needs. */
 export interface GatewayContext {

@@ -2,8 +2,8 @@ import { Request, Response } from 'express';
 import { pipeline } from 'node:stream/promises';
 import { resourcePath } from '../upstream/resourcePath';
 import { GatewayContext } from './GatewayContext';
-import { parseParameters } from './parseParameters';
-import { requestSignal } from './requestSignal';
+import { parseParameters } from '../http/parameters';
+import { requestSignal } from '../http/context';
 
 const TIMEOUT_MS = 60_000;
 

@@ -1,8 +1,8 @@
 import { Request, Response } from 'express';
 import { getObject } from '../upstream/getObject';
 import { GatewayContext } from './GatewayContext';
-import { parseParameters } from './parseParameters';
-import { requestSignal } from './requestSignal';
+import { parseParameters } from '../http/parameters';
+import { requestSignal } from '../http/context';
 
 const LEASE_TIMEOUT_MS = 5_000;
 

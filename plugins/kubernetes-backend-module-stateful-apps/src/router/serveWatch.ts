@@ -1,8 +1,8 @@
 import { Request, Response } from 'express';
 import { resourcePath } from '../upstream/resourcePath';
 import { GatewayContext } from './GatewayContext';
-import { parseParameters } from './parseParameters';
-import { requestSignal } from './requestSignal';
+import { parseParameters } from '../http/parameters';
+import { requestSignal } from '../http/context';
 import { sendLines } from './sendLines';
 
 const HEAD_TIMEOUT_MS = 30_000;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import http from 'node:http';
 import https from 'node:https';
-import { Connection } from './connectionTo';
+import { Connection } from '../apiServer/connection';
 
 /** Longer than the 10 s in which the servers of a watched app are asked again. */
 const IDLE_MS = 15_000;

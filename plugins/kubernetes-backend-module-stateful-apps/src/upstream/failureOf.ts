@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { IncomingMessage } from 'node:http';
-import { errorFromStatus, FailureContext } from './failureFrom';
-import { readBody } from './readBody';
+import { errorFromStatus, FailureContext } from '../apiServer/errors';
+import { readBody } from '../apiServer/body';
 
 /** Bytes of a failure's body that are looked at. */
 const MAX_BODY = 64 * 1024;

@@ -1,8 +1,8 @@
-import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { errorFromStatus } from './failureFrom';
+import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
+import { errorFromStatus } from '../apiServer/errors';
 import { isAbsentObject } from './isAbsentObject';
 import { parseJson } from './parseJson';
-import { readBody } from './readBody';
+import { readBody } from '../apiServer/body';
 
 /** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;

@@ -1,4 +1,4 @@
-import { Connection } from './connectionTo';
+import { Connection } from '../apiServer/connection';
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 

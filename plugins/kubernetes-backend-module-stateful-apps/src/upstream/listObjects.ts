@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
+import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
 import { parseJson } from './parseJson';
-import { readBody } from './readBody';
+import { readBody } from '../apiServer/body';
 
 /** The objects of one app are few; ten with the largest Secrets fit. */
 const MAX_LIST_BYTES = 16 * 1024 * 1024;

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
-import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
+import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
 import { requireSuccess } from './requireSuccess';
-import { ContainerCommand, runInContainer } from './runInContainer';
+import { ContainerCommand, runInContainer } from '../apiServer/runInContainer';
 
 /** What a command writes, as it comes; throws at its end unless the command was successful. */
 export async function* readFromContainer(

@@ -1,5 +1,5 @@
-import { buildUrl } from './buildUrl';
-import { Connection } from './connectionTo';
+import { buildUrl } from '../apiServer/paths';
+import { Connection } from '../apiServer/connection';
 
 /** As `buildUrl`, for a WebSocket. */
 export function webSocketUrl(

@@ -1,5 +1,5 @@
 import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { backendError } from './refusal';
+import { backendError } from './backendError';
 
 /** Backups as the backend has them. A run or rehearsal ends when it is read for the second time. */
 export class FakeBackups {

@@ -3,12 +3,12 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { parse } from 'yaml';
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { startRealApps } from '../__testUtils__/startRealApps';
 import { systemClock } from '../wait/systemClock';
 import { consulHealthExamples } from './consulHealth.examples';
-import { createConsulExamples } from './createConsul.examples';
-import { createNginxExamples } from './createNginx.examples';
+import { createConsulExamples } from './createConsul';
+import { createNginxExamples } from './createNginx';
 import { deleteAppExamples } from './deleteApp.examples';
 import { waitReadyExamples } from './waitReady.examples';
 

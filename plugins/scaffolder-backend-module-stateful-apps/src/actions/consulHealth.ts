@@ -6,12 +6,12 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { callApps } from '../log/callApps';
 import { ActionDependencies } from './ActionDependencies';
 import { consulHealthExamples } from './consulHealth.examples';
-import { requireConsul } from './requireConsul';
+import { requireConsul } from '../lib/requireConsul';
 
 const state = z.enum(['healthy', 'healing', 'unknown', 'needs-person']);
 

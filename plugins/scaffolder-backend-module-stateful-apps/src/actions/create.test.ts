@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 
 const CONSUL = 'stateful-apps:consul:create';
 const NGINX = 'stateful-apps:nginx:create';

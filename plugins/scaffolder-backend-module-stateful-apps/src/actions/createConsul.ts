@@ -1,26 +1,68 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import {
-  consulInputSchema,
-  parseConsulInput,
-} from '@stateful-apps/backstage-plugin-common';
-import { createOutput } from '../create/createOutput';
-import { createStep } from '../create/createStep';
-import { ActionDependencies } from './ActionDependencies';
-import { createConsulExamples } from './createConsul.examples';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
+import { createExample } from './createExample';
 
-/** `stateful-apps:consul:create`: a Consul cluster, written or rendered. */
-export function createConsulAction({ apps }: ActionDependencies) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:create',
-    description:
-      'Creates a Consul cluster whose servers find each other, keep apart and leave gracefully, or renders its manifests',
-    examples: createConsulExamples,
-    supportsDryRun: true,
-    schema: { input: () => consulInputSchema, output: () => createOutput },
-    async handler(ctx) {
-      const { mode, targetPath } = ctx.input;
-      const request = parseConsulInput(ctx.input);
-      await createStep(ctx, { request, mode, targetPath, apps });
+const action = 'stateful-apps:consul:create';
+
+/** What stands beside the action in the list of installed actions. */
+export const createConsulExamples: TemplateExample[] = [
+  createExample("Create the course's cluster: three servers without volumes", {
+    action,
+    id: 'create',
+    name: 'Create a Consul cluster',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'registry',
+      preset: 'course',
     },
-  });
-}
+  }),
+  createExample(
+    'Create a cluster with volumes, encrypted gossip, TLS and access control',
+    {
+      action,
+      id: 'create',
+      name: 'Create a Consul cluster',
+      input: {
+        cluster: 'practice',
+        namespace: 'course',
+        name: 'vault-store',
+        entityRef: 'component:default/vault-store',
+        preset: 'recommended',
+        persistence: { type: 'claim', size: '2Gi' },
+        tls: true,
+        acls: true,
+        backupSchedule: '6h',
+      },
+    },
+  ),
+  createExample(
+    'Create one server for trying out, in a namespace that does not exist yet',
+    {
+      action,
+      id: 'create',
+      name: 'Create a single Consul server',
+      input: {
+        cluster: 'practice',
+        namespace: 'lab',
+        name: 'solo',
+        servers: 1,
+        persistence: { type: 'emptyDir' },
+        gossipEncryption: false,
+        antiAffinity: { type: 'off' },
+      },
+    },
+  ),
+  createExample('Render the manifests for a pull request', {
+    action,
+    id: 'render',
+    name: 'Render a Consul cluster',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'registry',
+      mode: 'render',
+      targetPath: 'manifests',
+      entityRef: 'component:default/registry',
+    },
+  }),
+];

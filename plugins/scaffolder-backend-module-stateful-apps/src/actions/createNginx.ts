@@ -1,26 +1,63 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import {
-  nginxInputSchema,
-  parseNginxInput,
-} from '@stateful-apps/backstage-plugin-common';
-import { createOutput } from '../create/createOutput';
-import { createStep } from '../create/createStep';
-import { ActionDependencies } from './ActionDependencies';
-import { createNginxExamples } from './createNginx.examples';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
+import { createExample } from './createExample';
 
-/** `stateful-apps:nginx:create`: nginx with a page of its own for each identity, written or rendered. */
-export function createNginxAction({ apps }: ActionDependencies) {
-  return createTemplateAction({
-    id: 'stateful-apps:nginx:create',
-    description:
-      'Creates nginx with identities of their own, each with its own set of html files, or renders its manifests',
-    examples: createNginxExamples,
-    supportsDryRun: true,
-    schema: { input: () => nginxInputSchema, output: () => createOutput },
-    async handler(ctx) {
-      const { mode, targetPath } = ctx.input;
-      const request = parseNginxInput(ctx.input);
-      await createStep(ctx, { request, mode, targetPath, apps });
+const action = 'stateful-apps:nginx:create';
+
+/** What stands beside the action in the list of installed actions. */
+export const createNginxExamples: TemplateExample[] = [
+  createExample(
+    'Create two identities, each with a page that states who it is',
+    {
+      action,
+      id: 'create',
+      name: 'Create nginx with two identities',
+      input: { cluster: 'practice', namespace: 'course', name: 'pages' },
     },
-  });
-}
+  ),
+  createExample('Create two identities with pages of their own', {
+    action,
+    id: 'create',
+    name: 'Create nginx with two pages',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'greetings',
+      entityRef: 'component:default/greetings',
+      entity: { owner: 'group:default/guests', title: 'Greetings' },
+      html: {
+        source: 'inline',
+        pages: { '0': '<h1>Good morning</h1>', '1': '<h1>Good night</h1>' },
+      },
+      volume: { type: 'claim', size: '500Mi' },
+    },
+  }),
+  createExample('Serve a folder of a git repository for each identity', {
+    action,
+    id: 'create',
+    name: 'Create nginx from a repository',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'sites',
+      html: {
+        source: 'git',
+        repository: 'https://github.com/course/two-sites',
+        ref: 'main',
+      },
+      volume: { type: 'emptyDir' },
+    },
+  }),
+  createExample('Render the manifests for a pull request', {
+    action,
+    id: 'render',
+    name: 'Render nginx with three identities',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'pages',
+      replicas: 3,
+      mode: 'render',
+      targetPath: 'manifests',
+    },
+  }),
+];

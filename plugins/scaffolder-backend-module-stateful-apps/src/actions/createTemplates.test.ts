@@ -38,7 +38,7 @@ import {
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { parse } from 'yaml';
-import { createHealthyHarness } from '../__testUtils__/createWellRig';
+import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { formOf } from '../__testUtils__/formOf';
 import { scaffolderModuleStatefulApps } from '../module';
 

@@ -1,7 +1,7 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { callApps } from '../log/callApps';
 import { countChanges } from '../log/countChanges';
@@ -9,7 +9,7 @@ import { logChanges } from '../log/logChanges';
 import { objectName } from '../log/objectName';
 import { ActionDependencies } from './ActionDependencies';
 import { deleteAppExamples } from './deleteApp.examples';
-import { runOnce } from './runOnce';
+import { runOnce } from '../lib/runOnce';
 
 const inputSchema = z
   .object({

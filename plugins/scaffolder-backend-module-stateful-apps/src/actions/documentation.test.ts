@@ -6,8 +6,8 @@ import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
-import { createHealthyHarness } from '../__testUtils__/createWellRig';
-import { renderTemplateValues } from '../__testUtils__/fillIn';
+import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
+import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
 import { formOf } from '../__testUtils__/formOf';
 
 interface Step {

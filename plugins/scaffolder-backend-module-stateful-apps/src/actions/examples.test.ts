@@ -1,14 +1,14 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { parse } from 'yaml';
-import { createHealthyHarness } from '../__testUtils__/createWellRig';
+import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import {
   backupExamples,
   rehearseExamples,
   restoreExamples,
-} from '../backups/examples';
+} from './backups/examples';
 import { consulHealthExamples } from './consulHealth.examples';
-import { createConsulExamples } from './createConsul.examples';
-import { createNginxExamples } from './createNginx.examples';
+import { createConsulExamples } from './createConsul';
+import { createNginxExamples } from './createNginx';
 import { deleteAppExamples } from './deleteApp.examples';
 import { rejoinExamples } from './rejoin.examples';
 import { removePeerExamples } from './removePeer.examples';

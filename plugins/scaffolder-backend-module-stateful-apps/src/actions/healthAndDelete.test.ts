@@ -1,4 +1,4 @@
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const HEALTH = 'stateful-apps:consul:health';

@@ -5,8 +5,8 @@ import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
-import { ActionHarness } from '../__testUtils__/ActionRig';
-import { createHealthyHarness } from '../__testUtils__/createWellRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
+import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };

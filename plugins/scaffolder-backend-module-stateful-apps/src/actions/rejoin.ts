@@ -1,12 +1,12 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { reasonShape } from '../input/reasonShape';
-import { awaitVoters } from '../repair/awaitVoters';
+import { awaitVoters } from '../lib/awaitRepair';
 import { Clock } from '../wait/Clock';
-import { logMembers } from '../wait/tellMembers';
+import { logMembers } from '../lib/log';
 import { ActionDependencies } from './ActionDependencies';
 import { rejoinExamples } from './rejoin.examples';
 

@@ -1,16 +1,16 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { reasonShape } from '../input/reasonShape';
 import { callApps } from '../log/callApps';
-import { runRepair } from '../repair/carryOut';
+import { runRepair } from '../lib/runRepair';
 import { stalePeerIds } from '../repair/ghostsOf';
 import { Clock } from '../wait/Clock';
 import { ActionDependencies } from './ActionDependencies';
 import { removePeerExamples } from './removePeer.examples';
-import { requireConsul } from './requireConsul';
+import { requireConsul } from '../lib/requireConsul';
 
 const inputSchema = z
   .object({

@@ -6,20 +6,20 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { callApps } from '../log/callApps';
 import { awaitApproval } from '../repair/awaitApproval';
-import { followRepair } from '../repair/followRepair';
-import { plannedRepair } from '../repair/plannedRepair';
+import { followRepair } from '../lib/followRepair';
+import { plannedRepair } from '../lib/repair';
 import { repairPath } from '../repair/repairPath';
 import { requireDone } from '../repair/requireDone';
 import { logPlan } from '../repair/tellPlan';
 import { Clock } from '../wait/Clock';
 import { ActionDependencies } from './ActionDependencies';
 import { repairConsulExamples } from './repairConsul.examples';
-import { requireConsul } from './requireConsul';
-import { runOnce } from './runOnce';
+import { requireConsul } from '../lib/requireConsul';
+import { runOnce } from '../lib/runOnce';
 
 const QUORUM: RepairRequest = { repair: 'quorum' };
 

@@ -2,7 +2,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';
 
 const { spec } = parse(

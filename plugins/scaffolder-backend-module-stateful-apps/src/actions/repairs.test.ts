@@ -2,9 +2,9 @@ import {
   loadFixture,
   quorumLostInputs,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';
-import { backendError } from '../__testUtils__/refusal';
+import { backendError } from '../__testUtils__/backendError';
 
 const ref = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const reason = 'The course goes on at two.';

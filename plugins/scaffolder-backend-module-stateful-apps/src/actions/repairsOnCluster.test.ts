@@ -1,7 +1,7 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
-import { ActionHarness } from '../__testUtils__/ActionRig';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { startRealApps } from '../__testUtils__/startRealApps';
 import { systemClock } from '../wait/systemClock';
 

@@ -1,11 +1,11 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { reasonShape } from '../input/reasonShape';
 import { callApps } from '../log/callApps';
-import { runRepair } from '../repair/carryOut';
+import { runRepair } from '../lib/runRepair';
 import { Clock } from '../wait/Clock';
 import { ActionDependencies } from './ActionDependencies';
 import { restartPodExamples } from './restartPod.examples';

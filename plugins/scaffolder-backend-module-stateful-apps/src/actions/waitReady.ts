@@ -5,11 +5,11 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../input/appRefShape';
+import { appRefShape } from '../lib/input';
 import { parseInput } from '../input/parseInput';
 import { Clock } from '../wait/Clock';
-import { logMembers } from '../wait/tellMembers';
-import { waitForApp } from '../wait/waitForApp';
+import { logMembers } from '../lib/log';
+import { waitForApp } from '../lib/waitForApp';
 import { waitForEntity } from '../wait/waitForEntity';
 import { ActionDependencies } from './ActionDependencies';
 import { waitReadyExamples } from './waitReady.examples';

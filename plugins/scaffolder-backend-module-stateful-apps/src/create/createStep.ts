@@ -9,7 +9,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { applyApp } from './applyApp';
+import { applyApp } from '../lib/create';
 import { CreateOutput } from './createOutput';
 import { renderApp } from './renderApp';
 

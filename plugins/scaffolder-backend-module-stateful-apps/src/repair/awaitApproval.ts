@@ -4,7 +4,7 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { callApps } from '../log/callApps';
-import { pollUntil } from '../wait/untilTrue';
+import { pollUntil } from '../lib/wait';
 import { RepairContext } from './RepairContext';
 
 const APPROVAL_POLL_MS = 3_000;

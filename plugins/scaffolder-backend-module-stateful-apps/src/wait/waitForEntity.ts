@@ -1,6 +1,6 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { pollUntil, WaitOptions } from './untilTrue';
+import { pollUntil, WaitOptions } from '../lib/wait';
 
 /**
  * Waits until the catalog has an entity.

@@ -7,12 +7,12 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { Clock } from '../clock/Clock';
-import { ViewerTracker } from '../probe/Interest';
+import { ViewerTracker } from '../probe/ViewerTracker';
 import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
 import { RepairExecutor } from '../repair/execute/RepairExecutor';
 import { RepairDependencies } from '../repair/execute/RepairRunner';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
-import { KillableProcess } from './Life';
+import { KillableProcess } from './KillableProcess';
 import { inOrder } from './repairPlans';
 
 /** One backend that carries out repairs, as long as it lives. */

@@ -17,7 +17,7 @@ import { Clock } from '../clock/Clock';
 import { clockServiceRef } from '../clock/clockServiceRef';
 import { systemClock } from '../clock/systemClock';
 import { createGatewayServiceRef } from '../clusters/createGatewayServiceRef';
-import { gatewayServiceRef } from '../clusters/gatewayServiceRef';
+import { gatewayServiceRef } from '../gateway/serviceRefs';
 import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';

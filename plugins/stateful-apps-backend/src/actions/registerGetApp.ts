@@ -1,6 +1,6 @@
-import { StatefulAppsService } from '../service/StatefulAppsService';
+import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
-import { appRefShape } from './appRefShape';
+import { appRefShape } from './shared';
 import { READ_ONLY_ATTRIBUTES } from './READS';
 
 /** The action `get-stateful-app`. */

@@ -2,7 +2,7 @@ import {
   HEALTH_STATES,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsService } from '../service/StatefulAppsService';
+import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
 import { READ_ONLY_ATTRIBUTES } from './READS';
 

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BackupDriver } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { expectDescribed } from '../__testUtils__/openApi';
 
 jest.setTimeout(100_000);

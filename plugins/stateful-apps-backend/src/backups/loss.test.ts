@@ -1,5 +1,5 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common';
-import { BackupDriver } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { expectDescribed } from '../__testUtils__/openApi';
 
 jest.setTimeout(300_000);

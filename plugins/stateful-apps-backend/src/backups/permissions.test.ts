@@ -5,7 +5,7 @@ import {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
-import { BackupDriver } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { startPlugin } from '../__testUtils__/startPlugin';
 

@@ -5,7 +5,7 @@ import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
-import { readQuery } from '../router/readQuery';
+import { readQuery } from '../lib/http';
 import { appRefFromPath } from '../router/refOf';
 import { sendUncached } from '../router/sendFresh';
 import { BackupCall, BackupService } from './service/BackupService';

@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
-import { BackupDriver } from '../__testUtils__/BackupStage';
+import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { nextDueAt, readBackupSettings } from './settings';
 
 jest.setTimeout(300_000);

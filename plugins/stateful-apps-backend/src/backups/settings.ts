@@ -12,7 +12,7 @@ import {
   describeNearMiss,
   readNamespacesByCluster,
   withConfigProblems,
-} from '../config';
+} from '../lib/config';
 
 const PATH = 'statefulApps.backups';
 

@@ -4,7 +4,7 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { CreateGatewayClient } from './DefaultCreateGateway';
+import { CreateGatewayClient } from '../gateway/CreateGatewayClient';
 
 /** The part of the road to clusters that creates and deletes apps. */
 export const createGatewayServiceRef = createServiceRef<CreateGateway>({

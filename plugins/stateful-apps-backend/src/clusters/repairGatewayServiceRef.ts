@@ -4,7 +4,7 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { RepairGatewayClient } from './DefaultRepairGateway';
+import { RepairGatewayClient } from '../gateway/RepairGatewayClient';
 
 /** The part of the road to clusters that repairs apps. */
 export const repairGatewayServiceRef = createServiceRef<RepairGateway>({

@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { X509Certificate } from 'crypto';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
-import { startCreationService } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreationService';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);

@@ -10,7 +10,7 @@ import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
 import { makeView } from '../__testUtils__/makeView';
 import { AppRecord } from '../state/AppRecord';
-import { DefaultAppCreationService } from './DefaultAppCreator';
+import { DefaultAppCreationService } from './DefaultAppCreationService';
 
 const NEWER = { image: 'hashicorp/consul:1.23' };
 

@@ -1,6 +1,6 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
-import { startCreationService } from '../__testUtils__/startCreator';
+import { startCreationService } from '../__testUtils__/startCreationService';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);

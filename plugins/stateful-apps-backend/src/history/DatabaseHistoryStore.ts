@@ -4,9 +4,9 @@ import {
   IdentityIncarnation,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { CommitGroup } from '../database/CommitGroup';
+import { CommitGroup } from '../lib/database/CommitGroup';
 import { chunkRows } from '../database/inParts';
-import { KeyBatch } from '../database/KeyBatch';
+import { KeyBatch } from '../lib/database/queries';
 import { readTogether } from '../database/readTogether';
 import { AppHistory } from './AppHistory';
 import { HistoryStore, MAX_CHANGES } from './HistoryStore';

@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
-import { TooManyOpenError } from '../errors/TooManyOpenError';
+import { TooManyOpenError } from '../lib/errors';
 import { ClusterChange, FleetWatcher, Random } from '../watch/types';
 import { AppLog } from './AppLog';
 

@@ -8,7 +8,7 @@ import {
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
 import { RetryPolicy } from '../watch/RetryPolicy';
-import { sleep } from '../watch/sleep';
+import { sleep } from '../lib/clock';
 import { Random } from '../watch/types';
 import { logErrorMessage } from './whyLogUnreadable';
 

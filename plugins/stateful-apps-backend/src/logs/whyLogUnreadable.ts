@@ -1,7 +1,7 @@
 import { toError } from '@backstage/errors';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { namesSetting } from '../config';
+import { namesSetting } from '../lib/config';
 
 /** What keeps a log from being read, and what to do where that is known. The same for every container, where it is the same cause. */
 export function logErrorMessage(

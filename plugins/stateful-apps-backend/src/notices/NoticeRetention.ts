@@ -1,9 +1,9 @@
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock/Clock';
 import { isoTime } from '../clock/isoTime';
-import { Prunable } from '../history/scheduleRetention';
+import { Prunable } from '../history/retention';
 import { AppStore } from '../state/AppStore';
-import { NoticeStore } from './NoticeStore';
+import { NoticeStore } from '../notifications/NoticeStore';
 
 /**
  * Forgets what was told of apps that are gone. Of one that stands it is kept

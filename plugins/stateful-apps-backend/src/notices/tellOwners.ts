@@ -6,10 +6,10 @@ import { readDurationFromConfig } from '@backstage/config';
 import { durationToMilliseconds } from '@backstage/types';
 import { Clock } from '../clock/Clock';
 import { AppStore } from '../state/AppStore';
-import { OwnerNotifier } from './NoticeKeeper';
-import { NoticeStore } from './NoticeStore';
+import { OwnerNotifier } from '../notifications/OwnerNotifier';
+import { NoticeStore } from '../notifications/NoticeStore';
 import { NotificationService } from './NotificationService';
-import { Recipients } from './toNotification';
+import { Recipients } from '../notifications/NotificationService';
 
 const ENABLED_KEY = 'statefulApps.notifications.enabled';
 const DELAY_KEY = 'statefulApps.notifications.delay';

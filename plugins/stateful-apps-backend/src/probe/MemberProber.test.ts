@@ -4,7 +4,7 @@ import {
   ProbeErrorKind,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { ViewerTracker } from './Interest';
+import { ViewerTracker } from './ViewerTracker';
 import { MemberProber } from './MemberProber';
 import { ProbeTarget } from './ProbeTarget';
 

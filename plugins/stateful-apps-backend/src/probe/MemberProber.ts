@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../clock/Clock';
-import { ViewerTracker } from './Interest';
+import { ViewerTracker } from './ViewerTracker';
 import { nextProbeTime } from './nextTurn';
 import { ProbeTarget } from './ProbeTarget';
 import { ServerProber } from './ServerProber';

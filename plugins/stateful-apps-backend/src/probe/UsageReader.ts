@@ -9,7 +9,7 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
-import { ViewerTracker } from './Interest';
+import { ViewerTracker } from './ViewerTracker';
 import { parseNodeStats } from './parseNodeStats';
 
 const INTERVAL_MS = 60_000;

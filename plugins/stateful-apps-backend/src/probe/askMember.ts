@@ -1,7 +1,7 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
-import { probeConsul } from './askConsul';
+import { probeConsul } from './probeMember';
 import { probeWeb } from './askWeb';
 import { ProbeTarget } from './ProbeTarget';
 

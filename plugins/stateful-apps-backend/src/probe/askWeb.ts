@@ -4,7 +4,7 @@ import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
 import { isoTime } from '../clock/isoTime';
 import { requestOperations } from './askOperations';
-import { toProbeError } from './probeErrorOf';
+import { toProbeError } from './requestOperations';
 import { ProbeTarget } from './ProbeTarget';
 
 /** Asks one web server for its page. */

@@ -3,7 +3,7 @@ import {
   PodFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { ViewerTracker } from './Interest';
+import { ViewerTracker } from './ViewerTracker';
 import { MemberProber } from './MemberProber';
 
 describe('MemberProber.clientsAmong', () => {

@@ -4,7 +4,7 @@ import { openDatabase } from '../database/openDatabase';
 import { BackupCipher } from '../repair/backup/BackupCipher';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';
-import { ReleasedDriver } from './__testUtils__/ReleasedStage';
+import { ReleasedDriver } from './__testUtils__/ReleasedDriver';
 
 const databases = emptyDatabases();
 

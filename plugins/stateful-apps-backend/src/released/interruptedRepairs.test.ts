@@ -1,7 +1,7 @@
 /* eslint jest/expect-expect: ["warn", { "assertFunctionNames": ["expect*"] }] */
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';
-import { CANARY, ReleasedDriver } from './__testUtils__/ReleasedStage';
+import { CANARY, ReleasedDriver } from './__testUtils__/ReleasedDriver';
 
 const databases = emptyDatabases();
 

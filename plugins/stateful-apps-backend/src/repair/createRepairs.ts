@@ -1,6 +1,6 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Prunable } from '../history/scheduleRetention';
+import { Prunable } from '../history/retention';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairDependencies } from './execute/RepairRunner';

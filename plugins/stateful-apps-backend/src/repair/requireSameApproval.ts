@@ -4,7 +4,7 @@ import {
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { planIdOf } from './planIdOf';
+import { planIdOf } from './admission';
 
 /**
  * The repair that an approval has begun before: whoever sends it again has not

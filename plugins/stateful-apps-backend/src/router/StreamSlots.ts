@@ -1,5 +1,5 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { TooManyOpenError } from '../errors/TooManyOpenError';
+import { TooManyOpenError } from '../lib/errors';
 import { principalKey } from '../service/principalKey';
 
 /**

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { repairRequestSchema } from './repairSchemas';
+import { repairRequestSchema } from '../repair/schemas';
 
 /** The body that approves a repair. */
 export const approvalSchema = z

@@ -1,7 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { Request } from 'express';
-import { readQuery } from './readQuery';
-import { appRefSchema } from './schemas';
+import { readQuery } from '../lib/http';
+import { appRefSchema } from '../lib/schemas';
 
 /** The app that a path names. */
 export function appRefFromPath(request: Request): AppRef {

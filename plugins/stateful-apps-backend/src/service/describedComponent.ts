@@ -3,7 +3,7 @@ import {
   matchesNamespace,
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateSettings } from '../create/settings/CreateSettings';
-import type { OwnedApp } from './AppOwners';
+import type { OwnedApp } from '../auth/owners';
 
 /**
  * The component that the StatefulSet of an app describes. It counts only where

@@ -1,5 +1,5 @@
 import { CreateSettings } from '../create/settings/CreateSettings';
-import { ClusterDirectory } from '../state/ClusterDirectory';
+import { ClusterDirectory } from '../state/sources';
 
 /**
  * Whether every StatefulSet that may describe a component is known, and has

@@ -4,7 +4,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppRecord } from '../state/AppRecord';
-import { ListAppsRequest } from './StatefulAppsService';
+import { ListAppsRequest } from '../apps/StatefulAppsService';
 
 /** The filters of a list on the app itself, all but the one on its state. */
 export function matchesQuery(

@@ -11,7 +11,7 @@ import {
   statefulAppsPermissionRules,
 } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state/AppStore';
-import { AppOwners } from './AppOwners';
+import { AppOwners } from '../auth/owners';
 
 /** Applies a decision to one app. */
 export type AppMatcher = (

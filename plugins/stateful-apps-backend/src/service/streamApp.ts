@@ -6,7 +6,7 @@ import {
 import { Clock } from '../clock/Clock';
 import { isoTime } from '../clock/isoTime';
 import { AppStore } from '../state/AppStore';
-import { Wakeup } from './Wakeup';
+import { Wakeup } from '../lib/async';
 
 /** A stream that has nothing to tell says so this often. */
 export const HEARTBEAT_MS = 10_000;

@@ -2,7 +2,7 @@ import { LogStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock/Clock';
 import { AppLog } from '../logs/AppLog';
 import { HEARTBEAT_MS } from './streamApp';
-import { Wakeup } from './Wakeup';
+import { Wakeup } from '../lib/async';
 
 /** Lines are gathered for this long before they are sent. */
 const LOG_BATCH_MS = 100;

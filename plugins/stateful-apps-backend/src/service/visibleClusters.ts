@@ -1,6 +1,6 @@
 import { ClusterStatusView } from '@stateful-apps/backstage-plugin-common';
-import { ClusterDirectory } from '../state/ClusterDirectory';
-import { ClusterFilter } from './StatefulAppsService';
+import { ClusterDirectory } from '../state/sources';
+import { ClusterFilter } from '../apps/StatefulAppsService';
 
 /** What the caller may know of the clusters, and of why they cannot be listed. */
 export function visibleClusters(

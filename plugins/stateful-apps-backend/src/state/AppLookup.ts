@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppRecord } from './AppRecord';
 import { AppStore } from './AppStore';
-import { ClusterDirectory } from './ClusterDirectory';
+import { ClusterDirectory } from './sources';
 import { InputsSource } from './InputsSource';
 
 /** Finds apps by name, and says of those that it does not find why. */

@@ -4,12 +4,12 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { ViewerTracker } from '../probe/Interest';
-import { TimelineRecorder } from '../timeline/TimelineKeeper';
+import { ViewerTracker } from '../probe/ViewerTracker';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { DefaultFleetWatcher } from '../watch/DefaultFleetWatcher';
 import { AppLookup } from './AppLookup';
 import { AppStore } from './AppStore';
-import { FleetController } from './FleetKeeper';
+import { FleetController } from './FleetController';
 
 jest.setTimeout(60_000);
 

@@ -5,9 +5,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { appColumns } from '../database/appColumns';
-import { CommitGroup } from '../database/CommitGroup';
+import { CommitGroup } from '../lib/database/CommitGroup';
 import { chunkRows } from '../database/inParts';
-import { KeyBatch } from '../database/KeyBatch';
+import { KeyBatch } from '../lib/database/queries';
 import { readTogether } from '../database/readTogether';
 import {
   KnownTimeline,

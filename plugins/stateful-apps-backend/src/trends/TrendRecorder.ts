@@ -8,9 +8,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../clock/Clock';
 import { chunkRows } from '../database/inParts';
-import { OutageLog } from '../database/OutageLog';
+import { OutageLog } from '../lib/database/OutageLog';
 import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/ClusterDirectory';
+import { ClusterDirectory } from '../state/sources';
 import {
   addState,
   addValue,

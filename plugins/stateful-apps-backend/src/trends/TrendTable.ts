@@ -3,7 +3,7 @@ import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { Clock } from '../clock/Clock';
 import { appColumns } from '../database/appColumns';
-import { CommitGroup } from '../database/CommitGroup';
+import { CommitGroup } from '../lib/database/CommitGroup';
 import { emptyHour, hourOf, HourSamples, mergeHour } from './hourSamples';
 
 interface Row extends AppRef {

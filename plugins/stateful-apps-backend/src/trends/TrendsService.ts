@@ -7,9 +7,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { BackupRuns } from '../backups/runs/BackupRuns';
 import { Clock } from '../clock/Clock';
-import { CallAuditor } from '../service/CallAuditor';
-import { AppAccess } from '../service/createService';
-import { CallOptions } from '../service/StatefulAppsService';
+import { CallAuditor } from '../auth/CallAuditor';
+import { AppAccess } from '../createServices';
+import { CallOptions } from '../apps/StatefulAppsService';
 import { AppLookup } from '../state/AppLookup';
 import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';

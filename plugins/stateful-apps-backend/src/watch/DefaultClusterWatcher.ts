@@ -6,14 +6,14 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../clock/Clock';
 import { logFreshness } from './logFreshness';
-import { ApiServerHealthCheck } from './Pulse';
+import { ApiServerHealthCheck } from './ApiServerHealthCheck';
 import {
   ALL_NAMESPACES,
   ReflectorStates,
   resourceFreshness,
 } from './resourceFreshness';
 import { ResourceWatcher } from './ResourceWatcher';
-import { sleep } from './sleep';
+import { sleep } from '../lib/clock';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
 import {

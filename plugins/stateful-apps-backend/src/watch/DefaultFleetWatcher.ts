@@ -12,7 +12,7 @@ import { Clock } from '../clock/Clock';
 import { DefaultClusterWatcher } from './DefaultClusterWatcher';
 import { readNamespaces } from './readNamespaces';
 import { RetryPolicy } from './RetryPolicy';
-import { sleep } from './sleep';
+import { sleep } from '../lib/clock';
 import {
   ClusterChange,
   FleetWatcher,

@@ -8,7 +8,7 @@ import {
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { parseWatchEvent } from './parseWatchEvent';
+import { parseWatchEvent } from './watchEvents';
 import { WatchEvent } from './WatchEvent';
 
 type WatchOptions = NonNullable<

@@ -12,7 +12,7 @@ import { GatewayWatcher } from './GatewayWatcher';
 import { PageReader } from './PageReader';
 import { ReflectorState } from './ReflectorState';
 import { RetryPolicy } from './RetryPolicy';
-import { sleep } from './sleep';
+import { sleep } from '../lib/clock';
 import { Project, Random, StoreEvent, WatchCounters } from './types';
 import { uidOf } from './uidOf';
 import { UnreadableObjects } from './UnreadableObjects';

@@ -2,7 +2,7 @@ import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
 import { Reflector, ReflectorOptions } from './Reflector';
 import { ReflectorState } from './ReflectorState';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
-import { sleep } from './sleep';
+import { sleep } from '../lib/clock';
 
 /** How often it is tried whether all namespaces may be listed by now. */
 const WIDER_MS = 10 * 60_000;

@@ -1,5 +1,5 @@
 import { Clock } from '../clock/Clock';
-import { compareResourceVersions } from './store/compareResourceVersions';
+import { compareResourceVersions } from './store/keys';
 import { WatchFailure } from './WatchFailure';
 
 /** A cluster that its operators set back looks like one stale replica at first; but it stays that way. */

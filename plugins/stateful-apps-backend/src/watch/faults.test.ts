@@ -1,6 +1,6 @@
-import { eventually } from '../clusters/__testUtils__/eventually';
-import { pod, statefulSet } from '../clusters/__testUtils__/objects';
-import { WatchHarness } from './__testUtils__/Rig';
+import { eventually } from '../gateway/__testUtils__/eventually';
+import { pod, statefulSet } from '../gateway/__testUtils__/objects';
+import { WatchHarness } from './__testUtils__/WatchHarness';
 
 // Real sockets, on machines that have other things to do.
 jest.setTimeout(60_000);

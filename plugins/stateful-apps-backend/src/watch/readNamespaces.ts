@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
 import { namespaceEntryType } from '@stateful-apps/backstage-plugin-common';
-import { readNamespacesByCluster } from '../config';
+import { readNamespacesByCluster } from '../lib/config';
 
 /** `statefulApps.clusters[].namespaces`, by cluster name. Drops patterns and invalid names, which the gateway reports. */
 export function readNamespaces(

@@ -1,6 +1,6 @@
 import { projectObject } from '@stateful-apps/backstage-plugin-common';
-import { pod } from '../clusters/__testUtils__/objects';
-import { WatchHarness } from './__testUtils__/Rig';
+import { pod } from '../gateway/__testUtils__/objects';
+import { WatchHarness } from './__testUtils__/WatchHarness';
 
 jest.setTimeout(60_000);
 

@@ -4,7 +4,7 @@ import { AdviceCase } from './AdviceCase';
 import { PatchPlan } from './AdviceCheck';
 import { createAdviceCase } from './createCase';
 import { patchCommands } from './patch/patchCommands';
-import { rollingRestartCommands } from './replaceInTurn';
+import { rollingRestartCommands } from './consul/rollingRestart';
 import { runChecks } from './runChecks';
 import { describeSource } from './source/describeSource';
 

@@ -7,7 +7,7 @@ import { AssessContext } from '../assess/context/AssessContext';
 import { createContext } from '../assess/context/createContext';
 import { AppInputs } from '../model';
 import { AdviceCase } from './AdviceCase';
-import { findSource } from './source/findSource';
+import { findSource } from './source';
 
 /** The common case, which saves a second assessment each time that advice is counted. */
 function isSelfContained({ inputs, slots }: AssessContext): boolean {

@@ -1,5 +1,5 @@
 import { ConsulTraits } from '../model';
-import { changeArgument } from './patch/argumentOperations';
+import { changeArgument } from './patch';
 
 /** Operations that have Consul wait for so many servers; none where the number is not an argument of its own. @internal */
 export function bootstrapExpectPatch(

@@ -1,4 +1,4 @@
-import { quote } from '../shell/quote';
+import { quote } from '../lib/shell';
 import { AdviceCase } from './AdviceCase';
 
 /** The names of the pods that are wanted, the lowest ordinal first, as words of a shell. @internal */

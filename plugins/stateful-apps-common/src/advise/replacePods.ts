@@ -1,4 +1,4 @@
-import { shellCommand } from '../shell/quote';
+import { shellCommand } from '../lib/shell';
 import { AdviceCase } from './AdviceCase';
 import { podNameArguments } from './podWords';
 

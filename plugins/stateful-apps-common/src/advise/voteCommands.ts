@@ -1,5 +1,5 @@
 import { execCommand } from '../shell/execIn';
-import { quote, shellCommand } from '../shell/quote';
+import { quote, shellCommand } from '../lib/shell';
 import { AdviceCase } from './AdviceCase';
 import { podNameArguments } from './podWords';
 

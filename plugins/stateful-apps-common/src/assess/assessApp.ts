@@ -1,20 +1,20 @@
 import { AppInputs, AppView, IdentityView } from '../model';
-import { AppCase } from './appChecks/AppCase';
+import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './appChecks/assessVerdict';
 import { assessConsul } from './consul/assessConsul';
 import { createContext } from './context/createContext';
-import { dnsView } from './identities/dnsView';
+import { dnsView } from './identityViews';
 import { latestReplacement } from './identities/latestReplacement';
 import { placeView } from './identities/placeView';
-import { planRollout } from './identities/planRollout';
+import { planRollout } from './rollout';
 import { podView } from './identities/podView';
 import { assessIdentity } from './identityChecks/assessIdentity';
-import { IdentityCase } from './identityChecks/IdentityCase';
+import { IdentityCase } from './checks/identity/IdentityCheck';
 import { knownAsOf } from './knownAsOf';
 import { setView } from './setView';
-import { leftoverClaims } from './volumes/leftoverClaims';
+import { leftoverClaims } from './volumes/claimViews';
 import { volumeViews } from './volumes/volumeViews';
-import { assessPages } from './web/assessPages';
+import { assessPages } from './web';
 
 /**
  * Concludes from everything that was gathered about one app what it is now.

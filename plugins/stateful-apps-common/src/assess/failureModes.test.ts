@@ -8,7 +8,7 @@ import {
   MemberProbe,
   ResourceName,
 } from '../model';
-import { APP_CHECKS } from './appChecks/APP_CHECKS';
+import { APP_CHECKS } from './checks/app/assessVerdict';
 import { assessApp } from './assessApp';
 
 /** What each condition is called. */

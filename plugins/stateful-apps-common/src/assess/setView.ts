@@ -2,7 +2,7 @@ import { matchesLabels } from '../labels/matchesLabels';
 import { SetView } from '../model';
 import { AssessContext } from './context/AssessContext';
 import { hasData } from './context/hasData';
-import { Rollout } from './identities/planRollout';
+import { Rollout } from './rollout';
 import { apartView } from './places/apartView';
 
 function headlessState(context: AssessContext): SetView['serviceHeadless'] {

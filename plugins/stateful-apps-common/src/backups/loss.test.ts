@@ -1,5 +1,5 @@
 import { consulInputs } from '../assess/__testUtils__/consulInputs';
-import { nextRaftRecord } from '../assess/history/nextRaftRecord';
+import { nextRaftRecord } from '../assess/consul/history/nextRaftRecord';
 import { lossBeforeBackup, recoveryOffer, survivingServers } from './loss';
 import { isForeignBackup } from './ownership';
 

@@ -1,4 +1,4 @@
-import { raftAnswersOf } from '../assess/history/answersOf';
+import { raftAnswersOf } from '../assess/consul/history/raftAnswers';
 import { isAhead } from '../assess/history/isAhead';
 import { isLossAccepted } from '../assess/history/isLossAccepted';
 import {

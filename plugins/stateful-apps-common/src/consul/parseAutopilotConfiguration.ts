@@ -1,6 +1,6 @@
 import { ConsulProbe } from '../model';
 import { asRecord } from '../raw/asRecord';
-import { parseGoDuration } from './parseGoDuration';
+import { parseGoDuration } from '../members/consul/values';
 
 /** `operator/autopilot/configuration`. @internal */
 export function parseAutopilotConfiguration(

@@ -4,7 +4,7 @@ import { asInteger } from '../raw/asInteger';
 import { asList } from '../raw/asList';
 import { asRecord } from '../raw/asRecord';
 import { asText } from '../raw/asText';
-import { parseGoDuration } from './parseGoDuration';
+import { parseGoDuration } from '../members/consul/values';
 import { redactJoinAddress } from './showJoin';
 
 const ADDRESSES = 64;

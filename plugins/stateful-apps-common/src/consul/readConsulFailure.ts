@@ -1,10 +1,10 @@
 import { ProbeError } from '../model';
-import { readProxyFailure } from '../proxy/readProxyFailure';
+import { readProxyFailure } from '../members/proxyFailure';
 import { asSentence } from '../raw/asSentence';
-import { cleanText } from '../raw/cleanText';
-import { aclError } from './aclError';
-import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
-import { ConsulOperation } from './ConsulOperation';
+import { cleanText } from '../lib/text';
+import { aclError } from '../members/consul/aclError';
+import { CONSUL_ENDPOINTS } from '../members/consul/CONSUL_ENDPOINTS';
+import { ConsulOperation } from '../members/consul/ConsulOperation';
 
 const NO_LEADER = /no cluster leader|raft leader not found|no known leader/i;
 

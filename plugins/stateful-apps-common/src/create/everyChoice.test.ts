@@ -1,5 +1,5 @@
 import { buildApp } from './buildApp';
-import { ConsulInput } from './input/ConsulInput';
+import { ConsulInput } from './input/types';
 import { CreateInput } from './input/CreateInput';
 import { NginxInput } from './input/NginxInput';
 import { parseConsulInput } from './input/parseConsulInput';

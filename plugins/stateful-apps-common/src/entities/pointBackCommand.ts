@@ -1,6 +1,6 @@
 import { ANNOTATION_ENTITY } from '../annotations';
 import { AppRef } from '../model';
-import { shellCommand } from '../shell/quote';
+import { shellCommand } from '../lib/shell';
 
 /**
  * The line that has a StatefulSet point back at its entities, whose owners then

@@ -6,7 +6,7 @@ import {
   KUBERNETES_NAMESPACE_ANNOTATION,
 } from '../annotations';
 import { didYouMean } from '../input/text';
-import { parseLabelSelector } from '../labels/parseLabelSelector';
+import { parseLabelSelector } from '../lib/labels';
 import { LabelRequirement } from '../model';
 import { EntityLike } from './EntityLike';
 import {

@@ -1,7 +1,7 @@
 import {
   selectAppsForEntity,
   StatefulSetCandidate,
-} from './selectAppsForEntity';
+} from './selectAppsForEntity.part';
 
 function candidate(
   cluster: string,

@@ -1,16 +1,20 @@
-import { ConsulFinding } from '../assess/consul/assessConsul';
-import { OutsideServer } from '../assess/consul/outsideServers';
-import { AssessContext } from '../assess/context/AssessContext';
-import { AppView, IdentityView } from '../model';
+import { assessApp } from '../assess/assessApp';
+import { assessConsul } from '../assess/consul/assessConsul';
+import { outsideServers } from '../assess/consul/outsideServers';
+import { createContext } from '../assess/context/createContext';
+import { AppInputs } from '../model';
+import { ForecastCase } from './ForecastCase.part';
 
-/** What a forecast starts from: the app as it is now. @internal */
-export interface ForecastCase {
-  context: AssessContext;
-  view: AppView;
-  /** The present identities by their ordinals. */
-  identities: ReadonlyMap<number, IdentityView>;
-  /** Consul as the assessment finds it; left out for other kinds. */
-  consul?: ConsulFinding;
-  /** Voters of the same Consul cluster that this StatefulSet does not run. */
-  outside: readonly OutsideServer[];
+/** @internal */
+export function createForecastCase(inputs: AppInputs): ForecastCase {
+  const context = createContext(inputs);
+  const view = assessApp(inputs, 0);
+  const consul = view.kind === 'consul' ? assessConsul(context) : undefined;
+  return {
+    context,
+    view,
+    identities: new Map(view.identities.map(each => [each.ordinal, each])),
+    ...(consul && { consul }),
+    outside: consul ? outsideServers(context, consul) : [],
+  };
 }

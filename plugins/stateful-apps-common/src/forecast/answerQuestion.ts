@@ -1,8 +1,8 @@
 import { isLive } from '../assess/context/isLive';
 import { unknownReason } from '../assess/context/whyUnknown';
 import { Forecast, ForecastQuestion } from '../model';
-import { ForecastCase } from './ForecastCase';
-import { runQuestion } from './runQuestion';
+import { ForecastCase } from './ForecastCase.part';
+import { runQuestion } from './forecast';
 
 /** Without the set and its pods of now there is nothing to start from. */
 function whyNoForecast({ context }: ForecastCase): string | undefined {

@@ -7,9 +7,9 @@ import {
   ForecastOutcome,
 } from '../model';
 import { answerQuestion } from './answerQuestion';
-import { createForecastCase } from './createCase';
-import { ForecastCase } from './ForecastCase';
-import { joinNames } from './nameAll';
+import { createForecastCase } from './ForecastCase';
+import { ForecastCase } from './ForecastCase.part';
+import { joinNames } from './wording';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];
 

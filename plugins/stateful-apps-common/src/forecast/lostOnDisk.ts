@@ -1,4 +1,4 @@
-import { joinNames } from './nameAll';
+import { joinNames } from './wording';
 
 /** The statement that replicas lose their data. @internal */
 export function describeDataLoss(names: readonly string[]): string {

@@ -1,5 +1,5 @@
 import { pluralizeVerb } from './agree';
-import { joinNames } from './nameAll';
+import { joinNames } from './wording';
 
 /** Says of pods that nothing brings them back by itself. @internal */
 export function reportNoReturn(names: readonly string[]): string {

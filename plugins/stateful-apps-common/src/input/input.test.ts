@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { parseBackupSchedule } from '../backups/schedule';
 import { parseConsulInput } from '../create/input/parseConsulInput';
-import { explainMissingApps } from '../entities/explainMissingApps';
-import { pointsBackAt } from '../entities/pointsBackAt';
+import { explainMissingApps } from '../entities/selectAppsForEntity';
+import { pointsBackAt } from '../entities/entityLink';
 import { findAnnotationErrors } from '../entities/readAnnotations';
-import { selectAppsForEntity } from '../entities/selectAppsForEntity';
+import { selectAppsForEntity } from '../entities/selectAppsForEntity.part';
 import { matchesNamespace, parseNamespaceList } from './namespaces';
 import { didYouMean, normalizeQuantity } from './text';
 

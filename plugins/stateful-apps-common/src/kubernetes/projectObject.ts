@@ -1,14 +1,14 @@
 import { FactsByResource, ResourceName } from '../model';
-import { projectClaim } from './projectors/projectClaim';
+import { projectClaim } from './project/storage';
 import { projectControllerRevision } from './projectors/projectControllerRevision';
 import { projectDisruptionBudget } from './projectors/projectDisruptionBudget';
-import { projectEndpointSlice } from './projectors/projectEndpointSlice';
+import { projectEndpointSlice } from './project/services';
 import { projectEvent } from './projectors/projectEvent';
-import { projectNode } from './projectors/projectNode';
+import { projectNode } from './project/cluster';
 import { projectPersistentVolume } from './projectors/projectPersistentVolume';
-import { projectPod } from './projectors/projectPod';
+import { projectPod } from './project/pod';
 import { projectService } from './projectors/projectService';
-import { projectStatefulSet } from './projectors/projectStatefulSet';
+import { projectStatefulSet } from './project/statefulSet';
 import { projectStorageClass } from './projectors/projectStorageClass';
 import { projectVolumeAttachment } from './projectors/projectVolumeAttachment';
 

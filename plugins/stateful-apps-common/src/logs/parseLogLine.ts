@@ -1,4 +1,4 @@
-import { cleanText } from '../raw/cleanText';
+import { cleanText } from '../lib/text';
 
 /** Longest text of a line that is kept. */
 const MAX_LENGTH = 4096;

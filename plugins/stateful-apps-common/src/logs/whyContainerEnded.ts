@@ -1,5 +1,5 @@
 import { PodFacts } from '../model';
-import { LogSource } from './logSourcesOf';
+import { LogSource } from './';
 
 /**
  * Reason and exit code of a run that is over, in the words of Kubernetes;

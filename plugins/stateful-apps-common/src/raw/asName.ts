@@ -1,4 +1,4 @@
-import { cleanText } from './cleanText';
+import { cleanText } from '../lib/text';
 
 /**
  * A text by which something is identified: taken as it is or not at all, for a

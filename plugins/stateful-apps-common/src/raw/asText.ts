@@ -1,4 +1,4 @@
-import { cleanText } from './cleanText';
+import { cleanText } from '../lib/text';
 
 /** A text, cleaned and cut to `limit`; `undefined` for what is no text and for the empty one. @internal */
 export function asText(value: unknown, limit: number): string | undefined {

@@ -11,9 +11,9 @@ import {
   RepairRun,
 } from '../model';
 import { approvedRun, onEmptyDir, quorumLostInputs } from './__testUtils__';
-import { pinsOf } from './moves/movedPin';
+import { pinsOf } from './transitions/pins';
 import { nextMove } from './nextMove';
-import { planRepair } from './planRepair';
+import { planRepair } from './planRepair.part';
 
 const lost = quorumLostInputs();
 const bases = [

@@ -1,6 +1,6 @@
-import { nextHistory } from '../assess/history/nextHistory';
+import { nextHistory } from '../assess/history';
 import { AppInputs, IdentityIncarnation } from '../model';
-import { annotatedBy } from '../shell/__testUtils__/annotatedBy';
+import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
 import {
   LOST_AT,
   LOST_IDS,
@@ -8,7 +8,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from './__testUtils__';
-import { planRepair } from './planRepair';
+import { planRepair } from './planRepair.part';
 
 /** Addresses that the lost servers have in raft. */
 const HOSTS = { 1: '10.244.2.9', 2: '10.244.1.10' } as const;

@@ -1,5 +1,5 @@
 import { RepairRun, RepairState } from '../model';
-import { cleanText } from '../raw/cleanText';
+import { cleanText } from '../lib/text';
 import { escapeMarkdown } from '../raw/escapeMarkdown';
 import { lossOfRun } from './lossOfRun';
 import { startedChanges } from './moves/begunChanges';

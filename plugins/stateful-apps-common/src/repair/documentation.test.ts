@@ -8,11 +8,11 @@ const ROOT = join(__dirname, '../../../..');
 const REGRESSION_TESTS = {
   'Prove fencing': [
     [
-      'common/repair/facts/fenceOfNode.test.ts',
+      'common/repair/consul/fencing/node.test.ts',
       'has ended a server only once its kubelet renewed its Lease late enough',
     ],
     [
-      'common/repair/facts/fenceOfNode.test.ts',
+      'common/repair/consul/fencing/node.test.ts',
       'names who said it, and is of one outage alone',
     ],
     [
@@ -20,11 +20,11 @@ const REGRESSION_TESTS = {
       'does not take a new pod with the address of a lost server for a proof',
     ],
     [
-      'common/repair/facts/fenceOf.test.ts',
+      'common/repair/consul/fencing/fenceOf.test.ts',
       'may find its data where the volume %s',
     ],
     [
-      'common/repair/facts/knownServers.test.ts',
+      'common/repair/consul/facts/knownServers.test.ts',
       'may have joined after anybody was last asked',
     ],
   ],
@@ -46,11 +46,11 @@ const REGRESSION_TESTS = {
     ['common/repair/leftData.test.ts', 'are not given up for %s'],
     ['common/repair/leftData.test.ts', 'are bound again rather than given up'],
     [
-      'common/repair/guards/noWayBack.test.ts',
+      'common/repair/consul/guards/noWayBack.test.ts',
       'counts data on machines that are deleted and may register again',
     ],
     [
-      'common/repair/guards/holdRollout.test.ts',
+      'common/repair/consul/guards/nobodyElseActs.test.ts',
       'has another address, as its machine has started again',
     ],
   ],
@@ -70,19 +70,19 @@ const REGRESSION_TESTS = {
       'a node that may be drained while its server goes on in place',
     ],
     [
-      'common/repair/guards/canFormAgain.test.ts',
+      'common/repair/consul/guards/canFormAgain.test.ts',
       'has access control of which only the new servers know',
     ],
     [
-      'common/repair/small/follow.test.ts',
+      'common/repair/operations/follow.test.ts',
       'deletes no more pods once another server has failed',
     ],
     [
-      'common/repair/small/claims.test.ts',
+      'common/repair/operations/claims.test.ts',
       'keeps a pod that may have the only copy mounted',
     ],
     [
-      'backend/repair/actions/room.test.ts',
+      'backend/repair/actions/diskSpace.test.ts',
       'restarts no server that has room for its data only where they are compressed',
     ],
   ],
@@ -98,7 +98,7 @@ const REGRESSION_TESTS = {
   ],
   'Act once': [
     [
-      'common/repair/moves/needsPerson.test.ts',
+      'common/repair/transitions/instructions.requireOperator.test.ts',
       'is not told again by a person who has not looked for a leader',
     ],
     [
@@ -132,7 +132,7 @@ const REGRESSION_TESTS = {
   ],
   'Verify the data': [
     [
-      'common/repair/moves/conditions/leadsWithoutData.test.ts',
+      'common/repair/transitions/leadsWithoutData.test.ts',
       'waits no more once new servers have begun from nothing',
     ],
     [
@@ -140,7 +140,7 @@ const REGRESSION_TESTS = {
       'looks for what was restored again where it was broken off',
     ],
     [
-      'common/repair/moves/conditions/leadsWithoutData.test.ts',
+      'common/repair/transitions/leadsWithoutData.test.ts',
       'lets others lead who have taken over all data by then',
     ],
   ],

@@ -1,17 +1,17 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
-import { awaitNext } from './moves/awaitNext';
+import { awaitNext } from './transitions/awaitNext';
 import { startedChanges } from './moves/begunChanges';
-import { checkPlanDrift } from './moves/checkBasis';
-import { abortEarly, isAborting } from './moves/endEarly';
+import { checkPlanDrift } from './transitions/checkBasis';
+import { abortEarly, isAborting } from './transitions/abort';
 import { abortHalfway } from './moves/endHalfway';
 import { hasTimedOut } from './moves/hasWaited';
 import { isForwardOnly } from './moves/isForwardOnly';
 import { isUntouched } from './moves/isUntouched';
-import { mayHaveLeader } from './moves/mayLead';
+import { mayHaveLeader } from './transitions/progress';
 import { requireOperator } from './moves/needsPerson';
 import { undoAndAbort } from './moves/takeBack';
 import { unfinishedWork } from './moves/unfinishedWork';
-import { whoReturned } from './moves/whoReturned';
+import { whoReturned } from './transitions/whoReturned';
 import { nextRestoreMove } from './restore/nextRestoreMove';
 
 /** No action takes longer; one without an outcome by then will not have one. */

@@ -1,5 +1,5 @@
 import { AppInputs } from '../model';
-import { gatherRepairFacts } from './facts/gatherRepairFacts';
+import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
 
 /**
  * The nodes whose Leases a plan for a lost quorum has to know: those that ran a

@@ -1,23 +1,63 @@
-import { AppInputs, RepairPlan, RepairRequest } from '../model';
-import { planQuorumRecovery } from './planQuorum';
-import { planOperation } from './small/planSmall';
+import { AppInputs, RepairPlan, RepairStrategy } from '../model';
+import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
+import { checkGuards } from './guards/checkGuards';
+import { estimateDataLoss } from './dataLoss';
+import { planWithoutSteps } from './planWithoutSteps';
+import { restartInPlaceSteps } from './steps/restartInPlace';
+import { saveAndRebuildSteps } from './consul/steps/strategies';
+
+const WHY: Record<RepairStrategy, string> = {
+  'restart-in-place':
+    'The data lie on volumes that outlive the containers, so that the servers that are left can go on with them where they are.',
+  'save-and-rebuild':
+    'The data go with the container, so that Consul cannot be restarted on them: they are saved and proven first, and restored into a new cluster.',
+};
+
+const UNTOUCHED: Record<RepairStrategy, string[]> = {
+  'restart-in-place': [
+    'the StatefulSet, its Services and its claims',
+    'the pods that are left, and all other pods',
+  ],
+  'save-and-rebuild': ['the StatefulSet and its claims'],
+};
 
 /**
- * How an app is repaired, or changed with the same care: the guards, and the
- * steps unless one of them does not pass.
+ * How the lost quorum of a Consul cluster is repaired. It looks at the guards
+ * first; if one does not pass, the plan says which, and has no steps.
  *
- * Pure; does not throw.
- *
- * @returns `undefined` where the request makes no sense for this app, and for a
- * restore, which `planRestore` plans from its backup.
- * @public
+ * @returns `undefined` for an app that is not Consul.
+ * @internal
  */
-export function planRepair(
-  inputs: AppInputs,
-  request: RepairRequest = { repair: 'quorum' },
-): RepairPlan | undefined {
-  if (request.repair === 'restore') return undefined;
-  return request.repair === 'quorum'
-    ? planQuorumRecovery(inputs)
-    : planOperation(inputs, request);
+export function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
+  const facts = gatherRepairFacts(inputs);
+  if (!facts) return undefined;
+  const { survivors } = facts;
+  const plan: RepairPlan = {
+    ...planWithoutSteps(inputs, checkGuards(facts)),
+    survivors: survivors.map(({ name, nodeId, lastTerm, lastIndex }) => ({
+      name,
+      nodeId,
+      lastTerm,
+      lastIndex,
+    })),
+  };
+  if (plan.refusedBy) return plan;
+  const { updateRevision } = inputs.statefulSet.status;
+  const strategy: RepairStrategy = survivors.every(({ keepsData }) => keepsData)
+    ? 'restart-in-place'
+    : 'save-and-rebuild';
+  const steps =
+    strategy === 'restart-in-place'
+      ? restartInPlaceSteps(facts)
+      : saveAndRebuildSteps(facts);
+  return {
+    ...plan,
+    strategy,
+    why: WHY[strategy],
+    loss: estimateDataLoss(facts, steps),
+    steps,
+    untouched: UNTOUCHED[strategy],
+    leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),
+    ...(updateRevision && { revision: updateRevision }),
+  };
 }

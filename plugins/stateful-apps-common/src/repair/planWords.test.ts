@@ -1,7 +1,7 @@
 import { DetectedApp } from '../model';
 import { onEmptyDir, quorumLostInputs } from './__testUtils__';
-import { consulRightsOf } from './consulRightsOf';
-import { planRepair } from './planRepair';
+import { consulRightsOf } from './consul/aclPermissions';
+import { planRepair } from './planRepair.part';
 
 const inputs = quorumLostInputs();
 

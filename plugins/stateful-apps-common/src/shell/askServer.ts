@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../model';
-import { quote } from './quote';
+import { quote } from '../lib/shell';
 
 /**
  * The line that asks a server's HTTP API through the API server of Kubernetes.

@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../model';
-import { quote } from './quote';
+import { quote } from '../lib/shell';
 
 /**
  * The line that runs something in the container of a server.

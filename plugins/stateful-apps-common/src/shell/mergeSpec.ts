@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../model';
-import { shellCommand } from './quote';
+import { shellCommand } from '../lib/shell';
 
 /** The line that changes fields in the spec of a StatefulSet and leaves the others as they are. @internal */
 export function patchSpecCommand(

@@ -1,4 +1,4 @@
-import { evidence } from '../assess/checks/evidence';
+import { evidence } from '../assess/checks/check';
 import { nameObject } from '../create/preflight/nameObject';
 import { CreateAppResult, DeleteAppResult, TimelineEntry } from '../model';
 

@@ -1,4 +1,4 @@
-import { evidence } from '../assess/checks/evidence';
+import { evidence } from '../assess/checks/check';
 import { RepairRun, RepairState, TimelineEntry } from '../model';
 
 const WORDS: Record<RepairState, [reason: string, sentence: string]> = {

@@ -2,7 +2,7 @@ import { AppInputs, AppView, PodFacts } from '../model';
 import { Observation } from './Observation';
 import { TimelineChange } from './TimelineChange';
 import { TimelineMarks } from './TimelineMarks';
-import { Track } from './tracks/Track';
+import { Track } from './Track';
 import { TRACKS } from './tracks/TRACKS';
 
 /** What one observation adds to the timeline. @public */

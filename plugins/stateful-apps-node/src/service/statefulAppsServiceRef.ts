@@ -3,7 +3,7 @@ import {
   createServiceFactory,
   createServiceRef,
 } from '@backstage/backend-plugin-api';
-import { StatefulAppsHttpClient } from './DefaultStatefulAppsService';
+import { StatefulAppsHttpClient } from './StatefulAppsHttpClient';
 import { StatefulAppsService } from './StatefulAppsService';
 
 /** Reads stateful apps from another backend plugin. @public */

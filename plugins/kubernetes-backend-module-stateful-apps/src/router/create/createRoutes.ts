@@ -1,8 +1,8 @@
-import { serveAccessReview } from '../write/serveAccessReview';
-import { serveAdmission } from './serveAdmission';
-import { serveApply } from './serveApply';
-import { serveBackupCheck } from './serveBackupCheck';
-import { serveContainer } from './serveContainer';
+import { serveAccessReview } from '../../http/serveAccessReview';
+import { serveAdmission } from '../../create/serveAdmission';
+import { serveApply } from '../../create/objects';
+import { serveBackupCheck } from '../../create/serveBackupCheck';
+import { serveContainer } from '../../create/routes';
 import { serveDelete } from './serveDelete';
 import { serveObject } from './serveObject';
 import { serveObjects } from './serveObjects';

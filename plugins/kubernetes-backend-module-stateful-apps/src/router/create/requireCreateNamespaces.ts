@@ -1,5 +1,5 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { ClusterSettings } from '../../clusters/readClusterSettings';
+import { ClusterSettings } from '../../config/clusterSettings';
 
 /** Throws `forbidden` unless namespaces may be created in the cluster, too. */
 export function requireCreateNamespaces(

@@ -1,12 +1,12 @@
 import { Request, Response } from 'express';
-import { sendWrite } from '../../upstream/sendWrite';
+import { sendWrite } from '../../apiServer/writes';
 import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
-import { requestSignal } from '../requestSignal';
+import { requestSignal } from '../../http/context';
 import { objectEvent } from './objectEvent';
 import { deleteOptions } from '../write/deleteOptions';
 import { OBJECT_TIMEOUT_MS, objectRequest } from '../write/objectRequest';
-import { parseObjectParameters } from './parseObjectParameters';
+import { parseObjectParameters } from '../../create/parameters';
 
 /** Deletes the object with this uid and no other; what depends on it goes in the background. */
 export async function serveDelete(

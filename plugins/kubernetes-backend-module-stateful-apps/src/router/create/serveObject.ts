@@ -2,10 +2,10 @@ import { Request, Response } from 'express';
 import { getObject } from '../../upstream/getObject';
 import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
-import { requestSignal } from '../requestSignal';
+import { requestSignal } from '../../http/context';
 import { objectEvent } from './objectEvent';
 import { OBJECT_TIMEOUT_MS, objectRequest } from '../write/objectRequest';
-import { parseObjectParameters } from './parseObjectParameters';
+import { parseObjectParameters } from '../../create/parameters';
 
 /** One object, or none. */
 export async function serveObject(

@@ -2,10 +2,10 @@ import { Request, Response } from 'express';
 import { listObjects } from '../../upstream/listObjects';
 import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
-import { requestSignal } from '../requestSignal';
+import { requestSignal } from '../../http/context';
 import { objectEvent } from './objectEvent';
 import { OBJECT_TIMEOUT_MS, objectRequest } from '../write/objectRequest';
-import { parseObjectParameters } from './parseObjectParameters';
+import { parseObjectParameters } from '../../create/parameters';
 
 /** The objects of one namespace with all of the given labels. */
 export async function serveObjects(

@@ -2,9 +2,9 @@ import { Request, Response } from 'express';
 import { z } from 'zod';
 import { GatewayContext } from '../GatewayContext';
 import { parseRequest } from '../parseRequest';
-import { requestSignal } from '../requestSignal';
-import { repairTarget } from './consulRoute';
-import { repairSchemas } from './repairSchemas';
+import { requestSignal } from '../../http/context';
+import { repairTarget } from '../../repair/consulRoute';
+import { repairSchemas } from '../../repair/schemas';
 
 /** 4 GiB, the default limit of a backup, at 1 MB/s. To load that much, `backend.server.requestTimeout` has to be as long. */
 const TIMEOUT_MS = 75 * 60_000;

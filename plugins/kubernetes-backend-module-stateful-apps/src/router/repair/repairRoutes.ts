@@ -1,7 +1,7 @@
-import { serveAccessReview } from '../write/serveAccessReview';
-import { serveCommand } from './serveCommand';
-import { serveLoad } from './serveLoad';
-import { serveObject } from './serveObject';
+import { serveAccessReview } from '../../http/serveAccessReview';
+import { serveCommand } from '../../repair/routes';
+import { serveLoad } from '../../repair/transfer';
+import { serveObject } from '../../repair/serveObject';
 import { serveSave } from './serveSave';
 
 const object = '/objects/:resource/:name';

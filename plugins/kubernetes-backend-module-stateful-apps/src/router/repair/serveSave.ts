@@ -1,15 +1,15 @@
 import { sealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { once } from 'node:events';
-import { licensePathIn, readAgentConfig } from '../../upstream/agentConfig';
+import { licensePathIn, readAgentConfig } from '../../consul/agentConfig';
 import { toFailedResult } from '../../upstream/consul/refusalOf';
 import { readFromContainer } from '../../upstream/readFromContainer';
 import { requireSuccess } from '../../upstream/requireSuccess';
-import { runInContainer } from '../../upstream/runInContainer';
-import { serverCommands } from '../../upstream/serverCommands';
+import { runInContainer } from '../../apiServer/runInContainer';
+import { serverCommands } from '../../consul/scripts';
 import { withAudit } from '../audited';
 import { GatewayContext } from '../GatewayContext';
-import { snapshotTunnel } from './consulRoute';
+import { snapshotTunnel } from '../../repair/consulRoute';
 import { contentRequest } from './contentRequest';
 
 /** What a server has, as it comes. An answer that has begun breaks off where the command fails. */

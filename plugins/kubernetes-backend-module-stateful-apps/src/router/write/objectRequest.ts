@@ -1,7 +1,7 @@
-import { UpstreamRequest } from '../../upstream/ApiServerClient';
+import { UpstreamRequest } from '../../apiServer/ApiServerClient';
 import { resourcePath } from '../../upstream/resourcePath';
 import { GatewayContext } from '../GatewayContext';
-import { WriteScope, writeTarget } from './writeTarget';
+import { WriteScope, writeTarget } from '../../http/writeTarget';
 
 /** Time that the API server has for a request; its own limit is about as long. */
 export const OBJECT_TIMEOUT_MS = 40_000;

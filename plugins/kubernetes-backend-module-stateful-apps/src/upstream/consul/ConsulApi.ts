@@ -1,6 +1,6 @@
 import { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
-import { RequestBody } from '../exchange';
+import { RequestBody } from '../../apiServer/exchange';
 
 /** What is asked of Consul's HTTP API. */
 export interface ConsulRequest {

@@ -4,8 +4,8 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { parseJson } from '../parseJson';
-import { readBody } from '../readBody';
-import { RESTORED_MARKER } from '../serverCommands';
+import { readBody } from '../../apiServer/body';
+import { RESTORED_MARKER } from '../../consul/scripts';
 import { ConsulApi } from './ConsulApi';
 import { toFailedResult } from './refusalOf';
 

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'node:crypto';
 import { parseJson } from '../parseJson';
-import { readBody } from '../readBody';
+import { readBody } from '../../apiServer/body';
 import { ConsulApi, ConsulResponse } from './ConsulApi';
 import { toFailedResult } from './refusalOf';
 

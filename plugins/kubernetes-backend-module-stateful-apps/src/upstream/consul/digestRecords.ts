@@ -1,6 +1,6 @@
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
 import { ConsulApi } from './ConsulApi';
-import { digestKeys } from './digestKeys';
+import { digestKeys } from '../../consul/digests';
 import { digestList } from './digestList';
 
 /** What is compared besides keys and values. */

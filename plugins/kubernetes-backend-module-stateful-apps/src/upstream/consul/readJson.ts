@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { parseJson } from '../parseJson';
-import { readBody } from '../readBody';
+import { readBody } from '../../apiServer/body';
 import { ConsulApi, ConsulRequest } from './ConsulApi';
 import { toFailedResult } from './refusalOf';
 

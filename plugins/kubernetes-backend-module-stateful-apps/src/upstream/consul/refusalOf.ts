@@ -1,6 +1,6 @@
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
 import { truncateMessage } from '../cutWords';
-import { readBody } from '../readBody';
+import { readBody } from '../../apiServer/body';
 import { ConsulResponse } from './ConsulApi';
 
 const MAX_ERROR_BYTES = 64 * 1024;

@@ -1,11 +1,11 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { WebSocket } from 'ws';
-import { CredentialUse } from '../../clusters/CredentialSource';
-import { Connection } from '../connectionTo';
+import { CredentialUse } from '../../config/CredentialSource';
+import { Connection } from '../../apiServer/connection';
 import { errorFromResponse } from '../failureOf';
 import { unreachableError } from '../unreachable';
 import { webSocketUrl } from '../webSocketUrl';
-import { PodStream } from './PodStream';
+import { PodStream } from '../../consul/tunnel/PodStream';
 
 const PROTOCOL = 'v4.channel.k8s.io';
 /** Above what TLS and Kubernetes put into one frame. */

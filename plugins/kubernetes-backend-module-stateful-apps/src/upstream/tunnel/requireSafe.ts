@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Connection } from '../connectionTo';
+import { Connection } from '../../apiServer/connection';
 import { isTlsVerified } from '../isVerified';
-import { TunnelEndpoints } from './explainFailure';
+import { TunnelEndpoints } from '../../consul/tunnel/explainFailure';
 
 /**
  * Without TLS to the server itself, a token is as safe as the way to the API

@@ -14,7 +14,7 @@ import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { Clock } from '../../clock/Clock';
 import { RepairSettings } from '../../repair/settings/RepairSettings';
-import { sleep } from '../../watch/sleep';
+import { sleep } from '../../lib/clock';
 import { BackupRepository } from '../types';
 import { RehearsalTable } from './RehearsalTable';
 import { rehearse } from './rehearse';

@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { createWorld, startPracticeCluster } from 'practice-cluster';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
 import { streamOf } from '../../__testUtils__/snapshots';
-import { startGateway } from '../../clusters/__testUtils__/startGateway';
+import { startGateway } from '../../gateway/__testUtils__/startGateway';
 import { openDatabase } from '../../database/openDatabase';
 import { Rehearsals } from './Rehearsals';
 

@@ -11,8 +11,8 @@ import {
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock/Clock';
-import { PodObject } from '../../repair/actions/readPod';
-import { sleep } from '../../watch/sleep';
+import { PodObject } from '../../repair/actions/pods';
+import { sleep } from '../../lib/clock';
 import { digestSnapshot } from '../snapshot/contents';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository } from '../types';

@@ -4,7 +4,7 @@ import {
   RepairGateway,
   RepairObjectRef,
 } from '@stateful-apps/backstage-plugin-node';
-import { PodObject } from '../../repair/actions/readPod';
+import { PodObject } from '../../repair/actions/pods';
 import { LABEL_RESCUE, rescuePod } from '../../repair/actions/rescuePod';
 
 /** Limits a rehearsal. Kubernetes enforces it too, in case no backend is left to delete the pod. */

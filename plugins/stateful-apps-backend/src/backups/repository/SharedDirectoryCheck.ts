@@ -1,7 +1,7 @@
 import { Knex } from 'knex';
 import { Clock } from '../../clock/Clock';
 import { isoTime } from '../../clock/isoTime';
-import { LocalBackupStore } from '../stores';
+import { LocalBackupStore } from '../stores/readBackupStore';
 
 const TABLE = 'backup_directories';
 

@@ -1,8 +1,8 @@
 import { inspect } from 'node:util';
 import { ConfigReader } from '@backstage/config';
 import { identityToRecipient } from 'age-encryption';
-import { createBackupStorage } from '.';
-import { readBackupStore } from '../stores';
+import { createBackupStorage } from './createBackupStorage';
+import { readBackupStore } from '../stores/readBackupStore';
 import { testKey } from './__testUtils__/keys';
 import { Keyring } from './Keyring';
 

@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { TestDatabases } from '@backstage/backend-test-utils';
-import { LocalBackupStore } from '../stores';
+import { LocalBackupStore } from '../stores/readBackupStore';
 import { testKey } from './__testUtils__/keys';
 import {
   APP,

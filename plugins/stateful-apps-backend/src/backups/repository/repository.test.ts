@@ -7,7 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { Encrypter } from 'age-encryption';
 import { streamOf } from '../../__testUtils__/snapshots';
-import { LocalBackupStore } from '../stores';
+import { LocalBackupStore } from '../stores/readBackupStore';
 import { testKey } from './__testUtils__/keys';
 import {
   APP,

@@ -10,7 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../../clock/Clock';
 import { NotificationService } from '../../notices/NotificationService';
-import { notifyOwners, Recipients } from '../../notices/toNotification';
+import { notifyOwners, Recipients } from '../../notifications/NotificationService';
 import { AppRecord } from '../../state/AppRecord';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';

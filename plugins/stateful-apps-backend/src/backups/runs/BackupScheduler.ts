@@ -8,7 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../../clock/Clock';
 import { isoTime } from '../../clock/isoTime';
-import { OutageLog } from '../../database/OutageLog';
+import { OutageLog } from '../../lib/database/OutageLog';
 import { AppRecord } from '../../state/AppRecord';
 import { AppStore } from '../../state/AppStore';
 import { InputsSource } from '../../state/InputsSource';

@@ -7,7 +7,7 @@ import {
   BackupView,
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
-import { CallAuditor } from '../../service/CallAuditor';
+import { CallAuditor } from '../../auth/CallAuditor';
 import { BackupCall, BackupService, Upload } from './BackupService';
 
 /** Records every call, including refused ones. `BackupRunner` records the backups themselves. */

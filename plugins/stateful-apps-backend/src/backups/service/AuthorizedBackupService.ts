@@ -15,7 +15,7 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppAuthorizer, AppPermission } from '../../service/AppRights';
+import { AppAuthorizer, AppPermission } from '../../auth/AppAuthorizer';
 import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupCall, BackupService, Upload } from './BackupService';

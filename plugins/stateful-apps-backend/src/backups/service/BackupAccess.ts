@@ -11,8 +11,8 @@ import {
   statefulAppsSnapshotDownloadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppOwners } from '../../service/AppOwners';
-import { AppAuthorizer } from '../../service/AppRights';
+import { AppOwners } from '../../auth/owners';
+import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { AppRecord } from '../../state/AppRecord';
 import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';

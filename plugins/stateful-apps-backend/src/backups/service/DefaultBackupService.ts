@@ -19,14 +19,14 @@ import {
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock/Clock';
 import { isoTime } from '../../clock/isoTime';
-import { TooManyOpenError } from '../../errors/TooManyOpenError';
+import { TooManyOpenError } from '../../lib/errors';
 import { AppLookup } from '../../state/AppLookup';
 import { AppRecord } from '../../state/AppRecord';
 import { AppStore } from '../../state/AppStore';
 import { InputsSource } from '../../state/InputsSource';
 import { diffSnapshots } from '../diffSnapshots';
 import { Rehearsals } from '../rehearsal/Rehearsals';
-import { BackupStorage } from '../repository';
+import { BackupStorage } from '../repository/createBackupStorage';
 import { BackupMonitor } from '../runs/BackupMonitor';
 import { BackupRunner } from '../runs/BackupRunner';
 import { BackupRuns, toRunView } from '../runs/BackupRuns';

@@ -3,8 +3,8 @@ import { once } from 'events';
 import { AddressInfo } from 'net';
 import tls from 'tls';
 import { CertificatePair } from './CertificatePair';
-import { createAuthority } from './createAuthority';
-import { issueServerCertificate } from './issueServerCertificate';
+import { createAuthority } from './authority';
+import { issueServerCertificate } from './serverCertificate';
 import { renewalReason } from './reasonToRenew';
 
 const NOW = Date.now();

@@ -9,7 +9,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { findObjects } from './findObjects';
+import { findObjects } from '../findObjects';
 
 /**
  * To whom what is left of an app belongs; to nobody where a StatefulSet stands.

@@ -9,7 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { readKubeObject } from '../write/KubeObject';
 import { gatewayRef, objectRef } from '../write/objectRefs';
-import { desiredObject } from '../write/wantedObject';
+import { desiredObject } from '../write/objects';
 
 /** Asks the API server what it would make of an object of ours that stands; `undefined` for others. */
 export async function dryRunChange(

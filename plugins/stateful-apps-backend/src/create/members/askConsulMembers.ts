@@ -1,5 +1,5 @@
 import { ConsulMembersView } from '@stateful-apps/backstage-plugin-common';
-import { runOnServer, ServerCommandRequest } from './askServers';
+import { runOnServer, ServerCommandRequest } from '../consulMembers';
 import { cleanLines } from './cleanLines';
 
 /** What `consul members` prints; see {@link runOnServer}. */

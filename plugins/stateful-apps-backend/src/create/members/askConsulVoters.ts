@@ -1,5 +1,5 @@
 import { ConsulVotersView } from '@stateful-apps/backstage-plugin-common';
-import { runOnServer, ServerCommandRequest } from './askServers';
+import { runOnServer, ServerCommandRequest } from '../consulMembers';
 import { parseVoters } from './parseVoters';
 
 /** Who votes, by `consul operator raft list-peers`; see {@link runOnServer}. */

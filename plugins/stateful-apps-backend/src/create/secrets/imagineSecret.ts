@@ -3,7 +3,7 @@ import {
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
 import { SECRET_KEYS } from './readSecretValues';
-import { secretObject } from './secretObject';
+import { secretObject } from './objects';
 
 /** A Secret that is only shown: no key is made for it. */
 export function placeholderSecret(need: SecretNeed): SecretObject {

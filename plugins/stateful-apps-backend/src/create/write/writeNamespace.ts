@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { gatewayRef, objectRef } from './objectRefs';
-import { createOnly } from './wantedObject';
+import { createOnly } from './objects';
 
 /** Makes a namespace that does not exist; one that does is never written. */
 export async function writeNamespace(options: {

@@ -11,7 +11,7 @@ import {
 import { KubeObject, readKubeObject } from './KubeObject';
 import { gatewayRef, objectRef } from './objectRefs';
 import { requireManaged } from './requireOurs';
-import { desiredObject } from './wantedObject';
+import { desiredObject } from './objects';
 import { WriteProblem } from './WriteProblem';
 
 interface WriteObjectOptions {

@@ -5,7 +5,7 @@ import { Knex } from 'knex';
 import { BACKUP_KEY } from '../../__testUtils__/startChain';
 import { openDatabase } from '../../database/openDatabase';
 import { DatabaseRepairBackups } from '../../repair/backup/DatabaseRepairBackups';
-import { ReleasedDriver, Strategy } from './ReleasedStage';
+import { ReleasedDriver, Strategy } from './ReleasedDriver';
 
 const MIGRATIONS = join(__dirname, '../../../migrations');
 

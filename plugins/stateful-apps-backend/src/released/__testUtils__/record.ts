@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
-import { ReleasedDriver } from './ReleasedStage';
+import { ReleasedDriver } from './ReleasedDriver';
 
 /** Each checkpoint is the database just before the first call that matches. */
 const CHECKPOINTS = {

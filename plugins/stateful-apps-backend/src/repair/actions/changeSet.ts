@@ -2,7 +2,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionHandler, ActionContext } from './ActionContext';
 import { mergePatchOf } from './mergePatchOf';
 import { objectRef } from './objectRef';
-import { retryFor } from './tryFor';
+import { retryFor } from './retryFor';
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 

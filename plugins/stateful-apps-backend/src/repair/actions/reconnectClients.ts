@@ -4,7 +4,7 @@ import { LockLostError } from '../journal/OvertakenError';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { restoreTarget } from './restorePath';
 import { runInServer } from './runIn';
-import { retryFor } from './tryFor';
+import { retryFor } from './retryFor';
 import { UnfinishedError } from './UnfinishedError';
 
 /**

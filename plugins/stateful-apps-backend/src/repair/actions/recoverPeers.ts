@@ -3,7 +3,7 @@ import {
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
-import { sleep } from '../../watch/sleep';
+import { sleep } from '../../lib/clock';
 import { LockLostError } from '../journal/OvertakenError';
 import { UnconfirmedError } from '../journal/UnconfirmedError';
 import { ActionContext, ActionHandler } from './ActionContext';
@@ -15,7 +15,7 @@ import { runAllSettled } from './settle';
 import { stillRunning } from './stillRunning';
 import { ActionUndoneError } from './TakenBackError';
 import { targetOf } from './targetOf';
-import { retryFor } from './tryFor';
+import { retryFor } from './retryFor';
 import { unstagePeers } from './unstagePeers';
 
 /** A kubelet looks once a second whether a container has ended. */

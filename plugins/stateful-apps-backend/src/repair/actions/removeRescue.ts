@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionHandler } from './ActionContext';
 import { objectRef } from './objectRef';
-import { readPod } from './readPod';
+import { readPod } from './pods';
 import { LABEL_RESCUE } from './rescuePod';
 
 /** Only a pod that a rescue made. */

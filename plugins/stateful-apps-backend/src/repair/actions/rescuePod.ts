@@ -1,5 +1,5 @@
 import { AppRef, ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { PodObject } from './readPod';
+import { PodObject } from './pods';
 
 /** On the pod of a rescue, with the id of its repair; nothing selects it. */
 export const LABEL_RESCUE = 'stateful-apps.io/rescue';

@@ -4,8 +4,8 @@ import {
   RestoreFacts,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { requireDiskSpace } from './room';
-import { currentServer } from './serverNow';
+import { requireDiskSpace } from './diskSpace';
+import { currentServer } from './servers';
 
 const MAX_MESSAGE_LENGTH = 600;
 

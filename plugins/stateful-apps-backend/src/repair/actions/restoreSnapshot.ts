@@ -3,7 +3,7 @@ import { ActionHandler, ActionContext } from './ActionContext';
 import { backupNames } from './backupNames';
 import { restoreTarget, restoreThrough } from './restorePath';
 import { runInServer } from './runIn';
-import { retryFor } from './tryFor';
+import { retryFor } from './retryFor';
 
 /** The cluster is empty until then: a new one may change its leader or restart a server meanwhile. */
 const RESTORE_MS = 180_000;

@@ -1,5 +1,5 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { PodObject } from './readPod';
+import { PodObject } from './pods';
 
 /** Whether the process in a pod is still the one that a plan means. */
 export function runsAsPinned(

@@ -7,7 +7,7 @@ import { consulApiOf } from './apiOf';
 import { runAll } from './atOnce';
 import { backupNames } from './backupNames';
 import { saveVerified } from './keep';
-import { readDiskSpace, requireDiskSpace, requireSpaceForBackup } from './room';
+import { readDiskSpace, requireDiskSpace, requireSpaceForBackup } from './diskSpace';
 import { runInServer } from './runIn';
 import { targetOf } from './targetOf';
 

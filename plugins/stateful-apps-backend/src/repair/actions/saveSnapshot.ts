@@ -3,7 +3,7 @@ import { ActionHandler } from './ActionContext';
 import { consulApiOf } from './apiOf';
 import { backupNames } from './backupNames';
 import { saveVerified } from './keep';
-import { readDiskSpace, requireSpaceForBackup } from './room';
+import { readDiskSpace, requireSpaceForBackup } from './diskSpace';
 import { saveCopy } from './saveData';
 import { targetOf } from './targetOf';
 

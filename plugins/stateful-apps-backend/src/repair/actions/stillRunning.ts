@@ -1,6 +1,6 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { ActionContext } from './ActionContext';
-import { readPod } from './readPod';
+import { readPod } from './pods';
 import { runsAsPinned } from './runsAsPinned';
 
 /**

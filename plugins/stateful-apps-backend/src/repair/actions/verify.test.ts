@@ -14,7 +14,7 @@ import {
   planOf,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairHarness } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 jest.setTimeout(60_000);

@@ -7,9 +7,9 @@ import { compareRecords } from './compareRecords';
 import { lacksAccess } from './lacksAccess';
 import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
 import { runInServer } from './runIn';
-import { currentServers } from './serverNow';
+import { currentServers } from './servers';
 import { stillRunning } from './stillRunning';
-import { retryFor } from './tryFor';
+import { retryFor } from './retryFor';
 import { UnfinishedError } from './UnfinishedError';
 import { unstagePeers } from './unstagePeers';
 

@@ -1,4 +1,4 @@
-import { ArchivedFile, readArchive } from './readArchive';
+import { ArchivedFile, readArchive } from './archive';
 
 /**
  * Reads a saved archive to its end, and looks whether it is what it should be.

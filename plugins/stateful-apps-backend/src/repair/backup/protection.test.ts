@@ -7,7 +7,7 @@ import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openDatabase } from '../../database/openDatabase';
 import { saveVerified } from '../actions/keep';
 import { createRepairs } from '../createRepairs';
-import { readRepairSettings } from '../settings/readRepairSettings';
+import { readRepairSettings } from '../settings';
 
 const OLD_KEY = 'the key that was configured first';
 const NEW_KEY = 'the key that was configured later';

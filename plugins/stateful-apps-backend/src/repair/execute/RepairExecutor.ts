@@ -1,7 +1,7 @@
 import { toError } from '@backstage/errors';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { isoTime } from '../../clock/isoTime';
-import { sleep } from '../../watch/sleep';
+import { sleep } from '../../lib/clock';
 import { OpenRepair } from '../journal/RepairJournal';
 import { LOCK_TIMEOUT_MS, RepairLock } from '../lock/RepairLock';
 import { recordInterruption } from './recordInterruption';

@@ -12,24 +12,24 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock/Clock';
 import { isoTime } from '../../clock/isoTime';
-import { ViewerTracker } from '../../probe/Interest';
+import { ViewerTracker } from '../../probe/ViewerTracker';
 import { InputsSource } from '../../state/InputsSource';
-import { TimelineRecorder } from '../../timeline/TimelineKeeper';
-import { sleep } from '../../watch/sleep';
+import { TimelineRecorder } from '../../timeline/TimelineRecorder';
+import { sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
-import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
+import { isOutcomeUnknown } from '../actions/errors';
 import { performAction } from '../actions/perform';
-import { undoAction } from '../actions/takeBack';
+import { undoAction } from '../actions/undoAction';
 import { ActionUndoneError } from '../actions/TakenBackError';
 import { UnfinishedError } from '../actions/UnfinishedError';
 import { RepairBackups } from '../backup/RepairBackups';
 import { LockLostError } from '../journal/OvertakenError';
 import { RepairJournal } from '../journal/RepairJournal';
 import { UnconfirmedError } from '../journal/UnconfirmedError';
-import { LockCheckingGateway } from '../lock/HeldGateway';
+import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { NodeLeases } from '../NodeLeases';
-import { planIdOf } from '../planIdOf';
+import { planIdOf } from '../admission';
 
 const PAUSE_MS = 1_000;
 

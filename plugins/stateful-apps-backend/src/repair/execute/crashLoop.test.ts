@@ -1,9 +1,9 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { KillableProcess } from '../../__testUtils__/Life';
+import { KillableProcess } from '../../__testUtils__/KillableProcess';
 import { rebuildFrom } from '../../__testUtils__/repairPlans';
-import { RepairHarness } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 
 const inputs = quorumLostInputs();
 

@@ -5,13 +5,13 @@ import {
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
-import { KillableProcess } from '../../__testUtils__/Life';
+import { KillableProcess } from '../../__testUtils__/KillableProcess';
 import {
   pinOf,
   rebuildFrom,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairHarness } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 const inputs = quorumLostInputs();

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { RepairHarness } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 
 const MIB = 1024 ** 2;
 

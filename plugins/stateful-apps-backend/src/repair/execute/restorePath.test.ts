@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { RepairHarness } from '../../__testUtils__/RepairRig';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import {
   rebuildFrom,
   recoverInPlace,

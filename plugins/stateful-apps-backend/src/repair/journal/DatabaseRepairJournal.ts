@@ -9,7 +9,7 @@ import { Knex } from 'knex';
 import { appColumns } from '../../database/appColumns';
 import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';
 import { RepairRow, StepRow, toRow, toRun, toStepRow } from './rows';
-import { withRepairLock } from './whileHeld';
+import { withRepairLock } from './withRepairLock';
 
 const REPAIRS = 'repairs';
 const STEPS = 'repair_steps';

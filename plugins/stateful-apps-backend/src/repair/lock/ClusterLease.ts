@@ -7,7 +7,7 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../clock/Clock';
-import { sleep } from '../../watch/sleep';
+import { sleep } from '../../lib/clock';
 import { LockLostError } from '../journal/OvertakenError';
 import { RepairHold, RepairJournal } from '../journal/RepairJournal';
 import {

@@ -3,7 +3,7 @@ import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { ActionHandler } from '../actions/ActionContext';
 import { checkRestorePath } from '../actions/restorePath';
-import { retryFor } from '../actions/tryFor';
+import { retryFor } from '../actions/retryFor';
 import { LockLostError } from '../journal/OvertakenError';
 import {
   digestLive,

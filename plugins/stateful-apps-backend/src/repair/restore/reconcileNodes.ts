@@ -7,10 +7,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isIP, isIPv6 } from 'node:net';
 import { ActionHandler, ActionContext } from '../actions/ActionContext';
-import { readPod } from '../actions/readPod';
+import { readPod } from '../actions/pods';
 import { reconnectAgents } from '../actions/reconnectClients';
 import { runInServer } from '../actions/runIn';
-import { retryFor } from '../actions/tryFor';
+import { retryFor } from '../actions/retryFor';
 import { UnfinishedError } from '../actions/UnfinishedError';
 import { LEADER_RETRY_MS, openBackup, pickServer } from './backupSource';
 

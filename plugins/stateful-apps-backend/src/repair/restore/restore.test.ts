@@ -6,9 +6,9 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BackupDriver } from '../../__testUtils__/BackupStage';
+import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { expectDescribed } from '../../__testUtils__/openApi';
-import { RepairGatewayClient } from '../../clusters/DefaultRepairGateway';
+import { RepairGatewayClient } from '../../gateway/RepairGatewayClient';
 import { repairGatewayServiceRef } from '../../clusters/repairGatewayServiceRef';
 
 jest.setTimeout(300_000);

@@ -1,11 +1,11 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
-import { sleep } from '../../watch/sleep';
+import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { isOutcomeUnknown } from '../actions/isOutcomeUnknown';
+import { isOutcomeUnknown } from '../actions/errors';
 import { restoreThrough } from '../actions/restorePath';
 import { ActionUndoneError } from '../actions/TakenBackError';
-import { retryFor } from '../actions/tryFor';
+import { retryFor } from '../actions/retryFor';
 import { writeKeys } from '../actions/writeKeys';
 import { LockLostError } from '../journal/OvertakenError';
 import {

@@ -1,7 +1,7 @@
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { ActionHandler } from '../actions/ActionContext';
-import { retryFor } from '../actions/tryFor';
+import { retryFor } from '../actions/retryFor';
 import { writeKeys } from '../actions/writeKeys';
 import {
   digestLive,

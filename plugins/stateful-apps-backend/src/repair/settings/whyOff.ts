@@ -2,7 +2,7 @@ import {
   AppRef,
   matchesNamespace,
 } from '@stateful-apps/backstage-plugin-common';
-import { describeNearMiss } from '../../config';
+import { describeNearMiss } from '../../lib/config';
 import { RepairSettings } from './RepairSettings';
 
 /** Why an app cannot be repaired from here, whoever asks; `undefined` where it can. */

@@ -5,10 +5,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { StoreEvent } from '../types';
-import { compareResourceVersions } from './compareResourceVersions';
+import { compareResourceVersions } from './keys';
 import { DefaultClusterStore } from './DefaultClusterStore';
 import { isRelevant } from './isKept';
-import { affectedStatefulSets } from './setsTouchedBy';
+import { affectedStatefulSets } from './affectedStatefulSets';
 
 /**
  * Applies one change and answers the uids of the StatefulSets that it

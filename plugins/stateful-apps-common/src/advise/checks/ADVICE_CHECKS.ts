@@ -1,19 +1,19 @@
 import { AdviceCheck } from '../AdviceCheck';
-import { wrongBootstrapExpect } from './bootstrapExpect';
+import { wrongBootstrapExpect } from '../consul/serverCount';
 import { doesNotLeave } from './doesNotLeave';
 import { evenServers } from './evenServers';
-import { joinsOtherNamespace } from './joinsOtherNamespace';
+import { joinsOtherNamespace } from '../consul/joinsOtherNamespace';
 import { leaderProbe } from './leaderProbe';
-import { leaveCannotWork } from './leaveCannotWork';
+import { leaveCannotWork } from '../consul/leave';
 import { leaveCutShort } from './leaveCutShort';
 import { managedBySource } from './managedBySource';
 import { minQuorumZero } from './minQuorumZero';
-import { noBackup } from './noBackup';
+import { noBackup } from '../consul/noBackup';
 import { noDisruptionBudget } from './noDisruptionBudget';
 import { noIndexPage } from './noIndexPage';
 import { noPersistence } from './noPersistence';
-import { notKeptApart } from './notKeptApart';
-import { samePage } from './samePage';
+import { notKeptApart } from './availability';
+import { samePage } from './web';
 import { serviceNotHeadless } from './serviceNotHeadless';
 import { retentionDeletesData, sharedVolume } from './claimTraps';
 import {
@@ -21,7 +21,7 @@ import {
   noBootstrapExpect,
   probeOnWrongPort,
   readinessBlocksStart,
-} from './clusterStart';
+} from '../consul/clusterStart';
 
 /** All checks; among those of one severity the first stands first. @internal */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [

@@ -1,10 +1,10 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeRolloutEffect } from '../afterChange';
+import { describeRolloutEffect } from '../replicaHelpers';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
 import { isReplicated } from '../isReplicated';
-import { leaveOnTerminate } from '../patch/argumentOperations';
+import { leaveOnTerminate } from '../patch';
 import { patchFields } from '../patch/patchSet';
 
 /** Servers that nothing has leave before they end. @internal */

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { AdviceCheck } from '../AdviceCheck';
 import { formatServerCount } from '../countServers';
 import { bootstrapExpectPatch } from '../expectOperations';

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeRolloutEffect } from '../afterChange';
+import { describeRolloutEffect } from '../replicaHelpers';
 import { patchTemplate } from '../patch/patchSet';
 
 /** A probe that fails when there is no leader has the kubelet kill those that still have the data. @internal */

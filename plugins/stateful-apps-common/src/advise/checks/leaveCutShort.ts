@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeRolloutEffect } from '../afterChange';
+import { describeRolloutEffect } from '../replicaHelpers';
 import { GRACE_SECONDS } from '../GRACE_SECONDS';
 import { patchTemplate } from '../patch/patchSet';
 

@@ -1,6 +1,6 @@
 import { AdviceCheck } from '../AdviceCheck';
 import { describeSource } from '../source/describeSource';
-import { findSource } from '../source/findSource';
+import { findSource } from '../source';
 import { pauseCommand } from '../source/pauseCommand';
 
 /** Argo CD, Flux or Helm has the manifest; whatever is changed in the cluster is not in it. @internal */

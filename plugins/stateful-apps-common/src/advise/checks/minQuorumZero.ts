@@ -1,8 +1,8 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { execCommand } from '../../shell/execIn';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeRolloutEffect } from '../afterChange';
-import { addArgument } from '../patch/argumentOperations';
+import { describeRolloutEffect } from '../replicaHelpers';
+import { addArgument } from '../patch';
 import { patchFields } from '../patch/patchSet';
 
 /** With two servers there is no dead one that autopilot could remove without losing the quorum. */

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { hasData } from '../../assess/context/hasData';
 import { unknownReason } from '../../assess/context/whyUnknown';
 import { matchesLabels } from '../../labels/matchesLabels';

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
-import { assessPages, expectsIndex } from '../../assess/web/assessPages';
-import { shellCommand } from '../../shell/quote';
+import { evidence } from '../../assess/checks/check';
+import { assessPages, expectsIndex } from '../../assess/web';
+import { shellCommand } from '../../lib/shell';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** What nginx answers for a directory without an index, and for a page that is not there. */

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { coveringMount, hiddenMount } from '../../assess/volumes/coveringMount';
 import { DataDirectory } from '../../model';
 import { AdviceCase } from '../AdviceCase';

@@ -1,4 +1,4 @@
-import { quote, shellCommand } from '../../shell/quote';
+import { quote, shellCommand } from '../../lib/shell';
 import { PatchPlan } from '../AdviceCheck';
 
 /** The file that a person saves the patch in. */

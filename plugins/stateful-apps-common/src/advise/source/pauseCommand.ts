@@ -1,5 +1,5 @@
 import { AdviceSource, StatefulSetFacts } from '../../model';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 
 /**
  * The line by which a tool leaves alone what it makes.

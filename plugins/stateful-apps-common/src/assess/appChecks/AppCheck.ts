@@ -1,6 +1,6 @@
 import { AppVerdict, FailureMode } from '../../model';
-import { Check } from '../checks/Check';
-import { AppCase } from './AppCase';
+import { Check } from '../checks/Check.part';
+import { AppCase } from '../checks/app/AppCheck';
 
 /** Looks for some failure modes of an app. @internal */
 export interface AppCheck {

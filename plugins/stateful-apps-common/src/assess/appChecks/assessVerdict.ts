@@ -1,7 +1,7 @@
 import { AppVerdict } from '../../model';
-import { seenSince } from '../context/seenSince';
-import { APP_CHECKS } from './APP_CHECKS';
-import { AppCase } from './AppCase';
+import { seenSince } from '../contextQueries';
+import { APP_CHECKS } from '../checks/app/assessVerdict';
+import { AppCase } from '../checks/app/AppCheck';
 import { checkHealthy } from './checkHealthy';
 import { withCause } from './withCause';
 

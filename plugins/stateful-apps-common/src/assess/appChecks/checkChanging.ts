@@ -1,11 +1,11 @@
-import { nextStep } from '../checks/nextStep';
+import { nextStep } from '../checks/nextStep.part';
 import { ConsulFinding } from '../consul/assessConsul';
 import { leaderFacts } from '../consul/leaderFacts';
 import { isAccessDenied } from '../context/isKeptOut';
-import { seenSince } from '../context/seenSince';
+import { seenSince } from '../contextQueries';
 import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
-import { AppCase } from './AppCase';
+import { AppCase } from '../checks/app/AppCheck';
 import { AppCheck } from './AppCheck';
 import { isForming } from './isForming';
 

@@ -1,6 +1,6 @@
-import { nextStep } from '../checks/nextStep';
+import { nextStep } from '../checks/nextStep.part';
 import { voterFacts } from '../consul/voterFacts';
-import { seenSince } from '../context/seenSince';
+import { seenSince } from '../contextQueries';
 import { listNames } from '../listNames';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';

@@ -1,5 +1,5 @@
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { AppCheck } from './AppCheck';
 
 /** A set that is being deleted has nothing else to say. @internal */

@@ -1,6 +1,6 @@
-import { nextStep } from '../checks/nextStep';
+import { nextStep } from '../checks/nextStep.part';
 import { leaderFacts } from '../consul/leaderFacts';
-import { seenSince } from '../context/seenSince';
+import { seenSince } from '../contextQueries';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';
 

@@ -1,5 +1,5 @@
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { serverContainer } from '../context/serverContainer';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { AppCheck } from './AppCheck';

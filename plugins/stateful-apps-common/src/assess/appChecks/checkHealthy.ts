@@ -1,7 +1,7 @@
 import { AppVerdict, QuorumView } from '../../model';
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { configurationFact } from '../consul/configurationFact';
-import { AppCase } from './AppCase';
+import { AppCase } from '../checks/app/AppCheck';
 
 function countOf({ leader, voters, aliveVoters, needed }: QuorumView): string {
   return `leader ${leader}, ${aliveVoters} of ${voters} voters alive, ${needed} needed`;

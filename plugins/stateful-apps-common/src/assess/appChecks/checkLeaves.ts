@@ -1,5 +1,5 @@
 import { AppCheck } from './AppCheck';
-import { checkIdentities } from './checkIdentities';
+import { checkIdentities } from '../checks/app/identities';
 
 const identities = checkIdentities('LeaveCutShort');
 

@@ -1,6 +1,6 @@
 import { ResourceName } from '../../model';
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { isLive } from '../context/isLive';
 import { unknownReason } from '../context/whyUnknown';
 import { AppCheck } from './AppCheck';

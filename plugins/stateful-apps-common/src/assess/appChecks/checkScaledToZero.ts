@@ -1,4 +1,4 @@
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { AppCheck } from './AppCheck';
 
 /** No identity is expected, and none is left. @internal */

@@ -1,6 +1,6 @@
-import { nextStep } from '../checks/nextStep';
+import { nextStep } from '../checks/nextStep.part';
 import { leaderFacts } from '../consul/leaderFacts';
-import { seenSince } from '../context/seenSince';
+import { seenSince } from '../contextQueries';
 import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { AppCheck } from './AppCheck';

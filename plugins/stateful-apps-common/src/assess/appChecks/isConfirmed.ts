@@ -1,6 +1,6 @@
 import { FailureMode } from '../../model';
 import { wholeSeconds } from '../wholeSeconds';
-import { AppCase } from './AppCase';
+import { AppCase } from '../checks/app/AppCheck';
 
 const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'AllLost',

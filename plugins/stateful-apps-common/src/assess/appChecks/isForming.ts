@@ -1,7 +1,7 @@
 import { serverContainer } from '../context/serverContainer';
 import { timeSince } from '../context/timeSince';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
-import { AppCase } from './AppCase';
+import { AppCase } from '../checks/app/AppCheck';
 
 /**
  * Whether a Consul has never had a leader, for all that is remembered: its

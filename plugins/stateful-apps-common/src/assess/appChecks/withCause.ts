@@ -1,5 +1,5 @@
 import { AppVerdict, FailureMode } from '../../model';
-import { AppCase } from './AppCase';
+import { AppCase } from '../checks/app/AppCheck';
 
 /** Reasons of a replica that explain why a quorum is missing. */
 const CAUSES = new Set(['KilledByProbe', 'RejoinAgeExceeded', 'SharedVolume']);

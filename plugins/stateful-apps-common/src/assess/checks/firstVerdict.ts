@@ -1,5 +1,5 @@
 import { Verdict } from '../../model';
-import { Check } from './Check';
+import { Check } from './Check.part';
 
 /** The verdict of the first check that has one. @internal */
 export function firstVerdict<T, V extends Verdict>(

@@ -1,25 +1,78 @@
-import { NextStep } from '../../model';
-import { wholeSeconds } from '../wholeSeconds';
+import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
+import { DetectedApp, NextStep } from '../../model';
+import { shellCommand } from '../../lib/shell';
+import { AssessContext } from '../context/AssessContext';
+import { IdentitySlot } from '../context/IdentitySlot';
+import { isReady } from '../identities/isReady';
+import { operatorStep } from './personStep';
 
-/**
- * What is expected next.
- *
- * @param since - since when it is under way, ISO 8601.
- * @param forMs - how long it mostly takes from then on.
- * @internal
- */
-export function nextStep(
-  sentence: string,
-  since?: string,
-  forMs?: number,
-): NextStep {
-  const start = since === undefined ? NaN : Date.parse(since);
-  if (Number.isNaN(start)) return { sentence };
-  const next: NextStep = { sentence, since: toSeconds(start) };
-  if (forMs !== undefined) next.by = toSeconds(start + forMs);
-  return next;
+const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
+
+/** The gateway adds this when the proxy failed and RBAC denied its fallback. */
+const FORWARD_DENIED = /port-forward is not permitted/;
+
+function whyRefused(
+  { kind, settings, consul }: DetectedApp,
+  port: number,
+): string {
+  const otherPort = `If it uses another port, set the annotation ${ANNOTATION_PORT}.`;
+  if (kind !== 'consul') {
+    return `Nothing listens on port ${port} of the pod's IP. If the server listens on loopback only, make it listen on 0.0.0.0. ${otherPort}`;
+  }
+  const client = settings.find(({ name }) => name === 'client')?.value;
+  const cause = client?.split(' ').every(address => LOOPBACK.test(address))
+    ? `Consul's API listens on ${client} only, which the API server cannot reach. Start Consul with -client=0.0.0.0.`
+    : `Nothing listens on port ${port} of the pod's IP. Consul's API listens on loopback only unless client_addr is set, for example to 0.0.0.0. ${otherPort}`;
+  return consul?.mayBeClient
+    ? `${cause} If it is a client agent, set the annotation ${ANNOTATION_KIND} to other.`
+    : cause;
 }
 
-function toSeconds(instant: number): string {
-  return wholeSeconds(new Date(instant).toISOString());
+/**
+ * Why a replica's server cannot be reached, and how to fix that.
+ *
+ * @returns `undefined` if it answered, or if the error does not show a cause.
+ * @internal
+ */
+export function unreachableStep(
+  { set, inputs }: AssessContext,
+  { name, pod }: IdentitySlot,
+): NextStep | undefined {
+  const probe = pod && inputs.probes.get(pod.uid);
+  const port = set.app.endpoint?.port;
+  if (!probe || port === undefined) return undefined;
+  if (probe.kind === 'consul' && (probe.peers || probe.nodeId))
+    return undefined;
+  const [error] = probe.errors;
+  const logs = shellCommand`kubectl -n ${set.namespace} logs ${name}`;
+  const isOtherProgram =
+    error?.kind === 'malformed' ||
+    (error?.kind === 'failed' && error.message.includes('with status 404'));
+  if (isOtherProgram) {
+    return operatorStep(
+      `Port ${port} of ${name} is not Consul's HTTP API. Name the right port in the annotation ${ANNOTATION_PORT}.`,
+    );
+  }
+  if (error?.kind === 'refused')
+    return operatorStep(whyRefused(set.app, port), logs);
+  if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
+    return undefined;
+  if (FORWARD_DENIED.test(error.message)) {
+    const cause = `a firewall, NetworkPolicy or service mesh blocks pods/proxy from the API server to port ${port}`;
+    const fix = `Allow that traffic, or bind the Role stateful-apps-probe-connect in namespace ${set.namespace} to use port-forward.`;
+    // One silent member among members that answer is more likely down than blocked.
+    const isAllSilent = [...inputs.probes.values()].every(({ errors }) =>
+      errors.some(({ message }) => FORWARD_DENIED.test(message)),
+    );
+    return isAllSilent && pod && isReady(pod)
+      ? operatorStep(`${name} is Ready, so probably ${cause}. ${fix}`)
+      : operatorStep(
+          `Check the log of ${name}. If the server works, ${cause}. ${fix}`,
+          logs,
+        );
+  }
+  return operatorStep(
+    `Look at the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
+    logs,
+  );
 }

@@ -1,6 +1,6 @@
 import { RaftServerFacts } from '../../model';
 import { IdentitySlot } from '../context/IdentitySlot';
-import { AgreedGossip } from './agreedGossip';
+import { AgreedGossip } from './gossip';
 import { GossipObservation } from './GossipWord';
 
 /** Everything that the views say about one Consul node. @internal */

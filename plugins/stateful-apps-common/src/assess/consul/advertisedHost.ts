@@ -1,4 +1,4 @@
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** The host by which the other servers reach a server: its pod's IP, or that of a node or Service. @internal */
 export function advertisedHost({

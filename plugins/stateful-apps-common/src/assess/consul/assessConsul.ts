@@ -2,12 +2,12 @@ import { MemberView, QuorumView } from '../../model';
 import { AssessContext } from '../context/AssessContext';
 import { isLive } from '../context/isLive';
 import { unknownReason } from '../context/whyUnknown';
-import { toServerView } from './askedView';
-import { buildRoster } from './buildRoster';
+import { toServerView } from './serverView';
+import { buildRoster } from './roster';
 import { ServerStatus } from './Fate';
-import { classifyServer } from './fateOf';
-import { findPartitioned } from './findCutOff';
-import { findLeader, LeaderFinding } from './findLeader';
+import { classifyServer } from './serverStatus';
+import { findPartitioned } from './reachability';
+import { findLeader, LeaderFinding } from './leader';
 import { findUnanswered, UnansweredRequests } from './findUnanswered';
 import { isHiddenByAcl } from './isHidden';
 import { keptLeadershipWithout } from './isLeadingWithout';
@@ -18,7 +18,7 @@ import { raftConfiguration } from './raftConfiguration';
 import { raftPeers } from './raftPeers';
 import { recordedConfiguration } from './recordedConfiguration';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** Consul as a whole: members, leader, quorum. @internal */
 export interface ConsulFinding {

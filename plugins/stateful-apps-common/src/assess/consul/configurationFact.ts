@@ -1,5 +1,5 @@
 import { Evidence } from '../../model';
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { AssessContext } from '../context/AssessContext';
 import { ConsulFinding } from './assessConsul';
 

@@ -1,6 +1,6 @@
 import { ProbeError } from '../../model';
-import { isAccessError } from '../context/isRefusal';
-import { ServerView } from './ServerView';
+import { isAccessError } from '../probeAccess';
+import { ServerView } from './ServerView.part';
 
 /** What a server was asked and has not answered. @internal */
 export interface UnansweredRequests extends ServerView {

@@ -1,5 +1,5 @@
-import { CONSUL_ENDPOINTS } from '../../consul/CONSUL_ENDPOINTS';
-import { ServerView } from './ServerView';
+import { CONSUL_ENDPOINTS } from '../../members/consul/CONSUL_ENDPOINTS';
+import { ServerView } from './ServerView.part';
 
 const SELF = CONSUL_ENDPOINTS['consul-agent-self'];
 

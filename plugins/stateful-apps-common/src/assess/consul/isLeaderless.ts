@@ -1,4 +1,4 @@
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** Whether a server has no leader: by its word on it, by its vote for itself, or as it has heard none since its start. @internal */
 export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {

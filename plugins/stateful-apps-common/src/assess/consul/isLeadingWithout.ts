@@ -1,8 +1,8 @@
 import { AssessContext } from '../context/AssessContext';
-import { formerIdentity } from './formerIdentity';
+import { formerIdentity } from './formerServers';
 import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /**
  * Whether a server still led well after all of these voters were lost. A Raft

@@ -1,7 +1,7 @@
 import { advertisedHost } from './advertisedHost';
-import { hostOf } from './hostOf';
+import { hostOf } from './addresses';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /**
  * Whether another server votes in place of one that is gone. Raft sends to

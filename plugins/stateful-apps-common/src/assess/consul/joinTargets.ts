@@ -1,6 +1,6 @@
 import { AssessContext } from '../context/AssessContext';
 import { IdentitySlot } from '../context/IdentitySlot';
-import { observeAgent } from '../context/observeAgent';
+import { observeAgent } from '../observeAgent';
 
 /**
  * What one `retry-join` entry points at.

@@ -4,7 +4,7 @@ import { IdentitySlot } from '../context/IdentitySlot';
 import { isLive } from '../context/isLive';
 import { identityVolumes } from '../volumes/identityVolumes';
 import { isPinnedTo } from '../volumes/isPinnedTo';
-import { locateData } from '../volumes/locateData';
+import { locateData } from '../volumes/dataLocation';
 import { lastSeenWith } from './lastSeenWith';
 
 /**

@@ -1,6 +1,6 @@
 import { Evidence } from '../../model';
-import { evidence } from '../checks/evidence';
-import { ServerView } from './ServerView';
+import { evidence } from '../checks/check';
+import { ServerView } from './ServerView.part';
 
 /** As many as a reader takes in. */
 const SERVERS = 3;

@@ -1,5 +1,5 @@
 import { THRESHOLDS } from '../thresholds';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** Milliseconds for which a follower has not heard its leader, where that is too long. @internal */
 export function leaderSilence({ probe }: ServerView): number | undefined {

@@ -1,5 +1,5 @@
 import { ClaimedData, Evidence } from '../../model';
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { AssessContext } from '../context/AssessContext';
 import { IdentitySlot } from '../context/IdentitySlot';
 import { claimedDirectory } from '../volumes/claimedDirectory';

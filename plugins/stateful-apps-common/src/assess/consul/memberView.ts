@@ -1,7 +1,7 @@
 import { MemberView } from '../../model';
 import { wholeSeconds } from '../wholeSeconds';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** What the views together say, as far as one member needs it. @internal */
 export interface MemberContext {

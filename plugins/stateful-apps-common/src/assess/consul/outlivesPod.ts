@@ -4,7 +4,7 @@ import { THRESHOLDS } from '../thresholds';
 import { advertisedHost } from './advertisedHost';
 import { leaderSilence } from './leaderSilence';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /**
  * After this time nobody calls a server alive that was killed with its pod. It

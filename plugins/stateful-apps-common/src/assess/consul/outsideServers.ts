@@ -1,8 +1,8 @@
 import { AssessContext } from '../context/AssessContext';
-import { observeAgent } from '../context/observeAgent';
+import { observeAgent } from '../observeAgent';
 import { ConsulFinding } from './assessConsul';
-import { formerIdentity } from './formerIdentity';
-import { hostOf } from './hostOf';
+import { formerIdentity } from './formerServers';
+import { hostOf } from './addresses';
 
 /** A server of the same Consul cluster that this StatefulSet does not run. @internal */
 export interface OutsideServer {

@@ -1,7 +1,7 @@
 import { QuorumView } from '../../model';
 import { asSentence } from '../../raw/asSentence';
-import { countQuorum } from './countQuorum';
-import { LeaderFinding } from './findLeader';
+import { countQuorum } from './quorum';
+import { LeaderFinding } from './leader';
 import { RosterEntry } from './RosterEntry';
 
 /** The quorum, and the counts behind it. @internal */

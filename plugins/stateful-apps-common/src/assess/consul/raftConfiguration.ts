@@ -1,5 +1,5 @@
 import { RaftServerFacts } from '../../model';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /** The raft configuration to count by, and who told it. @internal */
 export interface RaftConfiguration {

@@ -1,5 +1,5 @@
-import { hostOf } from './hostOf';
-import { ServerView } from './ServerView';
+import { hostOf } from './addresses';
+import { ServerView } from './ServerView.part';
 
 /**
  * Hosts of the servers in raft, voters or not, as the server tells that knows

@@ -1,7 +1,7 @@
 import { AssessContext } from '../context/AssessContext';
 import { isAccessDenied } from '../context/isKeptOut';
 import { RaftConfiguration } from './raftConfiguration';
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 /**
  * The raft configuration as it was last told, where nobody is left who tells

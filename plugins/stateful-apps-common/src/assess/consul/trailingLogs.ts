@@ -1,4 +1,4 @@
-import { ServerView } from './ServerView';
+import { ServerView } from './ServerView.part';
 
 const CONSUL_DEFAULT = 250;
 

@@ -1,7 +1,7 @@
 import { AppInputs, ResourceFreshness, ResourceName } from '../../model';
 import { AssessContext } from './AssessContext';
-import { buildSlots } from './buildSlots';
-import { completeSet } from './completeSet';
+import { buildSlots } from './';
+import { completeSet } from '../completeSet';
 
 function byName<T extends { name: string }>(items: readonly T[]) {
   const map = new Map<string, T>();

@@ -1,6 +1,6 @@
 import { AssessContext } from './AssessContext';
 import { IdentitySlot } from './IdentitySlot';
-import { isAccessError } from './isRefusal';
+import { isAccessError } from '../probeAccess';
 
 /** Whether a right, a token or a certificate is missing to ask the member of an identity. @internal */
 export function isProbeBlocked(

@@ -5,8 +5,8 @@ import {
   IdentityIncarnation,
   PodFacts,
 } from '../../model';
-import { asTextMap } from '../../raw/asTextMap';
-import { observeAgent } from '../context/observeAgent';
+import { asTextMap } from '../../lib/json';
+import { observeAgent } from '../observeAgent';
 import { claimedDirectory } from '../volumes/claimedDirectory';
 
 /** Only a server that has a leader knows who votes now. */

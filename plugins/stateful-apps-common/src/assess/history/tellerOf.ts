@@ -1,5 +1,5 @@
 import { RaftMark, RaftRecord, RecordedServer } from '../../model';
-import { RaftAnswer } from './answersOf';
+import { RaftAnswer } from '../consul/history/raftAnswers';
 import { mostUpToDate } from './furthest';
 
 /** One that has a leader, and so knows who is in raft. @internal */

@@ -1,7 +1,7 @@
 import { PodFacts, PodView } from '../../model';
 import { AssessContext } from '../context/AssessContext';
 import { isReady } from './isReady';
-import { podReason } from './podReason';
+import { podReason } from '../identityState';
 
 const MESSAGE_LENGTH = 160;
 

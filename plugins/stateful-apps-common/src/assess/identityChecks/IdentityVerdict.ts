@@ -1,6 +1,6 @@
 import { FailureMode, Verdict } from '../../model';
-import { Check } from '../checks/Check';
-import { IdentityCase } from './IdentityCase';
+import { Check } from '../checks/Check.part';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /** What is concluded about an identity, and what that makes of the app. @internal */
 export interface IdentityVerdict extends Verdict {

@@ -1,29 +1,29 @@
 import { firstVerdict } from '../checks/firstVerdict';
-import { seenSince } from '../context/seenSince';
-import { checkClaims } from './checkClaims';
+import { seenSince } from '../contextQueries';
+import { checkClaims } from '../checks/identity/storage';
 import { checkCondemned } from './checkCondemned';
-import { checkContainers } from './checkContainers';
+import { checkContainers } from '../checks/identity/containers';
 import { checkHealthy } from './checkHealthy';
-import { checkJoin } from './checkJoin';
+import { checkJoin } from '../consul/checks/join';
 import { checkLeftData } from './checkLeftData';
-import { checkMember } from './checkMember';
-import { checkMissing } from './checkMissing';
+import { checkMember } from '../consul/checks/member';
+import { checkMissing } from '../checks/identity/podLifecycle';
 import { checkMounts } from './checkMounts';
 import { checkName } from './checkName';
-import { checkNode } from './checkNode';
+import { checkNode } from '../checks/identity/node';
 import { checkOverdue } from './checkOverdue';
-import { checkPage } from './checkPage';
-import { checkPodReady } from './checkPodReady';
-import { checkProbeKills } from './checkProbeKills';
+import { checkPage } from '../checks/identity/checkPage';
+import { checkPodReady } from '../checks/identity/readiness';
+import { checkProbeKills } from '../checks/identity/probeKills';
 import { checkReadable } from './checkReadable';
-import { checkScheduled } from './checkScheduled';
-import { checkSharedVolume } from './checkSharedVolume';
-import { checkStart } from './checkStart';
+import { checkScheduled } from '../checks/identity/scheduling';
+import { checkSharedVolume } from '../checks/identity/sharedVolume';
+import { checkStart } from '../checks/identity/start';
 import { checkTerminating } from './checkTerminating';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 import { IdentityCheck, IdentityVerdict } from './IdentityVerdict';
-import { withRejoinAge } from './withRejoinAge';
-import { withRollout } from './withRollout';
+import { withRejoinAge } from '../consul/checks/rejoinAge';
+import { withRollout } from '../checks/identity/assessIdentity';
 
 /** From what makes all else unknown, over what keeps a pod from running, to what the app in it says. */
 const IDENTITY_CHECKS: readonly IdentityCheck[] = [

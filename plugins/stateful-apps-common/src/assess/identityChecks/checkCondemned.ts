@@ -1,6 +1,6 @@
 import { NextStep, PodFacts } from '../../model';
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';
 

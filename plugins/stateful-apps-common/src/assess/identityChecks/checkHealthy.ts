@@ -1,6 +1,6 @@
 import { ANNOTATION_WEB_PATH } from '../../annotations';
 import { MemberView } from '../../model';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 import { IdentityVerdict } from './IdentityVerdict';
 
 function describeMembers(member: MemberView): string {

@@ -1,5 +1,5 @@
 import { operatorStep } from '../checks/personStep';
-import { findLeftoverMembers } from '../consul/leftBehind';
+import { findLeftoverMembers } from '../consul/leave';
 import { IdentityCheck } from './IdentityVerdict';
 
 /**

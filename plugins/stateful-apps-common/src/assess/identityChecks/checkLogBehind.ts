@@ -1,14 +1,14 @@
-import { shellCommand } from '../../shell/quote';
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { shellCommand } from '../../lib/shell';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { operatorStep } from '../checks/personStep';
-import { entriesBehind } from '../consul/entriesBehind';
+import { entriesBehind } from '../consul/replication';
 import { trailingLogs } from '../consul/trailingLogs';
-import { seenSince } from '../context/seenSince';
+import { seenSince } from '../contextQueries';
 import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';
-import { returnMode } from './returnMode';
+import { returnMode } from '../consul/checks/memberFailureModes';
 
 const LOG_BEHIND = 'LogBehind';
 

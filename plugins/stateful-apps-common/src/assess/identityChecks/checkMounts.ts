@@ -1,4 +1,4 @@
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/personStep';
 import { THRESHOLDS } from '../thresholds';
 import { IdentityCheck } from './IdentityVerdict';

@@ -1,5 +1,5 @@
-import { shellCommand } from '../../shell/quote';
-import { evidence } from '../checks/evidence';
+import { shellCommand } from '../../lib/shell';
+import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/personStep';
 import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';

@@ -1,4 +1,4 @@
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { isLive } from '../context/isLive';
 import { unknownReason } from '../context/whyUnknown';
 import { IdentityCheck } from './IdentityVerdict';

@@ -1,12 +1,12 @@
 import { Evidence, MemberView } from '../../model';
-import { evidence } from '../checks/evidence';
-import { seenSince } from '../context/seenSince';
+import { evidence } from '../checks/check';
+import { seenSince } from '../contextQueries';
 import { answerStep } from './answerStep';
 import { gossipOf } from './gossipOf';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 import { IdentityCheck } from './IdentityVerdict';
 import { isStarting } from './isStarting';
-import { returnMode } from './returnMode';
+import { returnMode } from '../consul/checks/memberFailureModes';
 import { silenceMode } from './silenceMode';
 import { silenceStep } from './silenceStep';
 

@@ -1,9 +1,9 @@
-import { evidence } from '../checks/evidence';
-import { nextStep } from '../checks/nextStep';
+import { evidence } from '../checks/check';
+import { nextStep } from '../checks/nextStep.part';
 import { EXPECTED_DURATIONS } from '../expectedTimes';
 import { probedAt } from './askedAt';
 import { IdentityCheck } from './IdentityVerdict';
-import { returnMode } from './returnMode';
+import { returnMode } from '../consul/checks/memberFailureModes';
 
 /** A pod that is being deleted. @internal */
 export const checkTerminating: IdentityCheck = item => {

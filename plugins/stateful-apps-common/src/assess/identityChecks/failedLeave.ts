@@ -1,6 +1,6 @@
 import { EventFacts } from '../../model';
-import { IdentityCase } from './IdentityCase';
-import { isMissed } from './isMissed';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
+import { isMissed } from '../consul/checks/memberState';
 
 /** An event of the pod before that is older than this tells of an earlier end. */
 const RECENT_MS = 120_000;

@@ -1,6 +1,6 @@
 import { matchesNodeName } from '../consul/isNamedAs';
 import { RosterEntry } from '../consul/RosterEntry';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /** The server that an identity had before, where that one runs on without its pod. @internal */
 export function formerServer({

@@ -1,6 +1,6 @@
 import { Evidence } from '../../model';
-import { gossipFacts } from '../consul/gossipFacts';
-import { IdentityCase } from './IdentityCase';
+import { gossipFacts } from '../consul/evidence';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /**
  * What the servers say of the one that the present pod of an identity runs.

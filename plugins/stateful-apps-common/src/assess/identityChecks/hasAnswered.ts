@@ -1,4 +1,4 @@
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /** What is said only of a server that had answered, so that what befalls it has nothing to do with its start. */
 const ANSWERED: ReadonlySet<string> = new Set([

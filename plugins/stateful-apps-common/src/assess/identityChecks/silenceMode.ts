@@ -2,7 +2,7 @@ import { FailureMode } from '../../model';
 import { isProbeBlocked } from '../context/isPrevented';
 import { timeSince } from '../context/timeSince';
 import { THRESHOLDS } from '../thresholds';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /**
  * What the silence of a member makes of the app. One that has just begun is a

@@ -1,11 +1,11 @@
 import { FailureMode, NextStep } from '../../model';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { accessStep } from '../checks/accessStep';
-import { nextStep } from '../checks/nextStep';
+import { nextStep } from '../checks/nextStep.part';
 import { operatorStep } from '../checks/personStep';
-import { unreachableStep } from '../checks/reachStep';
+import { unreachableStep } from '../checks/nextStep';
 import { THRESHOLDS } from '../thresholds';
-import { IdentityCase } from './IdentityCase';
+import { IdentityCase } from '../checks/identity/IdentityCheck';
 
 /**
  * What is expected of a member that says nothing.

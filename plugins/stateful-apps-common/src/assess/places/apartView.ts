@@ -1,7 +1,7 @@
 import { ApartView } from '../../model';
 import { AssessContext } from '../context/AssessContext';
-import { listFirst } from '../listFirst';
-import { Separation, separationOf } from './separationOf';
+import { listFirst } from '../../lib/format';
+import { Separation, separationOf } from '../placement';
 import { sharedNodes } from './sharedNodes';
 
 /** As many nodes as fit into a sentence. */

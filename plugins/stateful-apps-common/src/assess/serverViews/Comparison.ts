@@ -1,6 +1,6 @@
 import { ServerDifference } from '../../model';
 import { RosterEntry } from '../consul/RosterEntry';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 import { GossipMatrix } from './Sights';
 
 /** The views of all servers that answered, with what is looked up in them. @internal */

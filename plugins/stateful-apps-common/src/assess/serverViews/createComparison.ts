@@ -1,10 +1,10 @@
-import { toServerView } from '../consul/askedView';
-import { buildRoster } from '../consul/buildRoster';
+import { toServerView } from '../consul/serverView';
+import { buildRoster } from '../consul/roster';
 import { raftConfiguration } from '../consul/raftConfiguration';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 import { AssessContext } from '../context/AssessContext';
 import { Comparison } from './Comparison';
-import { createGossipMatrix } from './createSights';
+import { createGossipMatrix } from '../consul/serverViews/comparison';
 import { nameAt } from './nameAt';
 
 /** Servers that are looked at are asked every 10 s, and answer within 4 s. What is further apart is not of one moment. */

@@ -1,4 +1,4 @@
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 
 /** Whether a server says that it has no data: no servers in raft, and no log. @internal */
 export function isEmpty({ probe }: ServerView): boolean {

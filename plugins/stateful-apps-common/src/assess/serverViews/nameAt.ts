@@ -1,6 +1,6 @@
-import { hostOf } from '../consul/hostOf';
+import { hostOf } from '../consul/addresses';
 import { RosterEntry } from '../consul/RosterEntry';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 import { AssessContext } from '../context/AssessContext';
 
 const NAMELESS = '(unknown)';

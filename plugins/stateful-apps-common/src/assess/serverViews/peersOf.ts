@@ -1,5 +1,5 @@
 import { RaftPeerView } from '../../model';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 
 /**
  * The servers in raft as one server has them: its raft configuration, or,

@@ -1,5 +1,5 @@
 import { ConsulProbe, ServerAnswers } from '../../model';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 import { wholeSeconds } from '../wholeSeconds';
 import { Comparison } from './Comparison';
 import { peersOf } from './peersOf';

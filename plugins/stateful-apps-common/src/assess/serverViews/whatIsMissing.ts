@@ -1,5 +1,5 @@
 import { ServerViews } from '../../model';
-import { ServerView } from '../consul/ServerView';
+import { ServerView } from '../consul/ServerView.part';
 import { AssessContext } from '../context/AssessContext';
 
 /** Told by the leader about all: no view of its own. */

@@ -2,8 +2,8 @@ import { ClaimFacts, Survival } from '../../model';
 import { AssessContext } from '../context/AssessContext';
 import { hasData } from '../context/hasData';
 import { unknownReason } from '../context/whyUnknown';
-import { listFirst } from '../listFirst';
-import { pinnedNodes } from './pinnedNodes';
+import { listFirst } from '../../lib/format';
+import { pinnedNodes } from './nodeAffinity';
 
 /** Sources whose data lie on the machine itself. */
 const ON_NODE = new Set(['local', 'hostPath']);

@@ -1,7 +1,7 @@
 import { ClaimFacts, ClaimView } from '../../model';
 import { AssessContext } from '../context/AssessContext';
 import { explainClaim } from './explainClaim';
-import { pinnedNodes } from './pinnedNodes';
+import { pinnedNodes } from './nodeAffinity';
 
 /** @internal */
 export function claimView(

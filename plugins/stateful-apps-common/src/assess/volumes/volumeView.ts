@@ -10,7 +10,7 @@ import { IdentitySlot } from '../context/IdentitySlot';
 import { unknownReason } from '../context/whyUnknown';
 import { claimSurvival } from './claimSurvival';
 import { claimView } from './claimView';
-import { sourceSurvival } from './sourceSurvival';
+import { sourceSurvival } from './survival';
 
 function absentClaim(
   context: AssessContext,

@@ -3,7 +3,7 @@ import { AssessContext } from '../context/AssessContext';
 import { IdentitySlot } from '../context/IdentitySlot';
 import { containerDirectory } from './containerDirectory';
 import { identityVolumes } from './identityVolumes';
-import { DataLocation, locateData } from './locateData';
+import { DataLocation, locateData } from './dataLocation';
 import { volumeView } from './volumeView';
 
 type Survival = Pick<VolumeView, 'survival' | 'sentence'>;

@@ -1,5 +1,5 @@
 import { Evidence, IdentityView } from '../../model';
-import { evidence } from '../checks/evidence';
+import { evidence } from '../checks/check';
 import { AssessContext } from '../context/AssessContext';
 import { IdentitySlot } from '../context/IdentitySlot';
 

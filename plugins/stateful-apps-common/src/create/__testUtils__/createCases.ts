@@ -1,5 +1,5 @@
 import { CreateAppRequest, EntityDescription } from '../../model';
-import { ConsulInput } from '../input/ConsulInput';
+import { ConsulInput } from '../input/types';
 import { NginxInput } from '../input/NginxInput';
 import { parseConsulInput } from '../input/parseConsulInput';
 import { parseNginxInput } from '../input/parseNginxInput';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { checkAppName } from '../checks/checkAppName';
+import { checkAppName } from '../input/checkNames';
 import { createCases } from './createCases';
 import { pairwise } from './pairwise';
 

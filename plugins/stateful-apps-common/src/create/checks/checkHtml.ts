@@ -1,4 +1,4 @@
-import { findActiveContent } from './findActiveContent';
+import { findActiveContent } from '../input/checkHtml';
 import { htmlCost, MAX_HTML_COST } from './htmlCost';
 import { HtmlBomb, parseHtml } from './parseHtml';
 

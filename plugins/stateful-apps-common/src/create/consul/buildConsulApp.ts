@@ -2,9 +2,9 @@ import { ConsulOptions, CreateAppRequest } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
 import { buildServices } from '../buildServices';
 import { AppManifests, KubernetesObject } from '../manifests';
-import { buildConsulSet } from './buildConsulSet';
-import { servicePorts } from './consulPorts';
-import { consulSecrets } from './consulSecrets';
+import { buildConsulSet } from './statefulSet';
+import { servicePorts } from './layout';
+import { consulSecrets } from './secrets';
 
 /** Servers find each other by asking the API server for pods. */
 function buildAccess(context: BuildContext): KubernetesObject[] {

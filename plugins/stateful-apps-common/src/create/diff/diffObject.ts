@@ -1,5 +1,5 @@
-import { toYaml } from '../render/toYaml';
-import { toComparable } from './comparable';
+import { toYaml } from '../toYaml';
+import { toComparable } from './';
 import { diffLines } from './diffLines';
 import { maskSecrets } from './maskSecrets';
 import { withParents } from './withParents';

@@ -1,5 +1,5 @@
 import { z } from 'zod/v3';
-import { consulInputSchema } from './consulInputSchema';
+import { consulInputSchema } from './inputSchemas';
 import { nginxInputSchema } from './nginxInputSchema';
 
 /** Paths of the fields of which the list of actions would say nothing. */

@@ -1,13 +1,13 @@
 import { z } from 'zod/v3';
 import { normalizeQuantity } from '../../input/text';
 import { asName } from '../../raw/asName';
-import { checkAppName } from '../checks/checkAppName';
+import { checkAppName } from './checkNames';
 import { checkEntityRef } from '../checks/checkEntityRef';
 import { checkGitRef } from '../checks/checkGitRef';
-import { checkGitRepository } from '../checks/checkGitRepository';
+import { checkGitRepository } from './checkGit';
 import { checkNamespaceName } from '../checks/checkNamespaceName';
 import { checkObjectName } from '../checks/checkObjectName';
-import { checkQuantity } from '../checks/checkQuantity';
+import { checkQuantity } from './checkPodSettings';
 import { checkTopologyKey } from '../checks/checkTopologyKey';
 import { toRefinement } from './refuse';
 

@@ -2,7 +2,7 @@ import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
 import { parseBackupSchedule } from '../../backups/schedule';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { AppOptions, ConsulOptions, ResourceOptions } from '../../model';
-import { checkPages } from '../checks/checkPages';
+import { checkPages } from './checkPages';
 import { COURSE_GRACE_SECONDS } from '../consul/COURSE_GRACE_SECONDS';
 
 interface OptionProblem {

@@ -1,8 +1,8 @@
 import { CreateAppRequest } from '../../model';
-import { resolveConsulOptions } from '../consul/resolveConsulOptions';
-import { consulInputSchema } from './consulInputSchema';
+import { resolveConsulOptions } from '../consul/options';
+import { consulInputSchema } from './inputSchemas';
 import { parseWith } from './parseWith';
-import { toRequest } from './toRequest';
+import { toRequest } from './parse';
 
 /**
  * What the input of `stateful-apps:consul:create` asks for, with every

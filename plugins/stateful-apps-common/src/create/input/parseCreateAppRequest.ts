@@ -1,5 +1,5 @@
 import { CreateAppRequest } from '../../model';
-import { createAppRequestSchema } from './createAppRequestSchema';
+import { createAppRequestSchema } from './requestSchema';
 import { parseWith } from './parseWith';
 
 /**

@@ -1,8 +1,8 @@
 import { CreateAppRequest } from '../../model';
-import { resolveNginxOptions } from '../nginx/resolveNginxOptions';
+import { resolveNginxOptions } from '../nginx/options';
 import { nginxInputSchema } from './nginxInputSchema';
 import { parseWith } from './parseWith';
-import { toRequest } from './toRequest';
+import { toRequest } from './parse';
 
 /**
  * What the input of `stateful-apps:nginx:create` asks for, with every

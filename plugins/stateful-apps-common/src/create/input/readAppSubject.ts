@@ -1,6 +1,6 @@
 import { z } from 'zod/v3';
 import { AppOptions, CreateAppRequest } from '../../model';
-import { appRefSchema } from './createAppRequestSchema';
+import { appRefSchema } from './requestSchema';
 import { fields } from './fields';
 import { parseWith } from './parseWith';
 

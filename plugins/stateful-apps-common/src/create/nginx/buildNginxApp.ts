@@ -3,10 +3,10 @@ import type { Container, PodSpec } from 'kubernetes-types/core/v1';
 import { CreateAppRequest, NginxOptions } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
 import { buildServices } from '../buildServices';
-import { buildVolume } from '../buildVolume';
+import { buildVolume } from '../buildObjects';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { HTML_VOLUMES, htmlContainer } from './htmlContainer';
-import { pagesOf } from './pagesOf';
+import { pagesOf } from './pages';
 import { UNPRIVILEGED_CONFIG, unprivilegedPod } from './unprivileged';
 
 type NginxRequest = CreateAppRequest & { options: NginxOptions };

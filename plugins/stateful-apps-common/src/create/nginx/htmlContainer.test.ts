@@ -11,7 +11,7 @@ import { join } from 'path';
 import { NginxOptions } from '../../model';
 import { parseNginxInput } from '../input/parseNginxInput';
 import { htmlContainer } from './htmlContainer';
-import { pagesOf } from './pagesOf';
+import { pagesOf } from './pages';
 
 let root: string;
 

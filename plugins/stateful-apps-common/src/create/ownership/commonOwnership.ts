@@ -1,4 +1,4 @@
-import { Ownership, readOwnership } from './readOwnership';
+import { Ownership, readOwnership } from './';
 
 /**
  * To whom an app belongs whose StatefulSet is gone: to whom all that is left of

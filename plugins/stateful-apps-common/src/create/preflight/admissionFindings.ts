@@ -1,6 +1,6 @@
 import { AppOptions, PreflightFinding } from '../../model';
 import { isUnprivileged } from '../consul/isUnprivileged';
-import { addsNoPod, schedulesNoPod } from './changeFindings';
+import { addsNoPod, schedulesNoPod } from './changes';
 import { AdmissionFacts, PreflightFacts } from './PreflightFacts';
 
 const ENFORCE_LABEL = 'pod-security.kubernetes.io/enforce';

@@ -1,20 +1,20 @@
 import { PreflightFinding, PreflightReport } from '../../model';
 import { admissionFindings } from './admissionFindings';
 import { backupFindings } from './backupFindings';
-import { changeFindings, schedulesNoPod } from './changeFindings';
+import { changeFindings, schedulesNoPod } from './changes';
 import { clusterFindings } from './clusterFindings';
-import { entityFindings } from './entityFindings';
-import { gossipKeyFindings } from './gossipKeyFindings';
-import { imageFindings } from './imageFindings';
-import { leftoverFindings } from './leftFindings';
-import { namesFindings } from './namesFindings';
-import { namespaceFindings } from './namespaceFindings';
-import { nodesFindings } from './nodesFindings';
+import { entityFindings } from './catalog';
+import { gossipKeyFindings } from './secrets';
+import { imageFindings } from './images';
+import { leftoverFindings } from './leftovers';
+import { namesFindings } from './names';
+import { namespaceFindings } from './cluster';
+import { nodesFindings } from './nodes';
 import { ownerFindings } from './ownerFindings';
 import { PreflightFacts } from './PreflightFacts';
 import { permissionFindings } from './rightsFindings';
 import { secretsFindings } from './secretsFindings';
-import { storageFindings } from './storageFindings';
+import { storageFindings } from './storage';
 import { foreignObjectFindings } from './strangerFindings';
 
 /** Room for pods and their volumes: of an app that stands it is needed only once it loses some. */

@@ -7,7 +7,7 @@ import {
 import { parseConsulInput } from '../input/parseConsulInput';
 import { parseNginxInput } from '../input/parseNginxInput';
 import { assessPreflight } from './assessPreflight';
-import { judgedVersion } from './changeFindings';
+import { judgedVersion } from './changes';
 import { PreflightFacts } from './PreflightFacts';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

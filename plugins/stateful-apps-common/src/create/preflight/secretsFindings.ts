@@ -1,6 +1,6 @@
 import { PreflightFinding } from '../../model';
 import { isOurs } from './isOurs';
-import { foreignFinding } from './foreignFinding';
+import { foreignFinding } from './existingObjects';
 import { nameObject } from './nameObject';
 import { PreflightFacts } from './PreflightFacts';
 

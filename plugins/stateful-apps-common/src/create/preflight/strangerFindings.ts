@@ -1,4 +1,4 @@
-import { listFirst } from '../../assess/listFirst';
+import { listFirst } from '../../lib/format';
 import { PreflightFinding } from '../../model';
 import { isOurs } from './isOurs';
 import { PreflightFacts } from './PreflightFacts';

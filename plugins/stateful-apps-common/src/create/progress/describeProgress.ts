@@ -1,6 +1,6 @@
 import { AppView, IdentityView } from '../../model';
 import { AppProgress, StepProgress } from './AppProgress';
-import { memberSteps } from './memberSteps';
+import { memberSteps } from './';
 
 function scheduled({ place, pod, ...identity }: IdentityView): StepProgress {
   if (place) return { step: 'scheduled', state: 'passed' };

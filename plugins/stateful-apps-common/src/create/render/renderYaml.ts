@@ -1,6 +1,6 @@
 import { AppManifests } from '../manifests';
-import { renderNotes } from './renderNotes';
-import { toYaml } from './toYaml';
+import { renderNotes } from './';
+import { toYaml } from '../toYaml';
 
 /** A file of text. @public */
 export interface RenderedFile {

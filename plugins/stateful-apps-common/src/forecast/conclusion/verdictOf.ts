@@ -1,5 +1,5 @@
 import { FailureMode, ForecastBlocker, ForecastOutcome } from '../../model';
-import { Simulation } from '../course/Course';
+import { Simulation } from '../simulation/Simulation';
 
 const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
   AntiAffinity: 'PendingByAntiAffinity',

@@ -1,6 +1,6 @@
 import { ForecastQuestion } from '../../model';
-import { ForecastCase } from '../ForecastCase';
-import { joinNames } from '../nameAll';
+import { ForecastCase } from '../ForecastCase.part';
+import { joinNames } from '../wording';
 
 /** Why nothing would happen. @internal */
 export function describeNoEffect(

@@ -1,5 +1,5 @@
-import { TYPICAL_DURATIONS } from '../TYPICAL';
-import { Simulation } from './Course';
+import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { Simulation } from '../simulation/Simulation';
 
 /**
  * No server with data is left, and none returns: empty ones that are as many as

@@ -1,7 +1,7 @@
 import { pluralizeVerb } from '../agree';
-import { joinNames } from '../nameAll';
+import { joinNames } from '../wording';
 import { hasQuorum } from '../raft/hasQuorum';
-import { Simulation } from './Course';
+import { Simulation } from '../simulation/Simulation';
 
 /** Claims that are there before the pod is, from a time when there were more. */
 function leftClaims({ set, subject }: Simulation, names: readonly string[]) {

@@ -1,8 +1,8 @@
 import { LEAVE_SECONDS } from '../../assess/consul/LEAVE_SECONDS';
-import { keepsData } from '../facts/keepsData';
+import { keepsData } from '../replicaFacts';
 import { hasQuorum } from '../raft/hasQuorum';
 import { loseServers } from '../raft/loseServers';
-import { Simulation } from './Course';
+import { Simulation } from '../simulation/Simulation';
 
 /** Whether the next pod of a server has its data, and with them its vote. */
 function returns(course: Simulation, ordinal: number): boolean {

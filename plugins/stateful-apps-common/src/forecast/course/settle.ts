@@ -1,8 +1,8 @@
-import { advance } from '../raft/advance';
+import { advance } from '../consul/raftEvents';
 import { hasQuorum } from '../raft/hasQuorum';
 import { quorumOf } from '../raft/quorumOf';
-import { TYPICAL_DURATIONS } from '../TYPICAL';
-import { Simulation } from './Course';
+import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { Simulation } from '../simulation/Simulation';
 
 /** Lets time pass until nothing changes any more by itself. @internal */
 export function settle(course: Simulation): void {

@@ -1,7 +1,7 @@
 import { AssessContext } from '../../assess/context/AssessContext';
 import { hasData } from '../../assess/context/hasData';
 import { unknownReason } from '../../assess/context/whyUnknown';
-import { applySeparationRules } from './keptApart';
+import { applySeparationRules } from '../placement';
 import { Occupancy } from './Occupied';
 import { schedulableNodes } from './openNodes';
 import { Placement } from './Place';

@@ -3,7 +3,7 @@ import { IdentitySlot } from '../../assess/context/IdentitySlot';
 import { identityVolumes } from '../../assess/volumes/identityVolumes';
 import { isPinnedTo } from '../../assess/volumes/isPinnedTo';
 import { NodeFacts } from '../../model';
-import { joinNames } from '../nameAll';
+import { joinNames } from '../wording';
 import { UnschedulableReason } from './Place';
 
 /** The nodes on which the volumes of an identity can be used. @internal */

@@ -1,5 +1,5 @@
 import { ForecastBlocker } from '../../model';
-import { Simulation } from '../course/Course';
+import { Simulation } from '../simulation/Simulation';
 
 /** With `OrderedReady` nothing is removed or updated while a pod is not ready. @internal */
 export function blockedByUnreadyPod(

@@ -1,7 +1,7 @@
-import { Simulation } from '../course/Course';
-import { terminatePods } from '../course/endPods';
+import { Simulation } from '../simulation/Simulation';
+import { terminatePods } from '../simulation/endPods';
 import { settle } from '../course/settle';
-import { startPods } from '../course/startPods';
+import { startPods } from '../simulation/startPods';
 
 /** Pods of these identities end together, and the StatefulSet makes others. @internal */
 export function simulatePodLoss(

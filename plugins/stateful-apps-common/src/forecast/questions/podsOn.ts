@@ -1,4 +1,4 @@
-import { Simulation } from '../course/Course';
+import { Simulation } from '../simulation/Simulation';
 
 /** Ordinals of the identities whose pods are on a node. @internal */
 export function podsOn({ subject }: Simulation, node: string): number[] {

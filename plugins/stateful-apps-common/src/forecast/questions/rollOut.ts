@@ -1,11 +1,11 @@
 import { updatesAtOnce } from '../../assess/identities/updatesAtOnce';
 import { ForecastBlocker } from '../../model';
-import { Simulation } from '../course/Course';
-import { terminatePods } from '../course/endPods';
+import { Simulation } from '../simulation/Simulation';
+import { terminatePods } from '../simulation/endPods';
 import { settle } from '../course/settle';
-import { startPods } from '../course/startPods';
-import { joinNames } from '../nameAll';
-import { advance } from '../raft/advance';
+import { startPods } from '../simulation/startPods';
+import { joinNames } from '../wording';
+import { advance } from '../consul/raftEvents';
 import { blockedByUnreadyPod } from './heldUpBy';
 
 function hold(

@@ -1,5 +1,5 @@
-import { TYPICAL_DURATIONS } from '../TYPICAL';
-import { advance } from './advance';
+import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { advance } from '../consul/raftEvents';
 import { hasQuorum } from './hasQuorum';
 import { loseServers } from './loseServers';
 import { RaftState } from './Raft';

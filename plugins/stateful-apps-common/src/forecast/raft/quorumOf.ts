@@ -1,4 +1,4 @@
-import { countQuorum, QuorumCount } from '../../assess/consul/countQuorum';
+import { countQuorum, QuorumCount } from '../../assess/consul/quorum';
 import { RaftState } from './Raft';
 
 /** The quorum that there would be, counted as that of now is. @internal */

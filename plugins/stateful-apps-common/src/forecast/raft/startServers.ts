@@ -1,4 +1,4 @@
-import { TYPICAL_DURATIONS } from '../TYPICAL';
+import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { RaftState } from './Raft';
 import { RaftServer } from './RaftServer';
 

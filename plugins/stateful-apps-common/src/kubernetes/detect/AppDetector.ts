@@ -1,5 +1,5 @@
 import { DetectedApp } from '../../model';
-import { TemplateContainer } from './TemplateContainer';
+import { TemplateContainer } from './templateContainer';
 
 /**
  * Recognises one kind of app by the pod template of its StatefulSet.

@@ -6,9 +6,9 @@ import {
 } from '../../annotations';
 import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
 import { asRecord } from '../../raw/asRecord';
-import { cleanText } from '../../raw/cleanText';
+import { cleanText } from '../../lib/text';
 import { isWebPath } from '../../web/isWebPath';
-import { TemplateContainer } from './TemplateContainer';
+import { TemplateContainer } from './templateContainer';
 
 const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 const TLS_PORTS = new Set([443, 8443, 8501]);

@@ -5,10 +5,10 @@ import {
   consulDetector,
   findConsulContainer,
   readConsulApp,
-} from './consulDetector';
+} from './consul/detector';
 import { readTemplateContainers } from './readTemplateContainers';
-import { TemplateContainer } from './TemplateContainer';
-import { readWebApp, runsNginx, webDetector } from './webDetector';
+import { TemplateContainer } from './templateContainer';
+import { readWebApp, runsNginx, webDetector } from './web';
 
 /**
  * Who is asked, in this order; the first that recognises a template has it.

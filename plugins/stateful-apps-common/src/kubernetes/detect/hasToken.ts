@@ -1,4 +1,4 @@
-import { TemplateContainer } from './TemplateContainer';
+import { TemplateContainer } from './templateContainer';
 
 /** Whether env gives Consul's commands in a container a token. @internal */
 export function hasToken({ env }: Pick<TemplateContainer, 'env'>): boolean {

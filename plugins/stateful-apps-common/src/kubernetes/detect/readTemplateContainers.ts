@@ -8,7 +8,7 @@ import {
   ProbeQuestion,
   TemplateContainer,
   TemplateProbe,
-} from './TemplateContainer';
+} from './templateContainer';
 
 /** Limits of a command or argument list. Anything past them is not parsed. */
 const SCRIPT_LENGTH = 64 * 1024;

@@ -1,7 +1,7 @@
-import { cleanText } from '../../raw/cleanText';
-import { ConsulConfig } from './readConsulConfig';
-import { ConsulFlags, isOfficialImage } from './readConsulFlags';
-import { TemplateContainer } from './TemplateContainer';
+import { cleanText } from '../../lib/text';
+import { ConsulConfig } from './consul/config';
+import { ConsulFlags, isOfficialImage } from './consul/flags';
+import { TemplateContainer } from './templateContainer';
 
 /** The official image's entry point reads configuration here without being told. */
 const CONFIG_DIRECTORY = '/consul/config';

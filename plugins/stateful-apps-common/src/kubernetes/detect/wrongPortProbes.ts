@@ -1,6 +1,6 @@
 import { ConsulTraits } from '../../model';
 import { baseName } from './baseName';
-import { ProbeQuestion, TemplateContainer } from './TemplateContainer';
+import { ProbeQuestion, TemplateContainer } from './templateContainer';
 
 /** The port that the `consul` command uses unless it is given an address. */
 const CLI_PORT = 8500;

@@ -1,6 +1,6 @@
 import { ControllerRevisionFacts } from '../../model';
 import { asCount } from '../../raw/asCount';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 import { projectOwner } from './projectOwner';
 
 /** Projects a ControllerRevision; its data (a whole pod template) is dropped. @internal */

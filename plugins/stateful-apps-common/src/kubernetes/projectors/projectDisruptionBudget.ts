@@ -3,7 +3,7 @@ import { asCount } from '../../raw/asCount';
 import { asInteger } from '../../raw/asInteger';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 import { projectSelector } from './projectSelector';
 
 function asIntOrPercent(value: unknown): string | undefined {

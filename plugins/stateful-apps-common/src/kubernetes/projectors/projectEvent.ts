@@ -4,7 +4,7 @@ import { asTimestamp } from '../../raw/asInstant';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
 import { asText } from '../../raw/asText';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 
 const MESSAGE_LENGTH = 1024;
 

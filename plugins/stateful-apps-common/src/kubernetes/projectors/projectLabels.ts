@@ -1,4 +1,4 @@
-import { asTextMap } from '../../raw/asTextMap';
+import { asTextMap } from '../../lib/json';
 
 /** Labels; Kubernetes allows values of 63 characters. @internal */
 export function projectLabels(value: unknown): Record<string, string> {

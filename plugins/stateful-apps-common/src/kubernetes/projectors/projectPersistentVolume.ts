@@ -2,8 +2,8 @@ import { PersistentVolumeFacts } from '../../model';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
 import { projectBytes } from './projectBytes';
-import { projectMeta } from './projectMeta';
-import { projectVolumeAffinity } from './projectVolumeAffinity';
+import { projectMeta } from '../project/metadata';
+import { projectVolumeAffinity } from '../project/persistentVolume';
 
 /** Objects in a volume's spec that are not its source. */
 const NOT_SOURCES = new Set(['capacity', 'claimRef', 'nodeAffinity']);

@@ -4,7 +4,7 @@ import { asList } from '../../raw/asList';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
 import { projectLabels } from './projectLabels';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 
 function projectPorts(value: unknown): ServiceFacts['ports'] {
   const ports: ServiceFacts['ports'] = [];

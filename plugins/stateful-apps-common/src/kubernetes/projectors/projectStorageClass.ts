@@ -1,7 +1,7 @@
 import { StorageClassFacts } from '../../model';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 
 const DEFAULT_CLASS_ANNOTATIONS = [
   'storageclass.kubernetes.io/is-default-class',

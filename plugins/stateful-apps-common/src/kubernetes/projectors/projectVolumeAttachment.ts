@@ -2,7 +2,7 @@ import { VolumeAttachmentFacts } from '../../model';
 import { asName } from '../../raw/asName';
 import { asRecord } from '../../raw/asRecord';
 import { asText } from '../../raw/asText';
-import { projectMeta } from './projectMeta';
+import { projectMeta } from '../project/metadata';
 
 /** Projects a VolumeAttachment. @internal */
 export function projectVolumeAttachment(

@@ -1,9 +1,9 @@
 import { ConsulFinding } from '../../assess/consul/assessConsul';
 import { AssessContext } from '../../assess/context/AssessContext';
-import { Rollout } from '../../assess/identities/planRollout';
+import { Rollout } from '../../assess/rollout';
 import { AdviceSource } from '../../model';
 import { LostServer } from './LostServer';
-import { Survivor } from './Survivor';
+import { Survivor } from '../consul/facts/RepairFacts';
 
 /** Everything that the guards and the steps of a repair look at. @internal */
 export interface RepairFacts {

@@ -1,6 +1,6 @@
 import { AssessContext } from '../../assess/context/AssessContext';
 import { IdentitySlot } from '../../assess/context/IdentitySlot';
-import { locateData } from '../../assess/volumes/locateData';
+import { locateData } from '../../assess/volumes/dataLocation';
 import { PodVolumeFacts } from '../../model';
 
 /**

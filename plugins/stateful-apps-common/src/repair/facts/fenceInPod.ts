@@ -1,12 +1,12 @@
-import { evidence } from '../../assess/checks/evidence';
-import { ServerView } from '../../assess/consul/ServerView';
+import { evidence } from '../../assess/checks/check';
+import { ServerView } from '../../assess/consul/ServerView.part';
 import { AssessContext } from '../../assess/context/AssessContext';
 import { IdentitySlot } from '../../assess/context/IdentitySlot';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { Fence } from './Fence';
 import { isOnLostNode } from './isOnLostNode';
 import { KnownServer } from './KnownServer';
-import { findLostHost } from './lostMachine';
+import { findLostHost } from '../consul/fencing/lostHosts';
 
 /**
  * Kubernetes keeps a pod whose node cannot say that it has ended. It takes two

@@ -1,5 +1,5 @@
 import { isHiddenByAcl } from '../../assess/consul/isHidden';
-import { ServerView } from '../../assess/consul/ServerView';
+import { ServerView } from '../../assess/consul/ServerView.part';
 
 /**
  * Whether a server is empty. One that access control hides tells its peers all

@@ -1,7 +1,7 @@
 import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { hostOf } from '../../assess/consul/hostOf';
+import { hostOf } from '../../assess/consul/addresses';
 import { AssessContext } from '../../assess/context/AssessContext';
-import { terminatedServers } from './endedServers';
+import { terminatedServers } from '../consul/facts/knownServers';
 import { gossipedServers } from './gossipedServers';
 import { KnownServer } from './KnownServer';
 

@@ -1,6 +1,6 @@
 import { StatefulSetFacts } from '../../model';
 import { execCommand } from '../../shell/execIn';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 
 /**
  * The line by which a person tells gossip that a member is gone for good.

@@ -1,6 +1,6 @@
 import { ANNOTATION_MACHINES_OFF } from '../../annotations';
 import { AssessContext } from '../../assess/context/AssessContext';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 import { HostOffConfirmation, hostOffConfirmations } from './offWords';
 import { annotateCommand } from './sayOnSet';
 

@@ -1,5 +1,5 @@
 import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { AssessContext } from '../../assess/context/AssessContext';
 import { Evidence } from '../../model';
 import { HostOffConfirmation } from './offWords';

@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../../model';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 
 /** The name by which the API server knows whoever types the line; without it nothing is said. */
 const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}')`;

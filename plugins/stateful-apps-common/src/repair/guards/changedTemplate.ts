@@ -1,9 +1,9 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { listNames } from '../../assess/listNames';
 import { StatefulSetFacts } from '../../model';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
-import { Guard } from './Guard';
+import { Guard } from '../consul/guards/Guard';
 import { showStatefulSetCommand } from './showSet';
 
 /** The revision of the pod that is made next under an ordinal. */

@@ -1,12 +1,12 @@
 import { GuardResult } from '../../model';
 import { RepairFacts } from '../facts/RepairFacts';
-import { bestSurvivorGuard } from './bestSurvivor';
-import { canFormAgainGuard } from './canFormAgain';
-import { Guard } from './Guard';
+import { bestSurvivorGuard } from '../consul/guards/bestSurvivor';
+import { canFormAgainGuard } from '../consul/guards/canFormAgain';
+import { Guard } from '../consul/guards/Guard';
 import { lostServersFencedGuard } from './lostServersFenced';
-import { nobodyElseActsGuard } from './nobodyElseActs';
-import { noWayBackGuard } from './noWayBack';
-import { quorumLostGuard } from './quorumLost';
+import { nobodyElseActsGuard } from '../consul/guards/nobodyElseActs';
+import { noWayBackGuard } from '../consul/guards/noWayBack';
+import { quorumLostGuard } from '../consul/guards/checkGuards';
 
 const GUARDS: readonly Guard[] = [
   quorumLostGuard,

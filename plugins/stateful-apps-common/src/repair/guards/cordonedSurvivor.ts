@@ -1,10 +1,10 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { keepsRaftData } from '../../assess/consul/keepsData';
 import { AssessContext } from '../../assess/context/AssessContext';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { dataVolumeOf } from '../facts/dataVolumeOf';
-import { Survivor } from '../facts/Survivor';
-import { Guard } from './Guard';
+import { Survivor } from '../consul/facts/RepairFacts';
+import { Guard } from '../consul/guards/Guard';
 
 /**
  * Whoever drains a node cordons it first, and nothing tells whether the drain

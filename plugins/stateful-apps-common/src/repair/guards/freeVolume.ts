@@ -1,4 +1,4 @@
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 
 /** Where they are gone already, nothing is changed. */
 const FREE = JSON.stringify({

@@ -1,4 +1,4 @@
-import { formerIdentity } from '../../assess/consul/formerIdentity';
+import { formerIdentity } from '../../assess/consul/formerServers';
 import { RosterEntry } from '../../assess/consul/RosterEntry';
 import { leaveCommand } from '../facts/leaveCommand';
 import { RepairFacts } from '../facts/RepairFacts';

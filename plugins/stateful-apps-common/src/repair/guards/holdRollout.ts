@@ -3,7 +3,7 @@ import { IdentitySlot } from '../../assess/context/IdentitySlot';
 import { serverContainer } from '../../assess/context/serverContainer';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
 import { partitionCommand } from './partitionCommand';
 

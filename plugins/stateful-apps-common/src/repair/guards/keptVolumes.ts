@@ -1,11 +1,11 @@
 import { isReachable } from '../../assess/consul/keepsData';
-import { LeftoverMember } from '../../assess/consul/leftBehind';
+import { LeftoverMember } from '../../assess/consul/leave';
 import { listNames } from '../../assess/listNames';
 import { GuardResult } from '../../model';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
 import { releaseVolumeCommand } from './freeVolume';
-import { discardDataCommand } from './giveUpCommand';
+import { discardDataCommand } from '../commands';
 
 function namesOf(left: readonly LeftoverMember[]): string {
   return listNames(left.map(({ slot }) => slot.name));

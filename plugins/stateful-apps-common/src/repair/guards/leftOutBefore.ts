@@ -1,9 +1,9 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { execCommand } from '../../shell/execIn';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
-import { discardDataCommand } from './giveUpCommand';
-import { Guard } from './Guard';
+import { discardDataCommand } from '../commands';
+import { Guard } from '../consul/guards/Guard';
 
 /**
  * The log of a server that an earlier repair left out, and that came back with

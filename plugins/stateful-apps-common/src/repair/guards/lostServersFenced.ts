@@ -1,5 +1,5 @@
 import { execCommand } from '../../shell/execIn';
-import { Guard } from './Guard';
+import { Guard } from '../consul/guards/Guard';
 
 /** @internal */
 export const lostServersFencedGuard: Guard = {

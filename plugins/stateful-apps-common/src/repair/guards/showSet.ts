@@ -1,5 +1,5 @@
 import { StatefulSetFacts } from '../../model';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 
 /** The line that shows all that a StatefulSet says of itself. @internal */
 export function showStatefulSetCommand({

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { failedCreate } from '../../assess/identityChecks/failedCreate';
 import { Evidence } from '../../model';
 import { RepairFacts } from '../facts/RepairFacts';

@@ -1,12 +1,12 @@
 import { RepairAction, RepairPlan } from '../../model';
-import { bestSurvivorGuard } from '../guards/bestSurvivor';
-import { canFormAgainGuard } from '../guards/canFormAgain';
-import { Guard } from '../guards/Guard';
+import { bestSurvivorGuard } from '../consul/guards/bestSurvivor';
+import { canFormAgainGuard } from '../consul/guards/canFormAgain';
+import { Guard } from '../consul/guards/Guard';
 import { lostServersFencedGuard } from '../guards/lostServersFenced';
-import { nobodyElseActsGuard } from '../guards/nobodyElseActs';
-import { noWayBackGuard } from '../guards/noWayBack';
-import { quorumLostGuard } from '../guards/quorumLost';
-import { planRepair } from '../planRepair';
+import { nobodyElseActsGuard } from '../consul/guards/nobodyElseActs';
+import { noWayBackGuard } from '../consul/guards/noWayBack';
+import { quorumLostGuard } from '../consul/guards/checkGuards';
+import { planRepair } from '../planRepair.part';
 import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';
 import { Rules, RULES } from './__testUtils__/Rules';
@@ -96,11 +96,11 @@ function mockUnlessMissing(name: typeof mockMissing, path: string) {
   };
 }
 
-jest.mock('../moves/whoReturned', () =>
-  mockUnlessMissing('whoReturned', '../moves/whoReturned'),
+jest.mock('../transitions/whoReturned', () =>
+  mockUnlessMissing('whoReturned', '../transitions/whoReturned'),
 );
-jest.mock('../moves/conditions/leadsWithoutData', () =>
-  mockUnlessMissing('leadsWithoutData', '../moves/conditions/leadsWithoutData'),
+jest.mock('../transitions/leadsWithoutData', () =>
+  mockUnlessMissing('leadsWithoutData', '../transitions/leadsWithoutData'),
 );
 
 afterEach(() => {

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { findChangedPin } from './movedPin';
+import { findChangedPin } from '../transitions/pins';
 
 /** Whether a step is the point of no return, and all that it means is still as it was. */
 export function isUntouched(

@@ -3,7 +3,7 @@ import { createContext } from '../../assess/context/createContext';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun } from '../../model';
 import { isOnLostNode } from '../facts/isOnLostNode';
-import { discardDataCommand } from '../guards/giveUpCommand';
+import { discardDataCommand } from '../commands';
 
 /**
  * What a person does about servers that were kept beside the best one and do not

@@ -1,6 +1,6 @@
 import { AppInputs, RepairAction, RepairRequest, RepairRun } from '../../model';
-import { planRepair } from '../planRepair';
-import { pendingChange } from './unseen';
+import { planRepair } from '../planRepair.part';
+import { pendingChange } from '../transitions/effects';
 
 /** Whether there is still something that an action would change. */
 function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {

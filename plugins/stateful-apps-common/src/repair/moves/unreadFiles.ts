@@ -3,7 +3,7 @@ import { createContext } from '../../assess/context/createContext';
 import { listNames } from '../../assess/listNames';
 import { AppInputs, RepairRun } from '../../model';
 import { unreadPeers } from './unreadPeers';
-import { whoReturned } from './whoReturned';
+import { whoReturned } from '../transitions/whoReturned';
 
 const MAY_LIE = ' The file raft/peers.json may still lie in';
 

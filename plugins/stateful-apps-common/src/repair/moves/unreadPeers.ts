@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun, ServerPin } from '../../model';
-import { describePinChange } from './movedPin';
+import { describePinChange } from '../transitions/pins';
 
 /**
  * The servers in which a `peers.json` may lie that was not read: those that

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { pendingChange } from './unseen';
+import { pendingChange } from '../transitions/effects';
 
 /**
  * What the steps before did and is not seen yet. What was so before looks the

@@ -1,4 +1,4 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { GuardResult, RepairPlan } from '../../model';
 
 type Backup = NonNullable<RepairPlan['backup']>;

@@ -1,7 +1,7 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
 import { createContext } from '../../assess/context/createContext';
 import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
-import { awaitNext } from '../moves/awaitNext';
+import { awaitNext } from '../transitions/awaitNext';
 import { hasTimedOut } from '../moves/hasWaited';
 import { isForwardOnly } from '../moves/isForwardOnly';
 import { unfinishedWork } from '../moves/unfinishedWork';

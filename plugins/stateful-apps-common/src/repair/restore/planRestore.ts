@@ -1,7 +1,7 @@
 import { isLive } from '../../assess/context/isLive';
 import { unknownReason } from '../../assess/context/whyUnknown';
-import { createForecastCase } from '../../forecast/createCase';
-import { ForecastCase } from '../../forecast/ForecastCase';
+import { createForecastCase } from '../../forecast/ForecastCase';
+import { ForecastCase } from '../../forecast/ForecastCase.part';
 import {
   AppInputs,
   ConsulProbe,

@@ -3,7 +3,7 @@ import { AppInputs, RepairRun, RestoreRequest } from '../../model';
 import { approvedRun, quorumLostInputs, withProbe } from '../__testUtils__';
 import { describeRun } from '../describeRun';
 import { nextMove } from '../nextMove';
-import { whyNoConsent } from '../whyNoConsent';
+import { whyNoConsent } from '../consent';
 import { planRestore } from './planRestore';
 
 const healthy = loadFixture('consul-healthy');

@@ -2,7 +2,7 @@ import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context/AssessContext';
 import { RepairStep, RestoreRequest } from '../../model';
 import { serverRequestCommand } from '../../shell/askServer';
-import { quote, shellCommand } from '../../shell/quote';
+import { quote, shellCommand } from '../../lib/shell';
 import { consulCli, execWithToken } from '../steps/consulCli';
 import { describeSelection, isPartial } from './selection';
 

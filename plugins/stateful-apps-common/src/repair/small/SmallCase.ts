@@ -1,7 +1,7 @@
-import { Rollout } from '../../assess/identities/planRollout';
-import { ForecastCase } from '../../forecast/ForecastCase';
+import { Rollout } from '../../assess/rollout';
+import { ForecastCase } from '../../forecast/ForecastCase.part';
 import { AdviceSource } from '../../model';
-import { Survivor } from '../facts/Survivor';
+import { Survivor } from '../consul/facts/RepairFacts';
 
 /** An app with all that a small repair of it looks at. @internal */
 export interface OperationCase extends ForecastCase {

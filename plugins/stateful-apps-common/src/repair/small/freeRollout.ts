@@ -1,15 +1,15 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { listNames } from '../../assess/listNames';
-import { shellCommand } from '../../shell/quote';
+import { shellCommand } from '../../lib/shell';
 import { brokenPods } from './brokenPods';
-import { forecastAllowsGuard } from './guards/forecastAllows';
+import { forecastAllowsGuard } from '../operations/guards';
 import { noOtherActorGuard } from './guards/nobodyActs';
 import { failedGuard } from './guards/refuse';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import { awaitHealthyStep } from './steps/awaitWhole';
+import { awaitHealthyStep } from '../operations/steps';
 import { deletePodsStep } from './steps/deletePods';
-import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
+import { transferLeadershipSteps, warnOfElection } from '../operations/leadershipTransfer';
 
 /**
  * A roll-out waits for a broken pod, also where the template was put right

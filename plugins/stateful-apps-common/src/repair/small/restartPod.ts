@@ -1,12 +1,12 @@
-import { forecastAllowsGuard } from './guards/forecastAllows';
+import { forecastAllowsGuard } from '../operations/guards';
 import { hasLeaderGuard } from './guards/hasLeader';
 import { noOtherActorGuard } from './guards/nobodyActs';
 import { podToReplace } from './podToReplace';
 import { OperationCase } from './SmallCase';
 import { OperationResult } from './SmallPlan';
-import { awaitHealthyStep } from './steps/awaitWhole';
+import { awaitHealthyStep } from '../operations/steps';
 import { deletePodsStep } from './steps/deletePods';
-import { transferLeadershipSteps, warnOfElection } from './steps/handOver';
+import { transferLeadershipSteps, warnOfElection } from '../operations/leadershipTransfer';
 
 /** One pod is replaced by another; a leader hands over first. @internal */
 export function planRestartPod(

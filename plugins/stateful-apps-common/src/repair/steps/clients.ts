@@ -1,8 +1,8 @@
 import { LABEL_HELD } from '../../annotations';
 import { RepairStep } from '../../model';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
-import { blockableServices } from './heldServices';
+import { blockableServices } from '../consul/steps/clients';
 
 /** What clients write to a cluster that is still empty would be lost. @internal */
 export function clientTrafficSteps(

@@ -2,11 +2,11 @@ import { RepairStep } from '../../model';
 import { RepairFacts } from '../facts/RepairFacts';
 import { awaitLeaderStep } from './awaitLeader';
 import { awaitVotersStep } from './awaitVoters';
-import { cleanCatalogStep } from './mendCatalog';
+import { cleanCatalogStep } from '../consul/steps/cleanCatalog';
 import { peersOf } from './peersOf';
-import { recoverCommands } from './recoverCommands';
+import { recoverCommands } from '../consul/steps/commands';
 import { saveDataStep } from './saveData';
-import { verifyStep } from './verify';
+import { verifyStep } from '../consul/steps/sharedSteps';
 
 /** The survivors are told that they are all there is. @internal */
 export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {

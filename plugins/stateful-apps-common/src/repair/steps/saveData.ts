@@ -1,6 +1,6 @@
 import { RepairStep } from '../../model';
 import { execCommand } from '../../shell/execIn';
-import { quote } from '../../shell/quote';
+import { quote } from '../../lib/shell';
 import { RepairFacts } from '../facts/RepairFacts';
 import { dataFile } from './fileName';
 

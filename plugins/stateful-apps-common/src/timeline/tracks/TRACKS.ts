@@ -1,15 +1,15 @@
-import { claimTrack } from './claimTrack';
+import { claimTrack } from '../claimTrack';
 import { cordonTrack } from './cordonTrack';
-import { leaderTrack } from './leaderTrack';
+import { leaderTrack } from '../consul/tracks';
 import { memberTrack } from './memberTrack';
 import { nodeIdTrack } from './nodeIdTrack';
-import { nodeTrack } from './nodeTrack';
+import { nodeTrack } from '../nodeTracks';
 import { placeTrack } from './placeTrack';
-import { podTrack } from './podTrack';
+import { podTrack } from '../podTracks';
 import { restartTrack } from './restartTrack';
 import { setTrack } from './setTrack';
-import { Track } from './Track';
-import { verdictTrack } from './verdictTrack';
+import { Track } from '../Track';
+import { verdictTrack } from '../appTracks';
 import { voterTrack } from './voterTrack';
 
 /** All that a timeline follows: causes before what follows from them, for what is seen at one instant. @internal */

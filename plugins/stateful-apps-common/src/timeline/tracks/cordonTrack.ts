@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { isKnown } from '../isKnown';
-import { Track } from './Track';
+import { Track } from '../Track';
 
 const CLOSED = 'cordoned';
 

@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { MemberView } from '../../model';
 import { servers } from '../servers';
-import { Track } from './Track';
+import { Track } from '../Track';
 
 const STATES: ReadonlySet<MemberView['gossip']> = new Set([
   'alive',

@@ -1,5 +1,5 @@
-import { evidence } from '../../assess/checks/evidence';
-import { Track } from './Track';
+import { evidence } from '../../assess/checks/check';
+import { Track } from '../Track';
 
 /** The id that each Consul server keeps in its data directory. @internal */
 export const nodeIdTrack: Track = {

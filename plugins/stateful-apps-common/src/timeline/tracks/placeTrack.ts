@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { isKnown } from '../isKnown';
-import { Track } from './Track';
+import { Track } from '../Track';
 
 /** The node that each identity is on. @internal */
 export const placeTrack: Track = {

@@ -1,7 +1,7 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { PodFacts } from '../../model';
 import { isKnown } from '../isKnown';
-import { Track } from './Track';
+import { Track } from '../Track';
 
 /** Also of init containers that have ended, unlike kubectl's count: one that fell would be told as a restart. */
 function restartsOf(pod: PodFacts): number {

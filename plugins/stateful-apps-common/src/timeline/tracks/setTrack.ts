@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { isKnown } from '../isKnown';
-import { EntryDraft, Track, TrackChange } from './Track';
+import { EntryDraft, Track, TrackChange } from '../Track';
 
 const FIELDS: Record<
   string,

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/evidence';
+import { evidence } from '../../assess/checks/check';
 import { servers } from '../servers';
-import { Track } from './Track';
+import { Track } from '../Track';
 
 const VOTER = 'voter';
 const NO_VOTE = 'no vote';

@@ -14,7 +14,7 @@ import {
 import { openDatabase } from '../../../database/openDatabase';
 import { NewBackup } from '../../types';
 import { backupPaths } from '../manifest';
-import { createBackupStorage } from '..';
+import { createBackupStorage } from '../createBackupStorage';
 import { testKey } from './keys';
 
 export const APP = { cluster: 'prod', namespace: 'shop', name: 'consul' };

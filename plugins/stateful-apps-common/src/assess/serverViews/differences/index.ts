@@ -2,10 +2,10 @@ import { DifferenceCheck } from '../Comparison';
 import { findEmptyServers } from './emptyServers';
 import { findKnownElsewhere } from './knownElsewhere';
 import { findLaggingLogs } from './logBehind';
-import { findLeaderMismatch } from './otherLeader';
+import { findLeaderMismatch } from '../../consul/serverViews/raftDifferences';
 import { findPeerMismatch } from './otherPeers';
 import { findTermMismatch } from './otherTerm';
-import { findGossipMismatch } from './seenDifferently';
+import { findGossipMismatch } from '../../consul/serverViews/gossipDifferences';
 import { findTwoLeaders } from './twoLeaders';
 import { findUnseenVoters } from './unseenVoters';
 

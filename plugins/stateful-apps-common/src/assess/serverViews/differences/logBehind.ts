@@ -1,5 +1,5 @@
-import { entriesBehind } from '../../consul/entriesBehind';
-import { ServerView } from '../../consul/ServerView';
+import { entriesBehind } from '../../consul/replication';
+import { ServerView } from '../../consul/ServerView.part';
 import { trailingLogs } from '../../consul/trailingLogs';
 import { DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';

@@ -1,5 +1,5 @@
 import { RaftPeerView } from '../../../model';
-import { ServerView } from '../../consul/ServerView';
+import { ServerView } from '../../consul/ServerView.part';
 import { listNames } from '../../listNames';
 import { Comparison, DifferenceCheck } from '../Comparison';
 import { isEmpty } from '../isEmpty';

@@ -1,4 +1,4 @@
-import { hostOf } from '../../consul/hostOf';
+import { hostOf } from '../../consul/addresses';
 import { listNames } from '../../listNames';
 import { DifferenceCheck } from '../Comparison';
 

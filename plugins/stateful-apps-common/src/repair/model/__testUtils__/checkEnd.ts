@@ -1,4 +1,4 @@
-import { isAlike } from './act';
+import { isAlike } from './applyMove';
 import { serverIn } from './events';
 import { entriesOf } from './logs';
 import { Rules } from './Rules';

@@ -1,10 +1,10 @@
 import { copyOf } from './copyOf';
 import { passTime } from './events';
 import { factsOf, memoryOf } from './keyOf';
-import { observeCluster } from './look';
-import { executorEvents } from './repairTurns';
+import { observeCluster } from './observeCluster';
+import { executorEvents } from './executorEvents';
 import { Rules } from './Rules';
-import { environmentEvents } from './surroundings';
+import { environmentEvents } from './environmentEvents';
 import { violate } from './violate';
 import { Violation } from './Violation';
 import { World } from './World';

@@ -9,7 +9,7 @@ import {
   write,
 } from './events';
 import { lengthOf } from './logs';
-import { observeCluster } from './look';
+import { observeCluster } from './observeCluster';
 import { LONG_AGO } from './observe';
 import { elect } from './raft';
 import { World } from './World';

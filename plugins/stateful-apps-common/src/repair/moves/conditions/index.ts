@@ -2,7 +2,7 @@ import { RepairCondition } from '../../../model';
 import { Condition } from './Condition';
 import { leaderCondition } from './leader';
 import { readyCondition } from './ready';
-import { votersCondition } from './voters';
+import { votersCondition } from '../../transitions/conditions';
 
 export const CONDITIONS: Record<RepairCondition, Condition> = {
   leader: leaderCondition,

@@ -1,7 +1,7 @@
 import { assessConsul } from '../../../assess/consul/assessConsul';
 import { createContext } from '../../../assess/context/createContext';
 import { Condition } from './Condition';
-import { leadsWithoutData } from './leadsWithoutData';
+import { leadsWithoutData } from '../../transitions/leadsWithoutData';
 
 /** The kubelet waits up to five minutes before it starts a container again that has ended often, and an election takes some 12 s more. */
 export const leaderCondition: Condition = {

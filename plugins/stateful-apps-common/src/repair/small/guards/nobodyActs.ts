@@ -1,5 +1,5 @@
 import { GuardResult } from '../../../model';
-import { nobodyElseActsGuard } from '../../guards/nobodyElseActs';
+import { nobodyElseActsGuard } from '../../consul/guards/nobodyElseActs';
 import { OperationCase } from '../SmallCase';
 
 /**

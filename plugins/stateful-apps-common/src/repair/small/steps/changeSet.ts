@@ -1,5 +1,5 @@
 import { RepairAction, RepairStep } from '../../../model';
-import { quote } from '../../../shell/quote';
+import { quote } from '../../../lib/shell';
 import { OperationCase } from '../SmallCase';
 
 type Change = Extract<RepairAction, { type: 'change-set' }>['change'];

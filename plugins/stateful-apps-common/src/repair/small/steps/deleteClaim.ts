@@ -1,5 +1,5 @@
 import { ClaimFacts, RepairStep } from '../../../model';
-import { shellCommand } from '../../../shell/quote';
+import { shellCommand } from '../../../lib/shell';
 
 /** Before its pod: the next pod would take it as it is. @internal */
 export function deleteClaimStep(

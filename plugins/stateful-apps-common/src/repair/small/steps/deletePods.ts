@@ -1,6 +1,6 @@
 import { listNames } from '../../../assess/listNames';
 import { PodFacts, RepairStep } from '../../../model';
-import { shellCommand } from '../../../shell/quote';
+import { shellCommand } from '../../../lib/shell';
 
 /** The StatefulSet makes others of these names. @internal */
 export function deletePodsStep(

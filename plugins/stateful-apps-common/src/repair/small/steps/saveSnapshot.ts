@@ -1,7 +1,7 @@
 import { RepairStep } from '../../../model';
 import { execCommand } from '../../../shell/execIn';
-import { quote } from '../../../shell/quote';
-import { Survivor } from '../../facts/Survivor';
+import { quote } from '../../../lib/shell';
+import { Survivor } from '../../consul/facts/RepairFacts';
 import { snapshotFile } from '../../steps/fileName';
 import { OperationCase } from '../SmallCase';
 

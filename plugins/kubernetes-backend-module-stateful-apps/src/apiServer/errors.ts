@@ -1,0 +1,121 @@
+import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
+import {
+  GatewayError,
+  GatewayErrorReason,
+} from '@stateful-apps/backstage-plugin-node';
+import { IncomingMessage } from 'node:http';
+import { CredentialUse } from '../config/CredentialSource';
+import { authProviderOf } from '../clusters/authProviderOf';
+import { ClusterSettings } from '../config/clusterSettings';
+import { WRITE_USES } from '../config/writeSettings';
+import { isAbsentObject } from '../upstream/isAbsentObject';
+import { isOtherObject } from '../upstream/isOtherObject';
+import { isUntypedObject } from '../upstream/isUntypedObject';
+import { maskedStatusMessage } from './status';
+import { statusMessage } from '../upstream/wordsOf';
+
+/** What was asked, and with whose credential. */
+export interface FailureContext {
+  cluster: ClusterDetails;
+  use: CredentialUse;
+  settings?: ClusterSettings;
+  method?: string;
+  segments?: readonly string[];
+  /** Of Secrets: the API server's sentences may repeat what is in them. */
+  isSecret?: boolean;
+}
+
+/** Longest time that a server may send us away for. */
+const MAX_RETRY_AFTER_S = 300;
+
+const REASONS: ReadonlyMap<number, GatewayErrorReason> = new Map([
+  [401, 'unauthorized'],
+  [403, 'forbidden'],
+  [404, 'not-found'],
+  [410, 'gone'],
+  [429, 'throttled'],
+]);
+
+/** Of what is sent with a credential for writing: objects of ours. */
+const REASONS_OF_OBJECTS: ReadonlyMap<number, GatewayErrorReason> = new Map([
+  ...REASONS,
+  [400, 'invalid'],
+  [409, 'conflict'],
+  [422, 'invalid'],
+]);
+
+/** Turns an answer that is not a success into an error, with the API server's own words. */
+export function errorFromStatus(
+  response: IncomingMessage,
+  body: Buffer,
+  context: FailureContext,
+): GatewayError {
+  const status = response.statusCode ?? 0;
+  const retryAfterMs = retryAfterOf(response);
+  const isPlain = !response.headers['content-encoding'];
+  const wordsIn = context.isSecret ? maskedStatusMessage : statusMessage;
+  const words = (isPlain && wordsIn(body)) || `status ${status}`;
+  if (status === 401) {
+    return new GatewayError(
+      'unauthorized',
+      `The API server rejects the credential of ${sourceOf(
+        context,
+      )} (${words}); renew the cluster's token or certificate.`,
+      { status },
+    );
+  }
+  const probeProblem = context.settings?.probeProblem;
+  if (status === 403 && context.use === 'probe' && probeProblem) {
+    return new GatewayError(
+      'forbidden',
+      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${words}`,
+      { status },
+    );
+  }
+  if (status >= 300 && status < 400) {
+    return new GatewayError(
+      'malformed',
+      `The API server's address answers with a redirect (${status}), which is not followed; correct the cluster's url.`,
+      { status },
+    );
+  }
+  return new GatewayError(reasonOf(status, body, context), words, {
+    status,
+    retryAfterMs,
+  });
+}
+
+function reasonOf(
+  status: number,
+  body: Buffer,
+  { use, method, segments = [] }: FailureContext,
+): GatewayErrorReason {
+  // To whoever deletes, `not-found` says that the object is gone.
+  const isNoAnswer =
+    method === 'DELETE' &&
+    status === 404 &&
+    !isAbsentObject(status, body, segments);
+  if (isNoAnswer) return 'unreachable';
+  const isWrite = use === 'create' || use === 'repair';
+  if (isWrite && isUntypedObject(status, body)) return 'invalid';
+  if (isWrite && isOtherObject(status, body)) return 'conflict';
+  const reasons = isWrite ? REASONS_OF_OBJECTS : REASONS;
+  return reasons.get(status) ?? (status >= 500 ? 'server-error' : 'malformed');
+}
+
+function sourceOf({ cluster, use, settings }: FailureContext): string {
+  if (use === 'probe' && settings?.probe) return settings.probe.at;
+  if ((use === 'read' || use === 'probe') && settings?.read) {
+    return settings.read.at;
+  }
+  return use !== 'read' && use !== 'probe'
+    ? `${WRITE_USES[use].path}.clusters`
+    : `auth provider '${authProviderOf(cluster)}'`;
+}
+
+function retryAfterOf(response: IncomingMessage): number | undefined {
+  const seconds = Number(response.headers['retry-after']);
+  return Number.isFinite(seconds) && seconds >= 0
+    ? Math.min(seconds, MAX_RETRY_AFTER_S) * 1000
+    : undefined;
+}

@@ -1,0 +1,56 @@
+import {
+  AccessAttributes,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod';
+import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
+import { parseJson } from '../upstream/parseJson';
+import { readBody } from './body';
+
+const MAX_BYTES = 256 * 1024;
+const MAX_REASON = 500;
+
+const review = z.object({
+  status: z.object({
+    allowed: z.boolean(),
+    reason: z.string().optional(),
+    evaluationError: z.string().optional(),
+  }),
+});
+
+/** Asks the API server what the request's credential may do. */
+export async function reviewAccess(
+  client: ApiServerClient,
+  request: Omit<UpstreamRequest, 'segments' | 'headers'>,
+  attributes: AccessAttributes,
+): Promise<{ allowed: boolean; reason?: string }> {
+  const group = 'authorization.k8s.io';
+  const answer = await client.request(
+    {
+      ...request,
+      method: 'POST',
+      segments: ['apis', group, 'v1', 'selfsubjectaccessreviews'],
+      headers: {
+        accept: 'application/json',
+        'accept-encoding': 'identity',
+        'content-type': 'application/json',
+      },
+      body: JSON.stringify({
+        apiVersion: `${group}/v1`,
+        kind: 'SelfSubjectAccessReview',
+        spec: { resourceAttributes: attributes },
+      }),
+    },
+    async response => parseJson(await readBody(response, MAX_BYTES)),
+  );
+  const parsed = review.safeParse(answer);
+  if (!parsed.success) {
+    throw new GatewayError(
+      'malformed',
+      'The API server answers no access review.',
+    );
+  }
+  const { allowed, reason, evaluationError } = parsed.data.status;
+  const words = (reason || evaluationError)?.slice(0, MAX_REASON);
+  return { allowed, ...(words && { reason: words }) };
+}

@@ -1,0 +1,138 @@
+import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { Config } from '@backstage/config';
+import {
+  AuthenticationStrategy,
+  ClusterDetails,
+  KubernetesClustersSupplier,
+} from '@backstage/plugin-kubernetes-node';
+import {
+  ConfigProblem,
+  describeConfigProblems,
+  findConfigProblems,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  GatewayCluster,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { isSameCluster } from '../clusters/isSameCluster';
+import { ClusterSettings } from './clusterSettings';
+import { unwatchableReason } from '../clusters/whyNotReadable';
+
+/** How long a list of clusters is good for; catalog suppliers ask the catalog each time. */
+const TTL_MS = 30_000;
+
+const NO_SETTINGS: ClusterSettings = { kubeletStats: false, consul: [] };
+
+/** By name; different ones of one name are all kept, so that none is taken for the other. */
+type Clusters = ReadonlyMap<string, readonly ClusterDetails[]>;
+
+/** The clusters of plugin-kubernetes, with what the configuration says about them. */
+export class ClusterDirectory {
+  #cached?: { until: number; clusters: Promise<Clusters> };
+  #problems: ConfigProblem[] = [];
+  readonly #reported = new Set<string>();
+
+  constructor(
+    private readonly options: {
+      clusterSupplier: KubernetesClustersSupplier;
+      authStrategyMap: { [provider: string]: AuthenticationStrategy };
+      settings: ReadonlyMap<string, ClusterSettings>;
+      auth: AuthService;
+      logger: LoggerService;
+      /** The app config, to check it for mistakes. */
+      config?: Config;
+    },
+  ) {
+    this.#checkConfig();
+  }
+
+  async list(): Promise<GatewayCluster[]> {
+    const clusters = await this.#clusters();
+    return [...clusters.values()].map(named => {
+      const [cluster] = named;
+      const settings = this.settingsOf(cluster.name);
+      const message = this.#whyNotReadable(named);
+      const configProblems = this.#problems
+        .filter(it => (it.cluster ?? cluster.name) === cluster.name)
+        .map(it => it.message);
+      return {
+        name: cluster.name,
+        title: cluster.title,
+        readable: message === undefined,
+        message,
+        probe: settings.probe ? 'own-credential' : 'reading-credential',
+        nodeStats: settings.kubeletStats,
+        ...(configProblems.length > 0 && { configProblems }),
+      };
+    });
+  }
+
+  /** Throws `unreadable`, also for one that is not there: `not-found` would say of an object that it is gone. */
+  async get(name: string): Promise<ClusterDetails> {
+    const named = (await this.#clusters()).get(name);
+    if (!named) {
+      throw new GatewayError(
+        'unreadable',
+        'plugin-kubernetes has no cluster of this name; look at kubernetes.clusterLocatorMethods in its configuration.',
+      );
+    }
+    const message = this.#whyNotReadable(named);
+    if (message) throw new GatewayError('unreadable', message);
+    return named[0];
+  }
+
+  settingsOf(name: string): ClusterSettings {
+    const settings = this.options.settings.get(name) ?? NO_SETTINGS;
+    // A configured probe token was used, so a 403 is a matter of RBAC.
+    if (settings.probe) return settings;
+    const probeProblem = describeConfigProblems(
+      this.#problems,
+      'statefulApps.clusters.probe',
+      name,
+    );
+    return probeProblem ? { ...settings, probeProblem } : settings;
+  }
+
+  #clusters(): Promise<Clusters> {
+    if (!this.#cached || this.#cached.until < Date.now()) {
+      const clusters = this.#fetch();
+      this.#cached = { until: Date.now() + TTL_MS, clusters };
+      clusters.catch(() => {
+        this.#cached = undefined;
+      });
+    }
+    return this.#cached.clusters;
+  }
+
+  async #fetch(): Promise<Clusters> {
+    const { auth, clusterSupplier } = this.options;
+    const clusters = await clusterSupplier.getClusters({
+      credentials: await auth.getOwnServiceCredentials(),
+    });
+    const named = new Map<string, ClusterDetails[]>();
+    for (const cluster of clusters) {
+      const known = named.get(cluster.name) ?? [];
+      // The first says how it is read, as in plugin-kubernetes: whoever may register entities can add another.
+      if (known.some(other => isSameCluster(other, cluster))) continue;
+      named.set(cluster.name, [...known, cluster]);
+    }
+    this.#checkConfig([...named.keys()]);
+    return named;
+  }
+
+  #whyNotReadable(named: readonly ClusterDetails[]): string | undefined {
+    const { read } = this.settingsOf(named[0].name);
+    const { authStrategyMap } = this.options;
+    return unwatchableReason(named, authStrategyMap, read !== undefined);
+  }
+
+  /** Runs again for each list of clusters, because the catalog can add clusters later. */
+  #checkConfig(clusters?: string[]): void {
+    const { config, logger } = this.options;
+    this.#problems = findConfigProblems(config?.getOptional(), clusters);
+    for (const { message } of this.#problems) {
+      if (!this.#reported.has(message)) logger.warn(message);
+      this.#reported.add(message);
+    }
+  }
+}

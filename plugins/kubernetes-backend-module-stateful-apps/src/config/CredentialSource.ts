@@ -1,0 +1,125 @@
+import { toError } from '@backstage/errors';
+import {
+  AuthenticationStrategy,
+  ClusterDetails,
+  KubernetesCredential,
+} from '@backstage/plugin-kubernetes-node';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { authProviderOf } from '../clusters/authProviderOf';
+import { ClusterSettings } from './clusterSettings';
+import { WRITE_USES, WriteUse } from './writeSettings';
+import { resolveTextSetting } from './secretSetting';
+import { TextSetting } from '../clusters/TextSetting';
+import { READ_TOKEN_ADVICE } from '../clusters/whyNotReadable';
+
+/** `read` for lists and watches, `probe` for what goes through to members, and those that write. */
+export type CredentialUse = 'read' | 'probe' | WriteUse;
+
+/** How long a credential is good for before it is asked for again. */
+const TTL_MS = 60_000;
+
+/** Credentials of the server's own, by cluster and use. */
+export class CredentialSource {
+  readonly #cached = new Map<
+    string,
+    { until: number; credential: Promise<KubernetesCredential> }
+  >();
+
+  constructor(
+    private readonly strategies: { [provider: string]: AuthenticationStrategy },
+  ) {}
+
+  /** Throws `unreadable` if there is none; for what writes nothing stands in for a token of its own. */
+  get(
+    cluster: ClusterDetails,
+    settings: ClusterSettings,
+    use: CredentialUse,
+  ): Promise<KubernetesCredential> {
+    const key = `${use} ${cluster.name}`;
+    const cached = this.#cached.get(key);
+    if (cached && cached.until > Date.now()) return cached.credential;
+    const credential = this.#fetchCredential(cluster, settings, use);
+    this.#cached.set(key, { until: Date.now() + TTL_MS, credential });
+    credential.catch(() => this.forget(cluster, use));
+    return credential;
+  }
+
+  /** The next `get` asks anew: what we had was rejected. */
+  forget(cluster: ClusterDetails, use: CredentialUse): void {
+    this.#cached.delete(`${use} ${cluster.name}`);
+  }
+
+  async #fetchCredential(
+    cluster: ClusterDetails,
+    settings: ClusterSettings,
+    use: CredentialUse,
+  ): Promise<KubernetesCredential> {
+    const own = ownToken(settings, use);
+    const isWrite = use !== 'read' && use !== 'probe';
+    if (own) {
+      const token = await resolveTextSetting(own);
+      if (isWrite) await this.#requireUnshared(cluster, settings, use, token);
+      return { type: 'bearer token', token };
+    }
+    if (isWrite) {
+      throw new GatewayError(
+        'unreadable',
+        `This cluster has no credential to ${WRITE_USES[use].verb} apps; set one in ${WRITE_USES[use].path}.clusters.`,
+      );
+    }
+    return this.#fromKubernetesPlugin(cluster);
+  }
+
+  async #fromKubernetesPlugin(
+    cluster: ClusterDetails,
+  ): Promise<KubernetesCredential> {
+    const provider = authProviderOf(cluster);
+    let credential: KubernetesCredential;
+    try {
+      credential = await this.strategies[provider].getCredential(cluster, {});
+    } catch (error) {
+      throw new GatewayError(
+        'unreadable',
+        `The auth provider '${provider}' of this cluster gives no credential: ${
+          toError(error).message
+        }`,
+        { cause: error },
+      );
+    }
+    if (credential.type === 'anonymous' && provider !== 'localKubectlProxy') {
+      throw new GatewayError(
+        'unreadable',
+        `The auth provider '${provider}' of this cluster gives no credential without a user. ${READ_TOKEN_ADVICE}`,
+      );
+    }
+    return credential;
+  }
+
+  /** Whoever may use plugin-kubernetes' proxy acts by the credential that reads. */
+  async #requireUnshared(
+    cluster: ClusterDetails,
+    settings: ClusterSettings,
+    use: WriteUse,
+    token: string,
+  ): Promise<void> {
+    // While there is none, nobody acts by it.
+    const shared = await (settings.read
+      ? this.#fromKubernetesPlugin(cluster)
+      : this.get(cluster, settings, 'read')
+    ).catch(() => undefined);
+    if (shared?.type !== 'bearer token') return;
+    if (shared.token.trim() !== token) return;
+    throw new GatewayError(
+      'unreadable',
+      `The token to ${WRITE_USES[use].verb} apps is the one by which plugin-kubernetes reads this cluster, so that users of its proxy could do the same; set that of another ServiceAccount in ${WRITE_USES[use].path}.clusters.`,
+    );
+  }
+}
+
+function ownToken(
+  settings: ClusterSettings,
+  use: CredentialUse,
+): TextSetting | undefined {
+  if (use === 'probe') return settings.probe ?? settings.read;
+  return use === 'read' ? settings.read : settings[use]?.token;
+}

@@ -1,0 +1,63 @@
+import { Config } from '@backstage/config';
+import { ConsulAccess } from '../clusters/ConsulAccess';
+import { readConsulAccess } from './consulAccess';
+import { readTokenSetting } from '../clusters/readTokenSetting';
+import { readClusterName, WriteSettings, WriteUse } from './writeSettings';
+import { TextSetting } from '../clusters/TextSetting';
+
+/** What the configuration says about one cluster. */
+export interface ClusterSettings {
+  /** Lists and watches the cluster in place of the Kubernetes plugin's credential. */
+  read?: TextSetting;
+  probe?: TextSetting;
+  /** Mistakes in the config that may explain why probes are forbidden. */
+  probeProblem?: string;
+  kubeletStats: boolean;
+  /** Consul servers that are asked with a token or a certificate. */
+  consul: readonly ConsulAccess[];
+  /** Left out where apps are not created. */
+  create?: WriteSettings;
+  /** Left out where apps are not repaired. */
+  repair?: WriteSettings;
+  /** Absent if apps in this cluster are not backed up. */
+  backup?: WriteSettings;
+}
+
+/** Reads `statefulApps.clusters`, beside what may be written there; names are keys. Throws where it contradicts itself. */
+export function readClusterSettings(
+  config: Config,
+  writes: Partial<Record<WriteUse, ReadonlyMap<string, WriteSettings>>> = {},
+): ReadonlyMap<string, ClusterSettings> {
+  const settings = new Map<string, ClusterSettings>();
+  const path = 'statefulApps.clusters';
+  const entries = config.getOptionalConfigArray(path) ?? [];
+  for (const cluster of entries) {
+    const name = readClusterName(cluster, entries);
+    if (settings.has(name)) {
+      throw new Error(`${path} names the cluster '${name}' twice`);
+    }
+    settings.set(name, {
+      read: readTokenSetting(
+        cluster.getOptionalConfig('read'),
+        `${path}['${name}'].read`,
+      ),
+      probe: readTokenSetting(
+        cluster.getOptionalConfig('probe'),
+        `${path}['${name}'].probe`,
+      ),
+      kubeletStats: cluster.getOptionalBoolean('usage.kubeletStats') ?? false,
+      consul: readConsulAccess(cluster, `${path}['${name}']`),
+    });
+  }
+  for (const use of ['create', 'repair', 'backup'] as const) {
+    for (const [name, value] of writes[use] ?? []) {
+      settings.set(name, {
+        kubeletStats: false,
+        consul: [],
+        ...settings.get(name),
+        [use]: value,
+      });
+    }
+  }
+  return settings;
+}

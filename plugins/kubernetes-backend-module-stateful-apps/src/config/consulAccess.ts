@@ -1,0 +1,75 @@
+import { Config } from '@backstage/config';
+import { ConsulAccess } from '../clusters/ConsulAccess';
+import { readTextSetting } from '../clusters/readTextSetting';
+
+const DNS_NAME =
+  /^(?=.{1,253}$)(?!.*\.\d+$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/i;
+
+/** Reads the `consul` of one of `statefulApps.clusters`. Throws where it contradicts itself. */
+export function readConsulAccess(
+  cluster: Config,
+  path: string,
+): ConsulAccess[] {
+  const all: ConsulAccess[] = [];
+  for (const config of cluster.getOptionalConfigArray('consul') ?? []) {
+    const access = readOne(config, path);
+    if (all.some(({ at }) => at === access.at)) {
+      throw new Error(`${access.at} stands there twice`);
+    }
+    all.push(access);
+  }
+  return all;
+}
+
+function readOne(config: Config, path: string): ConsulAccess {
+  const namespace = config.getString('namespace');
+  const name = config.getString('name');
+  const at = `${path}.consul['${namespace}/${name}']`;
+  const token = readTextSetting(config, 'token', at);
+  const clientCertificate = readClientCertificate(config, at);
+  const ca = readTextSetting(config, 'ca', at);
+  const snapshotToken = readTextSetting(config, 'snapshotToken', at);
+  if (!token && !snapshotToken && !clientCertificate && !ca) {
+    throw new Error(
+      `${at} needs a token, a clientCertificate or a ca; without any of them its servers are asked anyway`,
+    );
+  }
+  const serverName = config.getOptionalString('serverName');
+  if (serverName && !DNS_NAME.test(serverName)) {
+    throw new Error(`${at}.serverName '${serverName}' is not a DNS name`);
+  }
+  const allowPlainHttp = config.getOptionalBoolean('allowPlainHttp') ?? false;
+  // The name in the manifest is whatever its editor likes, and public
+  // authorities sign for whoever owns a name.
+  if (!ca && !serverName && !allowPlainHttp) {
+    throw new Error(
+      `${at} needs a ca, or the serverName that its servers' certificates have; without either, whoever edits the StatefulSet could choose who gets the token`,
+    );
+  }
+  return {
+    at,
+    namespace,
+    name,
+    token,
+    repairToken: readTextSetting(config, 'repairToken', at),
+    snapshotToken,
+    clientCertificate,
+    ca,
+    serverName,
+    port: config.getOptionalNumber('port'),
+    allowPlainHttp,
+  };
+}
+
+function readClientCertificate(
+  access: Config,
+  at: string,
+): ConsulAccess['clientCertificate'] {
+  const config = access.getOptionalConfig('clientCertificate');
+  if (!config) return undefined;
+  const where = `${at}.clientCertificate`;
+  const cert = readTextSetting(config, 'cert', where);
+  const key = readTextSetting(config, 'key', where);
+  if (cert && key) return { cert, key };
+  throw new Error(`${where} needs both cert and key`);
+}

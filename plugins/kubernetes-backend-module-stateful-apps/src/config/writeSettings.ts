@@ -1,0 +1,104 @@
+import { Config } from '@backstage/config';
+import {
+  matchesNamespace,
+  namespaceEntryType,
+  parseNamespaceList,
+} from '@stateful-apps/backstage-plugin-common';
+import { readTokenSetting } from '../clusters/readTokenSetting';
+import { TextSetting } from '../clusters/TextSetting';
+
+/** What is switched on by a section of its own, and goes with a credential of its own. */
+export type WriteUse = 'create' | 'repair' | 'backup';
+
+/** The config section of each use, and the verb that messages use for it. */
+export const WRITE_USES: Readonly<
+  Record<WriteUse, { path: string; verb: string; done: string }>
+> = {
+  create: { path: 'statefulApps.create', verb: 'create', done: 'created' },
+  repair: { path: 'statefulApps.repair', verb: 'repair', done: 'repaired' },
+  backup: { path: 'statefulApps.backups', verb: 'back up', done: 'backed up' },
+};
+
+/** Namespace names and patterns. Iterating yields them as configured. */
+interface NamespaceList extends Iterable<string> {
+  has(namespace: string): boolean;
+}
+
+/** Where apps may be created or repaired in one cluster, and with which credential. */
+export interface WriteSettings {
+  token: TextSetting;
+  namespaces: NamespaceList;
+  createNamespaces: boolean;
+  useAppSecrets?: boolean;
+}
+
+/** The settings of a use by cluster, or why the use is disabled. */
+export interface WriteConfig {
+  /** In one sentence that ends with what to change; undefined where it is on. */
+  off?: string;
+  clusters: ReadonlyMap<string, WriteSettings>;
+}
+
+/** Reads the config section of a use. Throws if it is enabled and invalid. */
+export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
+  const { path, done } = WRITE_USES[use];
+  const clusters = new Map<string, WriteSettings>();
+  if (!config.getOptionalBoolean(`${path}.enabled`)) {
+    return {
+      off: `Apps are not ${done} from here; set ${path}.enabled, and name clusters and namespaces there.`,
+      clusters,
+    };
+  }
+  if (!config.getOptionalBoolean('permission.enabled')) {
+    return {
+      off: `Apps are ${done} only where the permission framework says who may; set permission.enabled beside ${path}.enabled.`,
+      clusters,
+    };
+  }
+  const entries = config.getConfigArray(`${path}.clusters`);
+  for (const cluster of entries) {
+    const name = readClusterName(cluster, entries);
+    const at = `${path}.clusters['${name}']`;
+    if (clusters.has(name)) {
+      throw new Error(`${path}.clusters names the cluster '${name}' twice`);
+    }
+    const token = readTokenSetting(cluster, at);
+    if (!token) {
+      throw new Error(
+        `${at} needs serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with plugin-kubernetes' own credential. If the token comes from an environment variable, set the variable.`,
+      );
+    }
+    clusters.set(name, {
+      token,
+      namespaces: readNamespaces(cluster, at),
+      createNamespaces:
+        use === 'create' &&
+        (cluster.getOptionalBoolean('createNamespaces') ?? false),
+      ...(use === 'create' &&
+        cluster.getOptionalBoolean('useAppSecrets') && { useAppSecrets: true }),
+    });
+  }
+  return { clusters };
+}
+
+function readNamespaces(cluster: Config, at: string): NamespaceList {
+  const namespaces = parseNamespaceList(cluster.get('namespaces'));
+  for (const name of namespaces) {
+    if (namespaceEntryType(name) === 'invalid') {
+      throw new Error(
+        `${at}.namespaces: '${name}' is not the name of a namespace, or a pattern such as team-*`,
+      );
+    }
+  }
+  return {
+    has: namespace => matchesNamespace(namespaces, namespace),
+    [Symbol.iterator]: () => namespaces.values(),
+  };
+}
+
+/** The trimmed `name` of a list entry, unless another entry already has that name. */
+export function readClusterName(entry: Config, entries: Config[]): string {
+  const name = entry.getString('name');
+  const isTaken = entries.some(it => it.getString('name') === name.trim());
+  return isTaken ? name : name.trim();
+}

@@ -1,0 +1,120 @@
+import {
+  ContainerResult,
+  ServerCommand,
+} from '@stateful-apps/backstage-plugin-node';
+import { changeOnce } from '../upstream/makeChange';
+import { readBody } from '../apiServer/body';
+import { markerOf } from './scripts';
+import { checkAclPermissions } from './aclCheck';
+import { joinAgents, readAgents } from './clientAgents';
+import { ConsulApi, ConsulRequest } from '../upstream/consul/ConsulApi';
+import { countKeys } from '../upstream/consul/countKeys';
+import { deleteCatalogNode } from './deleteCatalogNode';
+import { digestRecords } from '../upstream/consul/digestRecords';
+import { toFailedResult } from '../upstream/consul/refusalOf';
+import { writeKeys } from './keys';
+
+const MAX_BYTES = 64 * 1024;
+
+/** Commands that need the container's files or processes. */
+const CONTAINER_COMMANDS = [
+  'stage-peers',
+  'unstage-peers',
+  'read-peers',
+  'restart-server',
+  'read-disk',
+  'read-pid',
+  'read-restore-facts',
+] as const;
+
+/** What Consul itself is asked to do or to tell. */
+type ConsulCommand = Exclude<
+  ServerCommand,
+  { command: (typeof CONTAINER_COMMANDS)[number] }
+>;
+
+export function isConsulCommand(
+  command: ServerCommand,
+): command is ConsulCommand {
+  return !CONTAINER_COMMANDS.some(name => name === command.command);
+}
+
+/** First as a leader has it that a quorum still follows, then as the server itself does. */
+const READ_BY: ReadonlyArray<Record<string, string>> = [
+  { raw: '', consistent: '' },
+  { raw: '', stale: '' },
+];
+
+/** Does by Consul's HTTP API what its program does in the containers of servers that want no token. */
+export async function runConsulCommand(
+  api: ConsulApi,
+  command: ConsulCommand,
+): Promise<ContainerResult> {
+  const change = (request: ConsulRequest) =>
+    changeOnce(() => api(request, resultOf));
+  switch (command.command) {
+    case 'write-marker':
+      return change({
+        method: 'PUT',
+        path: keyOf(command),
+        body: command.value,
+      });
+    case 'read-marker':
+      for (const query of READ_BY) {
+        const found = await api({ path: keyOf(command), query }, resultOf);
+        if (found.exitCode !== 0) return found;
+        if (found.stdout !== command.value) {
+          const stderr = `The key ${markerOf(command)} has another value.`;
+          return { exitCode: 1, stdout: '', stderr };
+        }
+      }
+      return { exitCode: 0, stdout: '', stderr: '' };
+    case 'delete-marker':
+      return change({ method: 'DELETE', path: keyOf(command) });
+    case 'remove-peer':
+      return change({
+        method: 'DELETE',
+        path: ['operator', 'raft', 'peer'],
+        query: { id: command.nodeId },
+      });
+    case 'transfer-leader':
+      return change({
+        method: 'POST',
+        path: ['operator', 'raft', 'transfer-leader'],
+        query: { id: command.nodeId },
+      });
+    case 'force-leave':
+      return change({
+        method: 'PUT',
+        path: ['agent', 'force-leave', command.member],
+      });
+    case 'delete-node':
+      return deleteCatalogNode(api, command.nodeId);
+    case 'digest-records':
+      return digestRecords(api);
+    case 'count-keys':
+      return countKeys(api);
+    case 'write-keys':
+      return writeKeys(api, command);
+    case 'join-agents':
+      return joinAgents(api, command.addresses);
+    case 'read-agents':
+      return readAgents(api);
+    case 'check-rights':
+      return checkAclPermissions(api, command.rights);
+    default:
+      throw new Error(`Unknown command ${command satisfies never}`);
+  }
+}
+
+function keyOf(command: Parameters<typeof markerOf>[0]): string[] {
+  return ['kv', ...markerOf(command).split('/')];
+}
+
+async function resultOf(
+  response: Parameters<typeof toFailedResult>[0],
+): Promise<ContainerResult> {
+  if (response.statusCode !== 200) return toFailedResult(response);
+  const stdout = (await readBody(response, MAX_BYTES)).toString('utf8');
+  return { exitCode: 0, stdout, stderr: '' };
+}

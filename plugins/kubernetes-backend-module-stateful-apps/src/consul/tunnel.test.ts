@@ -1,0 +1,378 @@
+import http from 'node:http';
+import https from 'node:https';
+import { TLSSocket } from 'node:tls';
+import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
+import { eventually } from '../__testUtils__/eventually';
+import { forwardPorts } from '../__testUtils__/forwardPorts';
+import { makeCertificates } from '../__testUtils__/makeCertificates';
+import { outcomesOf } from '../__testUtils__/outcomesOf';
+import { REPAIRS_ON } from '../__testUtils__/RepairHarness';
+import { startStack } from '../__testUtils__/startStack';
+import { startUpstream } from '../__testUtils__/startUpstream';
+import { requireSecureTransport } from '../upstream/tunnel/requireSafe';
+
+jest.setTimeout(60_000);
+
+const TOKEN = '5f2b3c44-canary-token-9d1e';
+const SELF = 'consul-agent-self';
+const LEADER = 'consul-status-leader';
+const FORWARD =
+  '/api/v1/namespaces/course/pods/consul-0/portforward?ports=8501';
+
+describe('members that want proof', () => {
+  const { ca, server, client } = makeCertificates();
+  const other = makeCertificates();
+  let api: Awaited<ReturnType<typeof startUpstream>>;
+  let consul: Awaited<ReturnType<typeof startUpstream>>;
+  let plain: Awaited<ReturnType<typeof startUpstream>>;
+  let stack: Awaited<ReturnType<typeof startStack>>;
+  let target: string;
+  const ports = forwardPorts(() => Number(new URL(target).port));
+
+  beforeAll(async () => {
+    api = await startUpstream();
+    consul = await startUpstream({
+      ...server,
+      ca,
+      requestCert: true,
+      rejectUnauthorized: false,
+    });
+    plain = await startUpstream();
+    const access = (name: string, more: object) => ({
+      namespace: 'course',
+      name,
+      token: TOKEN,
+      ca,
+      ...more,
+    });
+    stack = await startStack({
+      clusters: [{ name: 'one', url: api.url, authProvider: 'test' }],
+      config: {
+        permission: { enabled: true },
+        statefulApps: {
+          repair: REPAIRS_ON,
+          clusters: [
+            {
+              name: 'one',
+              probe: { serviceAccountToken: 'probing' },
+              consul: [
+                access('consul', {}),
+                access('strange', { ca: other.ca }),
+                access('unknown', {
+                  ca: undefined,
+                  serverName: 'server.dc1.consul',
+                }),
+                access('renamed', { serverName: 'server.eu.consul' }),
+                access('spoilt', { ca: 'no certificate' }),
+                access('mutual', {
+                  token: undefined,
+                  clientCertificate: client,
+                }),
+                access('open', { allowPlainHttp: true }),
+                access('free', { token: undefined }),
+                access('moved', { port: 8509 }),
+              ],
+            },
+          ],
+        },
+      },
+    });
+  });
+  beforeEach(() => {
+    target = consul.url;
+    for (const { seen } of [api, consul, plain]) seen.length = 0;
+    api.upgrade = ports.upgrade;
+    api.answer = ({ url }, response) =>
+      url?.includes('/proxy/')
+        ? response.end('"by proxy"')
+        : response.end(
+            JSON.stringify({
+              metadata: { uid: 'uid-0' },
+              spec: { containers: [] },
+              status: {},
+            }),
+          );
+    consul.answer = (_request, response) => response.end('"by tunnel"');
+    plain.answer = (_request, response) => response.end('"in the open"');
+  });
+  afterAll(async () => {
+    await stack.stop();
+    for (const each of [api, consul, plain]) await each.stop();
+    ports.sockets.close();
+  });
+
+  const ask = async (
+    app: string,
+    operation = SELF,
+    more: Record<string, string> = {},
+  ) => {
+    const parameters = new URLSearchParams({
+      ...{
+        operations: operation,
+        app,
+        uid: 'uid-0',
+        scheme: 'https',
+        port: '8501',
+      },
+      ...{ timeoutMs: '5000', maxBytes: '1000', ...more },
+    });
+    const response = await stack.get(
+      `/clusters/one/namespaces/course/pods/consul-0/member?${parameters}`,
+    );
+    return (await outcomesOf(response))[0];
+  };
+  const failure = async (...args: Parameters<typeof ask>) =>
+    (await ask(...args)).failure;
+  const urls = () => api.seen.map(({ url }) => url);
+
+  it('get the token by TLS from end to end, and only where they want one', async () => {
+    expect(await ask('consul')).toMatchObject({
+      status: 200,
+      text: '"by tunnel"',
+    });
+    expect((await ask('consul', LEADER)).text).toBe('"by proxy"');
+    expect((await ask('nobody')).text).toBe('"by proxy"');
+
+    const [{ url, headers, socket }] = consul.seen;
+    expect(url).toBe('/v1/agent/self');
+    expect(headers['x-consul-token']).toBe(TOKEN);
+    expect((socket as TLSSocket).getProtocol()).toMatch(/^TLSv1\.[23]$/);
+    expect(urls().slice(0, 2)).toEqual([
+      FORWARD,
+      '/api/v1/namespaces/course/pods/consul-0',
+    ]);
+    for (const request of api.seen) {
+      expect(request.headers.authorization).toBe('Bearer probing');
+      expect(JSON.stringify([request.url, request.headers])).not.toContain(
+        TOKEN,
+      );
+    }
+  });
+
+  it('are asked by tunnel also where global-agent replaces the agent of every request', async () => {
+    const { request } = http;
+    const agent = new http.Agent();
+    const replaced = (first: any, second?: any) =>
+      second
+        ? request(first, { ...second, agent })
+        : request({ ...first, agent });
+    const patched = jest
+      .spyOn(http, 'request')
+      .mockImplementation(replaced as typeof http.request);
+    try {
+      expect((await ask('consul')).text).toBe('"by tunnel"');
+    } finally {
+      patched.mockRestore();
+    }
+  });
+
+  it('are asked again through the connection that stands', async () => {
+    await ask('consul');
+    await ask('consul');
+    expect(consul.seen.length).toBe(2);
+    expect(urls().filter(url => url === FORWARD).length).toBeLessThan(2);
+  });
+
+  it.each([
+    [
+      'strange',
+      /not signed by an authority that is trusted.*set ca of .*course\/strange/,
+    ],
+    ['unknown', /not signed by an authority that is trusted/],
+    [
+      'renamed',
+      /is for .*server\.dc1\.consul.* not for server\.eu\.consul; set serverName/,
+    ],
+    [
+      'spoilt',
+      /ca or clientCertificate of .* cannot be used|not signed by an authority/,
+    ],
+  ])(
+    'hear nothing where they do not prove who they are (%s)',
+    async (app, message) => {
+      expect(await failure(app)).toMatchObject({
+        reason: 'untrusted',
+        message: expect.stringMatching(message),
+      });
+      expect(consul.seen).toEqual([]);
+    },
+  );
+
+  it('hear nothing in the open, unless that is allowed and the way is safe', async () => {
+    target = plain.url;
+    const open = { scheme: 'http', port: '8500' };
+    expect(await failure('consul', SELF, open)).toMatchObject({
+      reason: 'untrusted',
+      message: expect.stringMatching(/Set port of .*; or, .*allowPlainHttp/),
+    });
+    // The port is one that speaks no TLS.
+    expect(await failure('moved', SELF, open)).toMatchObject({
+      reason: 'untrusted',
+      message: expect.stringMatching(/Port 8509 .* does not speak TLS/),
+    });
+    expect(plain.seen).toEqual([]);
+
+    expect((await ask('open', SELF, open)).text).toBe('"in the open"');
+    expect(plain.seen[0].headers['x-consul-token']).toBe(TOKEN);
+  });
+
+  it('are asked by TLS where they have both', async () => {
+    const both = { scheme: 'http', port: '8500', tlsPort: '8501' };
+    expect((await ask('open', SELF, both)).text).toBe('"by tunnel"');
+  });
+
+  it('are shown the certificate of a client in every question', async () => {
+    consul.answer = ({ socket }, response) => {
+      const tls = socket as TLSSocket;
+      response.end(
+        JSON.stringify(tls.authorized && tls.getPeerCertificate().subject.CN),
+      );
+    };
+    for (const operation of [SELF, LEADER]) {
+      expect((await ask('mutual', operation)).text).toBe('"admin"');
+    }
+    expect(consul.seen[0].headers['x-consul-token']).toBeUndefined();
+  });
+
+  it('are repaired without a token where the configuration has none, once they have proved who they are', async () => {
+    const repair = async (app: string, command: object) => {
+      const query = new URLSearchParams({
+        ...{ podUid: 'uid-0', dataPath: '/consul/data' },
+        ...{ app, scheme: 'https', port: '8501' },
+      });
+      const response = await stack.send(
+        'PUT',
+        `/clusters/one/repair/namespaces/course/pods/consul-0/containers/consul/command?${query}`,
+        { body: command },
+      );
+      return (await response.json()).exitCode;
+    };
+    expect(await repair('free', { command: 'delete-marker' })).toBe(0);
+    const [{ method, url, headers }] = consul.seen;
+    expect([method, url]).toEqual(['DELETE', '/v1/kv/stateful-apps/repair']);
+    expect(headers['x-consul-token']).toBeUndefined();
+
+    // A token that may read is none to repair by.
+    const command = { command: 'check-rights', rights: ['key:write'] };
+    for (const app of ['consul', 'nobody']) {
+      expect(await repair(app, command)).toBe(NO_TOKEN);
+    }
+    expect(consul.seen).toHaveLength(1);
+
+    // Where access control is on, an authority alone is no token either.
+    consul.answer = (_request, response) => response.end('[{"Allow":false}]');
+    expect(await repair('free', command)).toBe(NO_TOKEN);
+    consul.answer = (_request, response) =>
+      response.writeHead(401).end('ACL support disabled');
+    expect(await repair('free', command)).toBe(1);
+  });
+
+  it('say so when they want a certificate and get none', async () => {
+    const strict = https.createServer(
+      { ...server, ca, requestCert: true, rejectUnauthorized: true },
+      (_request, response) => response.end(),
+    );
+    await new Promise<void>(resolve => strict.listen(0, '127.0.0.1', resolve));
+    const { port } = strict.address() as { port: number };
+    target = `https://127.0.0.1:${port}`;
+    expect(
+      await failure('consul', SELF, { uid: 'uid-0', port: '8502' }),
+    ).toMatchObject({
+      reason: 'untrusted',
+      message: expect.stringMatching(
+        /wants a certificate.*set clientCertificate/,
+      ),
+    });
+    strict.close();
+  });
+
+  it('are not asked in the place of another pod', async () => {
+    expect(await failure('consul', SELF, { uid: 'uid-9' })).toMatchObject({
+      reason: 'conflict',
+      message: expect.stringMatching(/was replaced: .*uid-0, not uid-9/),
+    });
+    expect(consul.seen).toEqual([]);
+  });
+
+  it('cannot be reached without the right, or where nothing listens', async () => {
+    const words =
+      'pods "consul-0" is forbidden: cannot create resource "pods/portforward"';
+    api.upgrade = (_request, socket) => {
+      const body = JSON.stringify({ message: words });
+      socket.end(
+        `HTTP/1.1 403 Forbidden\r\nContent-Length: ${body.length}\r\n\r\n${body}`,
+      );
+    };
+    expect(await failure('consul', SELF, { port: '8503' })).toMatchObject({
+      reason: 'forbidden',
+      message: words,
+    });
+    api.upgrade = ports.upgrade;
+    target = 'https://127.0.0.1:1';
+    expect(await failure('consul', SELF, { port: '8504' })).toMatchObject({
+      reason: 'unreachable',
+      message: expect.stringMatching(/ECONNREFUSED/),
+    });
+  });
+
+  it('may answer whatever they like', async () => {
+    const answers: Array<[http.RequestListener, GatewayError['reason']]> = [
+      [(_, response) => response.end('x'.repeat(10_000_000)), 'too-large'],
+      [
+        (_, response) => {
+          response.writeHead(200, { 'Content-Length': 100 });
+          response.write('half of', () => response.destroy());
+        },
+        'unreachable',
+      ],
+      [({ socket }) => socket.end('no HTTP at all\r\n\r\n'), 'unreachable'],
+    ];
+    for (const [answer, reason] of answers) {
+      consul.answer = answer;
+      expect(await failure('consul')).toMatchObject({ reason });
+    }
+    consul.answer = ({ headers }, response) =>
+      response.writeHead(403).end(`What is ${headers['x-consul-token']}?`);
+    expect((await ask('consul')).text).toBe('What is <hidden>?');
+  });
+
+  it('leave nothing open when they are silent', async () => {
+    consul.answer = () => {};
+    expect(await failure('consul', SELF, { timeoutMs: '100' })).toMatchObject({
+      reason: 'timeout',
+    });
+    await eventually(() => consul.openStreams === 0);
+    // Nor while the API server thinks about the upgrade.
+    api.upgrade = (_request, socket) => socket.resume();
+    expect(
+      await failure('consul', SELF, { timeoutMs: '100', port: '8505' }),
+    ).toMatchObject({ reason: 'timeout' });
+  });
+});
+
+describe('a token without TLS to the server', () => {
+  const ends = { pod: 'consul-0', port: 8500, serverName: '', at: 'here' };
+  const to = (url: string, rejectUnauthorized: boolean) => () =>
+    requireSecureTransport(
+      { url, headers: {}, tls: { rejectUnauthorized } },
+      ends,
+    );
+
+  it.each([
+    ['https://10.0.0.1:6443', true],
+    ['http://127.0.0.1:8001', false],
+    ['https://127.0.0.1:6443', false],
+    ['http://localhost:8001/prefix', true],
+    ['http://[::1]:8001', true],
+  ])('goes to %s', (url, verified) => {
+    expect(to(url, verified)).not.toThrow();
+  });
+
+  it.each([
+    ['https://10.0.0.1:6443', false],
+    ['http://10.0.0.1:8001', true],
+    ['http://127.0.0.1.example.com', true],
+  ])('does not go to %s, which may be another', (url, verified) => {
+    expect(to(url, verified)).toThrow(/API server's certificate/);
+  });
+});

@@ -1,0 +1,337 @@
+import {
+  ContainerResult,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { createHash } from 'node:crypto';
+import http, { IncomingMessage } from 'node:http';
+import { Duplex } from 'node:stream';
+import { urlToHttpOptions } from 'node:url';
+import { ConsulAccess } from '../../clusters/ConsulAccess';
+import { CredentialUse } from '../../config/CredentialSource';
+import { resolveTextSetting } from '../../config/secretSetting';
+import { TextSetting } from '../../clusters/TextSetting';
+import { ApiServerClient } from '../../apiServer/ApiServerClient';
+import { MemberProxyResponse, MemberProxyRequest } from '../../apiServer/podProxy';
+import { buildUrl } from '../../apiServer/paths';
+import { ConsulApi, ConsulRequest } from '../../upstream/consul/ConsulApi';
+import { exchange } from '../../apiServer/exchange';
+import { memberPaths } from '../../upstream/memberPaths';
+import { readBody } from '../../apiServer/body';
+import { requirePod } from '../../apiServer/objects';
+import { explainFailure, TunnelEndpoints } from './explainFailure';
+import { openPodStream } from '../../upstream/tunnel/openPodStream';
+import { requireSecureTransport } from '../../upstream/tunnel/requireSafe';
+import { secureStream, TlsIdentity } from '../../upstream/tunnel/secureStream';
+import { TunnelAgent, TunnelRequestOptions } from './TunnelAgent';
+
+/** Until a connection to a member stands, whoever waits for it. */
+const OPEN_TIMEOUT_MS = 10_000;
+
+/** Stands where a member says the token back. */
+const HIDDEN = '<hidden>';
+
+/** Of Consul's own datacenter and domain, where nothing is said of them. */
+const SERVER_NAME = 'server.dc1.consul';
+
+/** A server, by its API. */
+export interface TunnelTarget
+  extends Omit<MemberProxyRequest, 'app' | 'operation' | 'maxBytes'> {
+  /** The Kubernetes credential that opens the port-forward. Default: `probe`. */
+  use?: CredentialUse;
+}
+
+interface Route extends TunnelEndpoints {
+  /** Left out where the server has no TLS. */
+  identity?: TlsIdentity;
+  /** The connection carries no token or client certificate. */
+  isAnonymous?: boolean;
+}
+
+/**
+ * Asks members with a token or a client's certificate, neither of which the API
+ * server's proxy passes on: through Kubernetes' port-forward, by TLS from here
+ * to the server itself. The server has to prove who it is before it is told
+ * anything.
+ */
+export class MemberTunnels {
+  readonly #agent = new TunnelAgent();
+
+  constructor(private readonly client: ApiServerClient) {}
+
+  /**
+   * Asks with the read token. A cluster that was recreated empty does not know
+   * that token until a restore, so the `snapshotToken` stands in for it.
+   * Throws nothing but {@link GatewayError}.
+   */
+  async ask(
+    question: MemberProxyRequest,
+    access: ConsulAccess,
+  ): Promise<MemberProxyResponse> {
+    const { token, snapshotToken } = access;
+    const answer = await this.#request(
+      question,
+      access,
+      token ?? snapshotToken,
+    );
+    if (!token || !snapshotToken || !isUnknownToken(answer)) return answer;
+    const retried = await this.#request(question, access, snapshotToken);
+    return isUnknownToken(retried) ? answer : retried;
+  }
+
+  async #request(
+    question: MemberProxyRequest,
+    access: ConsulAccess,
+    tokenSetting: TextSetting | undefined,
+  ): Promise<MemberProxyResponse> {
+    const token = tokenSetting && (await resolveTextSetting(tokenSetting));
+    const { segments: path, query } = memberPaths[question.operation];
+    const as = { access, token, agent: this.#agent };
+    return this.#exchange(question, as, { path, query }, async response => {
+      const body = await readBody(response, question.maxBytes);
+      return {
+        status: response.statusCode ?? 0,
+        contentType: response.headers['content-type'],
+        body: token ? withoutToken(body, token) : body,
+      };
+    });
+  }
+
+  /**
+   * Runs `use` against Consul's API with the given token, on connections of its
+   * own: a pooled one may close just as it is reused, which would leave the
+   * outcome of a write unknown. The token is masked in errors.
+   */
+  async use<T>(
+    end: TunnelTarget,
+    access: ConsulAccess,
+    tokenSetting: TextSetting | undefined,
+    use: (api: ConsulApi, token: string | undefined) => Promise<T>,
+  ): Promise<T> {
+    const token = tokenSetting && (await resolveTextSetting(tokenSetting));
+    const agent = new TunnelAgent();
+    const as = { access, token, agent };
+    try {
+      return await use(
+        ({ path, ...request }, take) =>
+          this.#exchange(end, as, { ...request, path: ['v1', ...path] }, take),
+        token,
+      );
+    } catch (error) {
+      if (token && error instanceof GatewayError) {
+        const message = error.message.replaceAll(token, HIDDEN);
+        if (message !== error.message) {
+          throw new GatewayError(error.reason, message);
+        }
+      }
+      throw error;
+    } finally {
+      agent.destroy();
+    }
+  }
+
+  /** Like `use`, for a command: the token is masked in its output too. */
+  run(
+    end: TunnelTarget,
+    access: ConsulAccess,
+    tokenSetting: TextSetting | undefined,
+    command: (api: ConsulApi, token?: string) => Promise<ContainerResult>,
+  ): Promise<ContainerResult> {
+    return this.use(end, access, tokenSetting, async (api, token) => {
+      const { exitCode, stdout, stderr } = await command(api, token);
+      const hide = (text: string) =>
+        token ? text.replaceAll(token, HIDDEN) : text;
+      return { exitCode, stdout: hide(stdout), stderr: hide(stderr) };
+    });
+  }
+
+  /**
+   * Sends what `pods/proxy` would send, without a token or client certificate.
+   * A write gets its own connection, as in `use`.
+   */
+  async forward<T>(
+    end: TunnelTarget,
+    request: ConsulRequest,
+    take: (response: IncomingMessage) => Promise<T>,
+  ): Promise<T> {
+    const isRead = (request.method ?? 'GET') === 'GET';
+    const agent = isRead ? this.#agent : new TunnelAgent();
+    try {
+      return await this.#exchange(end, { agent }, request, take);
+    } finally {
+      if (!isRead) agent.destroy();
+    }
+  }
+
+  async #exchange<T>(
+    end: TunnelTarget,
+    as: { agent: TunnelAgent } & (
+      | { access: ConsulAccess; token?: string }
+      | { access?: undefined; token?: undefined }
+    ),
+    { method = 'GET', path, query, body }: ConsulRequest,
+    take: (response: IncomingMessage) => Promise<T>,
+  ): Promise<T> {
+    const way = as.access ? await routeTo(end, as.access) : anonymousWay(end);
+    const options: TunnelRequestOptions = {
+      method,
+      agent: as.agent,
+      headers: {
+        accept: '*/*',
+        'accept-encoding': 'identity',
+        ...(as.token && { 'x-consul-token': as.token }),
+        ...((typeof body === 'string' || body instanceof Uint8Array) && {
+          'content-length': Buffer.byteLength(body),
+        }),
+      },
+      signal: end.signal,
+      tunnel: {
+        key: keyOf(end, way),
+        open: () => this.#open(end, way),
+      },
+    };
+    // Not `http.request`: where a company has a proxy, `global-agent` replaces
+    // that by one which would send the token there.
+    const open = () => {
+      const url = buildUrl(`http://${way.serverName}`, path, query);
+      return new http.ClientRequest({ ...urlToHttpOptions(url), ...options });
+    };
+    try {
+      const response = await beforeAbort(
+        end.signal,
+        // The signal ends it before.
+        exchange(open, 2 * OPEN_TIMEOUT_MS + end.timeoutMs, body),
+      );
+      return await take(response);
+    } catch (error) {
+      throw explainFailure(error, way);
+    }
+  }
+
+  close(): void {
+    this.#agent.destroy();
+  }
+
+  #open(question: TunnelTarget, way: Route): Promise<Duplex> {
+    const { cluster, settings, namespace, pod, use = 'probe' } = question;
+    const target = { cluster, settings, use };
+    return this.client.connected(target, async connection => {
+      if (!way.identity && !way.isAnonymous)
+        requireSecureTransport(connection, way);
+      const stream = await openPodStream(
+        connection,
+        { cluster, namespace, pod, port: way.port, use },
+        OPEN_TIMEOUT_MS,
+      );
+      const timer = setTimeout(
+        () =>
+          stream.destroy(
+            new GatewayError('timeout', `${pod} does not answer to TLS.`),
+          ),
+        OPEN_TIMEOUT_MS,
+      );
+      try {
+        // Now that the connection stands: if its pod had been replaced before,
+        // it would break with it.
+        await requirePod(
+          this.client,
+          {
+            ...target,
+            headTimeoutMs: OPEN_TIMEOUT_MS,
+            signal: AbortSignal.timeout(OPEN_TIMEOUT_MS),
+          },
+          question,
+        );
+        if (stream.errored) throw stream.errored;
+        return way.identity ? await secureStream(stream, way.identity) : stream;
+      } catch (error) {
+        stream.destroy();
+        throw explainFailure(error, way);
+      } finally {
+        clearTimeout(timer);
+      }
+    });
+  }
+}
+
+async function routeTo(
+  question: TunnelTarget,
+  access: ConsulAccess,
+): Promise<Route> {
+  const { pod, scheme, tlsPort } = question;
+  const { at, ca, clientCertificate } = access;
+  const serverName = access.serverName ?? question.serverName ?? SERVER_NAME;
+  const secured =
+    access.port ?? tlsPort ?? (scheme === 'https' ? question.port : undefined);
+  if (secured === undefined) {
+    if (access.allowPlainHttp) {
+      return { pod, port: question.port, at, serverName };
+    }
+    throw new GatewayError(
+      'untrusted',
+      `${pod} is not known to have TLS, and a token is not sent without. Set port of ${at} to that of its HTTPS API; or, if it has none, allowPlainHttp.`,
+    );
+  }
+  return {
+    pod,
+    port: secured,
+    at,
+    serverName,
+    identity: {
+      serverName,
+      ca: ca && (await resolveTextSetting(ca)),
+      cert:
+        clientCertificate && (await resolveTextSetting(clientCertificate.cert)),
+      key:
+        clientCertificate && (await resolveTextSetting(clientCertificate.key)),
+    },
+  };
+}
+
+function anonymousWay({ pod, port, scheme }: TunnelTarget): Route {
+  return {
+    pod,
+    port,
+    at: 'statefulApps.clusters[].consul',
+    serverName: pod,
+    isAnonymous: true,
+    ...(scheme === 'https' && {
+      identity: { serverName: pod, skipVerify: true },
+    }),
+  };
+}
+
+function isUnknownToken({ status, body }: MemberProxyResponse): boolean {
+  return (
+    status >= 400 && /ACL not found|token does not exist/.test(body.toString())
+  );
+}
+
+/** Connections that were opened with different checks or credentials are never shared. */
+function keyOf(
+  { cluster, namespace, uid, use = 'probe' }: TunnelTarget,
+  way: Route,
+): string {
+  const identity = createHash('sha256')
+    .update(JSON.stringify([way.identity, way.isAnonymous, use]))
+    .digest('hex');
+  return `${cluster.name} ${namespace} ${uid} ${way.port} ${identity}`;
+}
+
+/** A request that has no connection yet does not heed its signal. */
+function beforeAbort<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const onAbort = () => reject(signal.reason);
+    signal.addEventListener('abort', onAbort, { once: true });
+    if (signal.aborted) onAbort();
+    work.then(resolve, reject).finally(() => {
+      signal.removeEventListener('abort', onAbort);
+    });
+  });
+}
+
+/** Whatever a member says back. */
+function withoutToken(body: Buffer, token: string): Buffer {
+  return body.includes(token)
+    ? Buffer.from(body.toString('utf8').replaceAll(token, HIDDEN))
+    : body;
+}

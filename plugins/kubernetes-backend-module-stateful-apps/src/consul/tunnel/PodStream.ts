@@ -1,0 +1,94 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Duplex } from 'node:stream';
+import { WebSocket } from 'ws';
+import { truncateMessage } from '../../upstream/cutWords';
+import { frameToBuffer } from '../../upstream/frameOf';
+
+/** Kubernetes' channels of the first forwarded port; each begins with the port's number. */
+const DATA = 0;
+const ERROR = 1;
+const PORT_BYTES = 2;
+
+/**
+ * A connection to a port of a pod, over the WebSocket of Kubernetes'
+ * port-forward; with what Node's HTTP agent wants of a socket besides.
+ */
+export class PodStream extends Duplex {
+  /** Bytes of each channel that are not yet data. */
+  readonly #head = new Map([
+    [DATA, PORT_BYTES],
+    [ERROR, PORT_BYTES],
+  ]);
+
+  #idle?: NodeJS.Timeout;
+
+  constructor(private readonly socket: WebSocket) {
+    super({ allowHalfOpen: false });
+    socket.on('message', data => this.#receive(frameToBuffer(data)));
+    socket.on('error', error => this.destroy(error));
+    socket.on('close', () => this.push(null));
+    // It may break while nobody reads yet; `errored` tells.
+    this.on('error', () => {});
+  }
+
+  /** Tells with `timeout` that so much time has passed; 0 ends it. */
+  setTimeout(ms: number): this {
+    clearTimeout(this.#idle);
+    if (ms > 0) this.#idle = setTimeout(() => this.emit('timeout'), ms);
+    return this;
+  }
+
+  setKeepAlive(): this {
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  override _read(): void {
+    this.socket.resume();
+  }
+
+  override _write(
+    chunk: Buffer,
+    _encoding: BufferEncoding,
+    done: (error?: Error | null) => void,
+  ): void {
+    this.socket.send(Buffer.concat([Buffer.of(DATA), chunk]), done);
+  }
+
+  override _final(done: (error?: Error | null) => void): void {
+    // The protocol has no end of one direction alone.
+    this.socket.close();
+    done();
+  }
+
+  override _destroy(
+    error: Error | null,
+    done: (error?: Error | null) => void,
+  ): void {
+    clearTimeout(this.#idle);
+    this.socket.terminate();
+    done(error);
+  }
+
+  #receive(frame: Buffer): void {
+    const [channel] = frame;
+    const head = this.#head.get(channel);
+    if (head === undefined) return;
+    const data = frame.subarray(1 + head);
+    this.#head.set(channel, Math.max(0, head - (frame.length - 1)));
+    if (data.length === 0) return;
+    if (channel === ERROR) {
+      const words = truncateMessage(data.toString('utf8'));
+      this.destroy(new GatewayError('unreachable', `${words}`));
+    } else if (!this.push(data)) {
+      this.socket.pause();
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import { InputError } from '@backstage/errors';
+import {
+  WRITABLE_RESOURCES,
+  WritableResourceVerb,
+} from '@stateful-apps/backstage-plugin-node';
+import { Request } from 'express';
+import { z } from 'zod';
+import { parameterSchemas } from '../router/parameterSchemas';
+import { parseRequest } from '../router/parseRequest';
+
+const { cluster, namespace, objectName, uid, flag: dryRun } = parameterSchemas;
+
+/** A label of ours: `key=value` of characters that labels may have. */
+const LABEL =
+  /^[A-Za-z0-9][\w./-]{0,316}=[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/;
+
+const resource = z
+  .string()
+  .refine(name => Object.hasOwn(WRITABLE_RESOURCES, name), 'is not served here')
+  .transform(
+    name => WRITABLE_RESOURCES[name as keyof typeof WRITABLE_RESOURCES],
+  );
+
+const object = z.object({
+  cluster,
+  resource,
+  namespace: namespace.optional(),
+  name: objectName,
+});
+
+const get = object;
+const list = z.object({
+  cluster,
+  resource,
+  namespace,
+  labelSelector: z
+    .string()
+    .max(4096)
+    .refine(
+      text => text.split(',').every(label => LABEL.test(label)),
+      'is not a list of labels',
+    ),
+});
+const apply = object.extend({ dryRun });
+const remove = object.extend({ dryRun, uid });
+
+/** Parameters of the routes for objects; throws `InputError` with what is wrong. */
+export const parseObjectParameters = {
+  get: (request: Request) => checked(request, get, 'get'),
+  list: (request: Request) => checked(request, list, 'list'),
+  apply: (request: Request) => checked(request, apply, 'apply'),
+  remove: (request: Request) => checked(request, remove, 'delete'),
+};
+
+/** Also that the resource is namespaced or not, and may be treated like this. */
+function checked<
+  T extends Pick<z.infer<typeof object>, 'resource' | 'namespace'>,
+>(request: Request, schema: z.ZodType<T>, verb: WritableResourceVerb): T {
+  const parameters = parseRequest(request, schema);
+  const { name, namespaced, verbs } = parameters.resource;
+  if (!verbs.includes(verb)) {
+    throw new InputError(`There is no ${verb} of ${name} here.`);
+  }
+  if (namespaced !== (parameters.namespace !== undefined)) {
+    throw new InputError(
+      `${name} ${namespaced ? 'are in a namespace' : 'have no namespace'}.`,
+    );
+  }
+  return parameters;
+}

@@ -1,0 +1,87 @@
+import { InputError } from '@backstage/errors';
+import { Request, Response } from 'express';
+import { IncomingMessage } from 'node:http';
+import { z } from 'zod';
+import { truncateMessage } from '../upstream/cutWords';
+import { parseJson } from '../upstream/parseJson';
+import { readBody } from '../apiServer/body';
+import { withAudit } from '../router/audited';
+import { GatewayContext } from '../router/GatewayContext';
+import { parameterSchemas } from '../router/parameterSchemas';
+import { parseRequest } from '../router/parseRequest';
+import { requestSignal } from '../http/context';
+import { OBJECT_TIMEOUT_MS, objectRequest } from '../router/write/objectRequest';
+import { readJsonBody } from '../router/write/readJsonBody';
+
+const MAX_BYTES = 4 * 1024 * 1024;
+const MAX_WARNINGS = 20;
+
+const { cluster, namespace, objectName } = parameterSchemas;
+
+const parameters = z.object({ cluster, namespace });
+
+const objectSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('Pod') }),
+  z.object({
+    kind: z.literal('StatefulSet'),
+    metadata: z.object({ name: objectName }),
+  }),
+]);
+
+/** Sends a StatefulSet or a Pod through admission control. Always a dry run. */
+export async function serveAdmission(
+  context: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const where = parseRequest(request, parameters);
+  const body = await readJsonBody(request, response);
+  const { data: object } = objectSchema.safeParse(body);
+  if (!object) throw new InputError('The body must be a StatefulSet or a Pod.');
+  const isPod = object.kind === 'Pod';
+  const what = isPod
+    ? { resource: { group: '', version: 'v1', name: 'pods' } }
+    : {
+        resource: { group: 'apps', version: 'v1', name: 'statefulsets' },
+        name: object.metadata.name,
+      };
+  const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
+  const event = {
+    eventId: 'stateful-apps-admission-check',
+    meta: { ...where, resource: what.resource.name },
+  };
+  const answer = await withAudit(context, request, event, async () => {
+    const upstream = await objectRequest(
+      context,
+      { ...where, ...what, use: 'create' },
+      signal,
+    );
+    return context.client.request(
+      {
+        ...upstream,
+        method: isPod ? 'POST' : 'PATCH',
+        query: { dryRun: 'All', fieldManager: 'stateful-apps' },
+        headers: {
+          ...upstream.headers,
+          'content-type': isPod
+            ? 'application/json'
+            : 'application/apply-patch+yaml',
+        },
+        body: JSON.stringify(body),
+      },
+      async result => ({
+        warnings: warningsOf(result),
+        object: parseJson(await readBody(result, MAX_BYTES)),
+      }),
+    );
+  });
+  response.json(answer);
+}
+
+/** Each `Warning` header has the form `299 - "text"`. */
+function warningsOf({ headersDistinct }: IncomingMessage): string[] {
+  return (headersDistinct.warning ?? []).slice(0, MAX_WARNINGS).flatMap(it => {
+    const quoted = it.slice(it.indexOf('"') + 1, it.lastIndexOf('"'));
+    return truncateMessage(quoted.replace(/\\(.)/g, '$1')) ?? [];
+  });
+}

@@ -1,0 +1,43 @@
+import { InputError } from '@backstage/errors';
+import {
+  gatewayErrorBody,
+  GatewayErrorReason,
+} from '@stateful-apps/backstage-plugin-node';
+import { Response } from 'express';
+import { toGatewayError } from '../router/toGatewayError';
+
+/** Status of the gateway's own answer. The API server's is in the body. */
+const STATUS: Readonly<Record<GatewayErrorReason, number>> = {
+  unauthorized: 502,
+  forbidden: 403,
+  'not-found': 404,
+  gone: 410,
+  throttled: 429,
+  timeout: 504,
+  'too-large': 502,
+  unreachable: 502,
+  untrusted: 502,
+  'gateway-missing': 502,
+  unreadable: 502,
+  'server-error': 502,
+  conflict: 409,
+  invalid: 422,
+  malformed: 502,
+};
+
+/** Answers with a failure, or breaks off an answer that has begun. */
+export function sendFailure(response: Response, error: unknown): void {
+  if (response.headersSent) {
+    response.destroy();
+    return;
+  }
+  const failure = toGatewayError(error);
+  const { reason, retryAfterMs } = failure;
+  if (retryAfterMs !== undefined) {
+    response.set('Retry-After', String(Math.ceil(retryAfterMs / 1000)));
+  }
+  response
+    .status(error instanceof InputError ? 400 : STATUS[reason])
+    .type('json')
+    .json(gatewayErrorBody(failure));
+}

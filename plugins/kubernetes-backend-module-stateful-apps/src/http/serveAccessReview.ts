@@ -1,0 +1,65 @@
+import { InputError } from '@backstage/errors';
+import { Request, Response } from 'express';
+import { z } from 'zod';
+import { WriteUse } from '../config/writeSettings';
+import { reviewAccess } from '../apiServer/reviewAccess';
+import { GatewayContext } from '../router/GatewayContext';
+import { parameterSchemas } from '../router/parameterSchemas';
+import { parseRequest } from '../router/parseRequest';
+import { requestSignal } from './context';
+import { readJsonBody } from '../router/write/readJsonBody';
+import { writeTarget } from './writeTarget';
+
+const TIMEOUT_MS = 15_000;
+
+const { cluster, namespace, objectName } = parameterSchemas;
+const word = z.string().regex(/^[a-z]{1,63}$/);
+
+const attributes = z.strictObject({
+  verb: word,
+  group: z.union([z.literal(''), objectName]),
+  resource: word,
+  subresource: word.optional(),
+  namespace: namespace.optional(),
+  /** Of a pod's proxy it is `scheme:pod:port`. */
+  name: z
+    .string()
+    .regex(/^[a-z0-9.:-]{1,260}$/, 'is no name')
+    .optional(),
+});
+
+/** Whether the credential for one use has one right, in the namespace of the path if that names one. */
+export function serveAccessReview(use: WriteUse) {
+  return async (
+    context: GatewayContext,
+    request: Request,
+    response: Response,
+  ): Promise<void> => {
+    const where = parseRequest(
+      request,
+      z.object({ cluster, namespace: namespace.optional() }),
+    );
+    const parsed = attributes.safeParse(await readJsonBody(request, response));
+    if (!parsed.success) {
+      const [{ path, message }] = parsed.error.issues;
+      throw new InputError(`The right's '${path.join('.')}': ${message}.`);
+    }
+    const right = {
+      ...parsed.data,
+      namespace: where.namespace ?? parsed.data.namespace,
+    };
+    const signal = requestSignal(response, context.shutdown, TIMEOUT_MS);
+    const target = await writeTarget(context, {
+      use,
+      cluster: where.cluster,
+      namespace: right.namespace,
+    });
+    response.json(
+      await reviewAccess(
+        context.client,
+        { ...target, headTimeoutMs: TIMEOUT_MS, signal },
+        right,
+      ),
+    );
+  };
+}

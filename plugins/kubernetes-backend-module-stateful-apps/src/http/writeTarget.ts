@@ -1,0 +1,66 @@
+import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { authProviderOf } from '../clusters/authProviderOf';
+import { ClusterSettings } from '../config/clusterSettings';
+import { WRITE_USES, WriteUse } from '../config/writeSettings';
+import { isTlsVerified } from '../upstream/isVerified';
+import { GatewayContext } from '../router/GatewayContext';
+
+/** The cluster in which apps are created or repaired, with the credential for it. */
+export interface WriteTarget {
+  cluster: ClusterDetails;
+  settings: ClusterSettings;
+  use: WriteUse;
+}
+
+/** Where something is to be written. */
+export interface WriteScope {
+  use: WriteUse;
+  cluster: string;
+  /** Left out for what is in none. */
+  namespace?: string;
+}
+
+/**
+ * The cluster, if the configuration allows this there and, where a namespace is
+ * given, in that one, and nobody else can hear what is written. Throws with what
+ * to change.
+ */
+export async function writeTarget(
+  { client, directory, off }: GatewayContext,
+  { use, cluster: name, namespace }: WriteScope,
+): Promise<WriteTarget> {
+  const why = off[use];
+  if (why) throw new GatewayError('forbidden', why);
+  const { verb, done } = WRITE_USES[use];
+  const path = `${WRITE_USES[use].path}.clusters`;
+  const settings = directory.settingsOf(name);
+  const namespaces = settings[use]?.namespaces;
+  if (!namespaces) {
+    throw new GatewayError(
+      'forbidden',
+      `Apps may not be ${done} in this cluster; name it in ${path} to allow it.`,
+    );
+  }
+  if (namespace !== undefined && !namespaces.has(namespace)) {
+    throw new GatewayError(
+      'forbidden',
+      `Apps may not be ${done} in the namespace '${namespace}' of this cluster; ${path} allows ${
+        [...namespaces].join(', ') || 'none'
+      }.`,
+    );
+  }
+  const cluster = await directory.get(name);
+  if (authProviderOf(cluster) === 'localKubectlProxy') {
+    throw new GatewayError(
+      'unreadable',
+      `A kubectl proxy puts its own credential before ours; give this cluster the API server's address and another authProvider to ${verb} apps in it.`,
+    );
+  }
+  const target = { cluster, settings, use };
+  if (isTlsVerified(await client.connect(target))) return target;
+  throw new GatewayError(
+    'untrusted',
+    `The certificate of this cluster's API server is not checked, so that neither the token of ${path} nor a Secret is sent there. Set its caData and an https:// address, and not skipTLSVerify.`,
+  );
+}

@@ -1,0 +1,167 @@
+import { eventually } from '../__testUtils__/eventually';
+import { GatewayHarness } from '../__testUtils__/GatewayHarness';
+import { outcomesOf } from '../__testUtils__/outcomesOf';
+
+jest.setTimeout(60_000);
+
+describe('members', () => {
+  let rig: GatewayHarness;
+
+  beforeAll(async () => {
+    rig = await GatewayHarness.start();
+  });
+  beforeEach(() => {
+    rig.upstream.seen.length = 0;
+  });
+  afterAll(() => rig.stop());
+
+  const ask = async (path = rig.member) =>
+    (await outcomesOf(await rig.stack.get(path)))[0];
+
+  it('are asked with a credential of their own, and answer as they like', async () => {
+    rig.upstream.answer = (_request, response) =>
+      response
+        .writeHead(500, { 'Content-Type': 'text/plain' })
+        .end('No cluster leader');
+    expect(await ask()).toMatchObject({
+      status: 500,
+      contentType: 'text/plain',
+      text: 'No cluster leader',
+    });
+    const [{ url, headers }] = rig.upstream.seen;
+    expect(url).toBe(
+      '/prefix/api/v1/namespaces/course/pods/http:consul-0:8500/proxy/v1/status/leader',
+    );
+    expect(headers.authorization).toBe('Bearer probing');
+    expect(rig.stack.audit.createEvent).toHaveBeenCalledWith(
+      expect.objectContaining({
+        eventId: 'stateful-apps-member-request',
+        meta: {
+          cluster: 'one',
+          namespace: 'course',
+          pod: 'consul-0',
+          operations: ['consul-status-leader'],
+        },
+      }),
+    );
+  });
+
+  it('answer several operations by one request, each or not by itself', async () => {
+    rig.upstream.answer = ({ url }, response) => {
+      if (url?.endsWith('/status/leader')) response.end('"10.0.0.1:8300"');
+      if (url?.endsWith('/status/peers')) response.end('x'.repeat(101));
+      if (url?.endsWith('/agent/self')) {
+        GatewayHarness.sendStatus(response, 403, 'cannot get pods/proxy');
+      }
+    };
+    const { createEvent } = rig.stack.audit;
+    createEvent.mockClear();
+    const operations = [
+      'consul-status-leader',
+      'consul-agent-members',
+      'consul-agent-self',
+      'consul-status-peers',
+    ];
+    const response = await rig.stack.get(
+      rig.member.replace('consul-status-leader', operations.join()),
+    );
+    expect(await outcomesOf(response, 4)).toMatchObject([
+      { status: 200, text: '"10.0.0.1:8300"' },
+      { failure: { reason: 'timeout' } },
+      { failure: { reason: 'forbidden', message: 'cannot get pods/proxy' } },
+      { failure: { reason: 'too-large' } },
+    ]);
+    expect(createEvent).toHaveBeenCalledTimes(1);
+    expect(createEvent.mock.calls[0][0].meta).toMatchObject({ operations });
+    const { fail, success } = await createEvent.mock.results[0].value;
+    expect(fail).toHaveBeenCalledTimes(1);
+    expect(success).not.toHaveBeenCalled();
+  });
+
+  it('are asked again through the connections that stand', async () => {
+    rig.upstream.answer = (_request, response) => response.end('"."');
+    const operations = [
+      'consul-status-leader',
+      'consul-status-peers',
+      'consul-agent-members',
+      'consul-agent-self',
+      'consul-raft-configuration',
+      'web-page',
+    ];
+    const path = rig.member.replace('consul-status-leader', operations.join());
+    for (let round = 0; round < 3; round++) {
+      await outcomesOf(await rig.stack.get(path), operations.length);
+    }
+    const { seen } = rig.upstream;
+    expect(seen).toHaveLength(3 * operations.length);
+    expect(new Set(seen.map(({ socket }) => socket)).size).toBe(
+      operations.length,
+    );
+  });
+
+  it("are told from the API server's proxy", async () => {
+    const words = 'error trying to reach service: connection refused';
+    rig.fail(503, words);
+    expect(await ask()).toMatchObject({
+      failure: { reason: 'unreachable', status: 503, message: words },
+    });
+    rig.fail(403, 'cannot get pods/proxy');
+    expect(await ask()).toMatchObject({
+      failure: { reason: 'forbidden', message: 'cannot get pods/proxy' },
+    });
+  });
+
+  it('cannot make the gateway forget its credential by posing as the API server', async () => {
+    const asked = () => rig.upstream.seen.map(({ url }) => url);
+    rig.upstream.answer = (request, response) =>
+      request.url === '/prefix/version'
+        ? response.end('{}')
+        : GatewayHarness.sendStatus(response, 401, 'Unauthorized');
+    expect(await ask()).toMatchObject({ status: 401 });
+    expect(asked().filter(url => url === '/prefix/version')).toHaveLength(1);
+    for (const { headers } of rig.upstream.seen) {
+      expect(headers.authorization).toBe('Bearer probing');
+    }
+
+    rig.fail(401, 'Unauthorized');
+    expect(await ask()).toMatchObject({ failure: { reason: 'unauthorized' } });
+  });
+
+  it('are given up when they are slow or say too much', async () => {
+    rig.upstream.answer = () => {};
+    const slow = rig.member.replace('timeoutMs=1000', 'timeoutMs=50');
+    expect(await ask(slow)).toMatchObject({ failure: { reason: 'timeout' } });
+    rig.upstream.answer = (_request, response) =>
+      response.writeHead(200).end('x'.repeat(101));
+    expect(await ask()).toMatchObject({ failure: { reason: 'too-large' } });
+    await eventually(() => rig.upstream.openStreams === 0);
+  });
+
+  it('serve pages without the links that the proxy puts into them', async () => {
+    rig.upstream.answer = (_request, response) =>
+      response
+        .writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' })
+        .end(
+          '<a href="/api/v1/namespaces/course/pods/http:consul-0:8500/proxy/about">',
+        );
+    const page = rig.member.replace('consul-status-leader', 'web-page');
+    expect(await ask(page)).toMatchObject({
+      text: '<a href="/about">',
+      contentType: 'text/html; charset=utf-8',
+    });
+  });
+
+  it('come from the requested path of a web server, and from no path outside of it', async () => {
+    const page = rig.member.replace('consul-status-leader', 'web-page');
+    const at = (path: string) => `${page}&path=${encodeURIComponent(path)}`;
+    rig.upstream.answer = (_, response) => response.end('ok');
+    await ask(at('/status/ok'));
+    await ask(`${rig.member}&path=/status/ok`);
+    for (const path of ['/../log', '/%2e%2e/log', '//a', 'a', '/a?b']) {
+      expect((await rig.stack.get(at(path))).status).toBe(400);
+    }
+    expect(rig.upstream.seen.map(({ url }) => url?.split('/proxy')[1])).toEqual(
+      ['/status/ok', '/v1/status/leader'],
+    );
+  });
+});

@@ -1,0 +1,156 @@
+import {
+  ContainerResult,
+  NO_TOKEN,
+  RestoreFacts,
+} from '@stateful-apps/backstage-plugin-node';
+import { Readable } from 'node:stream';
+import { z } from 'zod';
+import {
+  initialManagementIn,
+  readAgentConfig,
+} from '../consul/agentConfig';
+import { checkAclPermissions } from '../consul/aclCheck';
+import { ConsulApi } from '../upstream/consul/ConsulApi';
+import { readJson } from '../upstream/consul/readJson';
+import { truncateMessage } from '../upstream/cutWords';
+import { runInContainer } from '../apiServer/runInContainer';
+import { serverCommands } from '../consul/scripts';
+import { GatewayContext } from '../router/GatewayContext';
+import {
+  commandTunnel,
+  accessConfigKey,
+  snapshotTunnel,
+  Target,
+  Upstream,
+} from './consulRoute';
+
+const MAX_BYTES = 1024 * 1024;
+
+/** What the restore and the steps after it require. A management token has all of them. */
+const RIGHTS = [
+  'acl:write',
+  'key:read',
+  'key:write',
+  'node:write',
+  'agent:write',
+];
+
+/** Consul's description of the token that it creates from `initial_management`, now and before 1.11. */
+const INITIAL_DESCRIPTIONS = ['Initial Management Token', 'Master Token'];
+
+const agentSchema = z.object({
+  DebugConfig: z.object({ ACLsEnabled: z.boolean() }),
+});
+
+const tokenSchema = z.object({
+  AccessorID: z.string(),
+  Description: z.string().default(''),
+});
+
+/** Runs `read-restore-facts`: tries each part of the route that `load` takes, and changes nothing. */
+export async function readRestoreFacts(
+  { client, members, tunnels }: GatewayContext,
+  upstream: Upstream,
+  target: Target,
+  { isEmpty }: { isEmpty?: boolean },
+): Promise<ContainerResult> {
+  const exec = (command: readonly string[], stdin?: Readable) =>
+    runInContainer(client, upstream, {
+      ...target,
+      ...{ uid: target.podUid, command, stdin, maxBytes: MAX_BYTES },
+    });
+  const temp = await exec(serverCommands.checkTemp());
+  if (temp.exitCode !== 0) {
+    return failed(
+      `Consul unpacks a snapshot in its temp directory, which is not writable (${reasonOf(
+        temp,
+      )}). Mount an emptyDir at /tmp, or set TMPDIR.`,
+    );
+  }
+  const [, freeKiB] = /\s(\d+)\s+\d+%\s/.exec(temp.stdout) ?? [];
+  const succeed = (token?: RestoreFacts['token']): ContainerResult => {
+    const tempFreeBytes = freeKiB ? Number(freeKiB) * 1024 : undefined;
+    const facts: RestoreFacts = { tempFreeBytes, token };
+    return { exitCode: 0, stdout: JSON.stringify(facts), stderr: '' };
+  };
+  const setting = accessConfigKey(upstream, target);
+
+  const check = async (api: ConsulApi, snapshotToken?: string) => {
+    const hasAcls = await readHasAcls(api);
+    if (typeof hasAcls !== 'boolean') {
+      return failed(`Consul's API does not answer: ${reasonOf(hasAcls)}`);
+    }
+    if (!hasAcls) return succeed();
+    if (!snapshotToken) {
+      return {
+        ...failed(
+          `ACLs are enabled. Set snapshotToken of ${setting} to the servers' acl.tokens.initial_management token.`,
+        ),
+        exitCode: NO_TOKEN,
+      };
+    }
+    const config = await readAgentConfig(exec);
+    const isConfigured =
+      config === undefined
+        ? undefined
+        : initialManagementIn(config) === snapshotToken;
+    if (isEmpty) return succeed({ setting, isConfigured });
+    const token = await readManagementToken(api);
+    if ('exitCode' in token) {
+      return failed(
+        `Consul does not accept snapshotToken of ${setting} as a management token (${reasonOf(
+          token,
+        )}). Set it to the servers' acl.tokens.initial_management token.`,
+      );
+    }
+    return succeed({
+      ...{ setting, isConfigured, accessorId: token.AccessorID },
+      isInitial: INITIAL_DESCRIPTIONS.includes(token.Description),
+    });
+  };
+
+  const direct = snapshotTunnel(upstream, target);
+  const tunnel = direct ?? commandTunnel(upstream, target);
+  const result = tunnel
+    ? await tunnels.run(tunnel.end, tunnel.access, tunnel.token, (api, token) =>
+        check(api, direct && token),
+      )
+    : await check(members.consul(upstream, { ...target, uid: target.podUid }));
+  if (result.exitCode !== 0 || direct) return result;
+  // The empty input proves that the API server can close the CLI's stdin.
+  const cli = await exec(
+    serverCommands.atAddress(serverCommands.checkCli(), target),
+    Readable.from([]),
+  );
+  if (cli.exitCode === 0) return result;
+  return failed(
+    `The consul CLI in the container cannot reach its agent (${reasonOf(
+      cli,
+    )}). Have the API listen on loopback, or set CONSUL_HTTP_ADDR in the container.`,
+  );
+}
+
+/** Asks the running agent, because a manifest does not show every source of configuration. */
+async function readHasAcls(api: ConsulApi): Promise<boolean | ContainerResult> {
+  const self = await readJson(api, { path: ['agent', 'self'] }, agentSchema);
+  if (!('exitCode' in self)) return self.DebugConfig.ACLsEnabled;
+  return /ACL|Permission denied|token does not exist/.test(self.stderr) || self;
+}
+
+/** Works without a leader: a server resolves tokens from its own state. */
+async function readManagementToken(
+  api: ConsulApi,
+): Promise<z.infer<typeof tokenSchema> | ContainerResult> {
+  const rights = await checkAclPermissions(api, RIGHTS);
+  if (rights.exitCode !== 0) return rights;
+  const request = { path: ['acl', 'token', 'self'], query: { stale: '' } };
+  return readJson(api, request, tokenSchema);
+}
+
+function reasonOf({ stderr, exitCode }: ContainerResult): string {
+  return truncateMessage(stderr) ?? `exit code ${exitCode}`;
+}
+
+function failed(stderr: string): ContainerResult {
+  return { exitCode: 1, stdout: '', stderr };
+}

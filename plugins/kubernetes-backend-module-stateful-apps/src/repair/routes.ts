@@ -1,0 +1,149 @@
+import { InputError } from '@backstage/errors';
+import {
+  ContainerResult,
+  NO_TOKEN,
+  ServerCommand,
+} from '@stateful-apps/backstage-plugin-node';
+import { Request, Response } from 'express';
+import { z } from 'zod';
+import {
+  runConsulCommand,
+  isConsulCommand,
+} from '../consul/commands';
+import { MISSING_ACL_PREFIX } from '../consul/aclCheck';
+import { requirePod } from '../apiServer/objects';
+import { runInContainer } from '../apiServer/runInContainer';
+import { serverCommands } from '../consul/scripts';
+import { withAudit } from '../router/audited';
+import { GatewayContext } from '../router/GatewayContext';
+import { parseRequest } from '../router/parseRequest';
+import { requestSignal } from '../http/context';
+import { readJsonBody } from '../router/write/readJsonBody';
+import {
+  commandTunnel,
+  repairTarget,
+  accessConfigKey,
+  Target,
+  Upstream,
+} from './consulRoute';
+import { readRestoreFacts } from './readRestoreFacts';
+import { repairSchemas } from './schemas';
+
+/** Consul itself gives up after some 15 s where there is no leader; a digest reads all records. */
+const TIMEOUT_MS = 120_000;
+
+const MAX_BYTES = 64 * 1024;
+
+type Command = z.infer<typeof repairSchemas.command>;
+
+/** Runs one of the known commands in one server's container, or has Consul do it. */
+export async function serveCommand(
+  context: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const { shutdown } = context;
+  const target = parseRequest(request, repairSchemas.target);
+  const parsed = repairSchemas.command.safeParse(
+    await readJsonBody(request, response),
+  );
+  if (!parsed.success) {
+    const [{ path, message }] = parsed.error.issues;
+    throw new InputError(`The command's '${path.join('.')}': ${message}.`);
+  }
+  const command = parsed.data;
+  const signal = requestSignal(response, shutdown, TIMEOUT_MS);
+  const event = {
+    eventId: 'stateful-apps-repair-command',
+    severityLevel: 'medium' as const,
+    meta: { ...target, ...auditedFields(command) },
+  };
+  const result = await withAudit(context, request, event, async () => {
+    const upstream = {
+      ...(await repairTarget(context, target)),
+      headTimeoutMs: TIMEOUT_MS,
+      signal,
+    };
+    return run(context, upstream, target, command);
+  });
+  response.json(result);
+}
+
+/** Key names and values may be secrets, so the audit log gets only their number. */
+function auditedFields(command: Command) {
+  if (command.command !== 'write-keys') return command;
+  const { keys, deletes } = command;
+  return { ...command, keys: keys.length, deletes: deletes.length };
+}
+
+async function run(
+  context: GatewayContext,
+  upstream: Upstream,
+  target: Target,
+  command: ServerCommand,
+): Promise<ContainerResult> {
+  const { client, members, tunnels } = context;
+  if (command.command === 'read-restore-facts') {
+    return readRestoreFacts(context, upstream, target, command);
+  }
+  const tunnel = commandTunnel(
+    upstream,
+    command.command === 'write-keys'
+      ? { ...target, credential: 'snapshot' }
+      : target,
+  );
+  if (tunnel && isConsulCommand(command)) {
+    const { end, access, token } = tunnel;
+    const result = await tunnels.run(end, access, token, api =>
+      runConsulCommand(api, command),
+    );
+    // Without a token, "lacks" means that ACLs are on and no token is
+    // configured, which is not the same as a token that is too weak.
+    return command.command === 'check-rights' &&
+      !token &&
+      result.stderr.startsWith(MISSING_ACL_PREFIX)
+      ? noToken(upstream, target, command.rights)
+      : result;
+  }
+  const pod = { ...target, uid: target.podUid };
+  switch (command.command) {
+    case 'read-marker':
+    case 'delete-node':
+    case 'digest-records':
+    case 'count-keys':
+    case 'write-keys':
+    case 'join-agents':
+    case 'read-agents': {
+      await requirePod(client, upstream, pod);
+      return runConsulCommand(members.consul(upstream, pod), command);
+    }
+    case 'check-rights':
+      return noToken(upstream, target, command.rights);
+    default: {
+      const words = serverCommands.run(command, target.dataPath);
+      return runInContainer(client, upstream, {
+        ...pod,
+        command: isConsulCommand(command)
+          ? serverCommands.atAddress(words, target)
+          : words,
+        maxBytes: MAX_BYTES,
+        isWrite: true,
+      });
+    }
+  }
+}
+
+function noToken(
+  upstream: Upstream,
+  target: Target,
+  rights: readonly string[],
+): ContainerResult {
+  const at = accessConfigKey(upstream, target);
+  return {
+    exitCode: NO_TOKEN,
+    stdout: '',
+    stderr: `is missing: set repairToken of ${at} to one with ${rights.join(
+      ', ',
+    )}`,
+  };
+}

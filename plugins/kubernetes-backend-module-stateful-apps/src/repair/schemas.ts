@@ -1,0 +1,120 @@
+import { CONSUL_RIGHTS } from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod';
+import { parameterSchemas } from '../router/parameterSchemas';
+
+const { whole, ...names } = parameterSchemas;
+
+/** Consul's ids are UUIDs, but nothing keeps a person from choosing others. */
+const nodeId = z
+  .string()
+  .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'is not the id of a server');
+const fence = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
+const value = z
+  .string()
+  .regex(/^[A-Za-z0-9][\w:.-]{0,99}$/, 'is not a plain word');
+const marker = z.literal('restored').optional();
+
+const address = z
+  .string()
+  .regex(/^(\d+[.]\d+[.]\d+[.]\d+|\[[\da-f:.]+\]):\d+$/, 'is not ip:port');
+
+const peer = z.strictObject({ id: nodeId, address, non_voter: z.boolean() });
+
+/** Consul's limit for one transaction. */
+const MAX_OPERATIONS = 64;
+
+const key = z.string().min(1);
+const keyWrite = z.strictObject({
+  key,
+  value: z.base64(),
+  flags: z
+    .string()
+    .refine(
+      text => /^(0|[1-9]\d{0,19})$/.test(text) && BigInt(text) < 2 ** 64,
+      'is not an unsigned 64-bit integer',
+    ),
+});
+
+/** What the routes for repairs are given. */
+export const repairSchemas = {
+  /** The container in which something is done. */
+  target: z.object({
+    cluster: names.cluster,
+    namespace: names.namespace,
+    pod: names.objectName,
+    podUid: names.uid,
+    container: names.containerName,
+    containerId: z
+      .string()
+      .regex(
+        /^[\w.+-]{1,64}:\/\/[\w.-]{1,256}$/,
+        'is not the id of a container',
+      )
+      .optional(),
+    dataPath: z
+      .string()
+      .max(4096)
+      .regex(/^\/[^\p{Cc}]*$/u, 'is not an absolute path'),
+    scheme: z.enum(['http', 'https']).default('http'),
+    port: whole(1, 65_535).default(8500),
+    app: names.objectName.optional(),
+    tlsPort: whole(1, 65_535).optional(),
+    serverName: names.objectName.optional(),
+    credential: z.literal('snapshot').optional(),
+    nodeId: nodeId.optional(),
+  }),
+
+  /** `ServerCommand`, with nothing in its values that a program takes for an option. */
+  command: z.discriminatedUnion('command', [
+    z.strictObject({
+      command: z.literal('stage-peers'),
+      peers: z.array(peer).min(1).max(15),
+      fence,
+    }),
+    z.strictObject({
+      command: z.enum(['unstage-peers', 'read-peers', 'restart-server']),
+      fence,
+    }),
+    z.strictObject({ command: z.literal('read-disk') }),
+    z.strictObject({ command: z.literal('read-pid') }),
+    z.strictObject({
+      command: z.literal('read-restore-facts'),
+      isEmpty: z.boolean().optional(),
+    }),
+    z
+      .strictObject({
+        command: z.literal('write-keys'),
+        keys: z.array(keyWrite).max(MAX_OPERATIONS),
+        deletes: z.array(key).max(MAX_OPERATIONS),
+      })
+      .refine(
+        ({ keys, deletes }) => keys.length + deletes.length <= MAX_OPERATIONS,
+        { path: ['keys'], error: `exceeds ${MAX_OPERATIONS} operations` },
+      ),
+    z.strictObject({
+      command: z.literal('join-agents'),
+      addresses: z.array(address).min(1).max(32),
+    }),
+    z.strictObject({ command: z.literal('read-agents') }),
+    z.strictObject({ command: z.literal('digest-records') }),
+    z.strictObject({ command: z.literal('count-keys') }),
+    z.strictObject({ command: z.literal('delete-marker'), marker }),
+    z.strictObject({ command: z.literal('write-marker'), value, marker }),
+    z.strictObject({ command: z.literal('read-marker'), value, marker }),
+    z.strictObject({
+      command: z.enum(['remove-peer', 'transfer-leader']),
+      nodeId,
+    }),
+    z.strictObject({ command: z.literal('delete-node'), nodeId }),
+    z.strictObject({
+      command: z.literal('check-rights'),
+      rights: z.array(z.enum(CONSUL_RIGHTS)).min(1),
+    }),
+    z.strictObject({
+      command: z.literal('force-leave'),
+      member: z
+        .string()
+        .regex(/^\w[\w.-]{0,127}$/, 'is not the name of a member'),
+    }),
+  ]),
+};

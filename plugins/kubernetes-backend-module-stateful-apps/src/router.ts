@@ -1,0 +1,169 @@
+import {
+  AuditorService,
+  AuthService,
+  HttpAuthService,
+  LifecycleService,
+  LoggerService,
+  RootConfigService,
+} from '@backstage/backend-plugin-api';
+import {
+  AuthenticationStrategy,
+  KubernetesClustersSupplier,
+} from '@backstage/plugin-kubernetes-node';
+import {
+  GATEWAY_HEADER,
+  GATEWAY_PATH,
+} from '@stateful-apps/backstage-plugin-node';
+import { Request, Response, Router } from 'express';
+import PromiseRouter from 'express-promise-router';
+import { ClusterDirectory } from './config/ClusterDirectory';
+import { CredentialSource } from './config/CredentialSource';
+import { readClusterSettings } from './config/clusterSettings';
+import { readWriteSettings, WRITE_USES } from './config/writeSettings';
+import { ApiServerClient } from './apiServer/ApiServerClient';
+import { MemberClient } from './consul/MemberClient';
+import { AppSecrets } from './consul/AppSecrets';
+import { MemberTunnels } from './consul/tunnel/MemberTunnels';
+import { serveSnapshot } from './backup/serveSnapshot';
+import { createRoutes } from './router/create/createRoutes';
+import { GatewayContext } from './router/GatewayContext';
+import { repairRoutes } from './router/repair/repairRoutes';
+import { requireGatewayClient } from './router/requireGatewayClient';
+import { sendFailure } from './http/responses';
+import { serveClusters } from './router/serveClusters';
+import { serveList } from './router/serveList';
+import { serveLog } from './read/resources';
+import { serveMember } from './read/members';
+import { serveNodeLease } from './router/serveNodeLease';
+import { serveNodeStats } from './read/nodes';
+import { serveWatch } from './router/serveWatch';
+
+/**
+ * What the gateway is made of. The services are those of plugin-kubernetes:
+ * a module of it gets them as its dependencies.
+ *
+ * @public
+ */
+export interface GatewayRouterOptions {
+  /** From the options of plugin-kubernetes' router factory. */
+  clusterSupplier: KubernetesClustersSupplier;
+  /** From the options of plugin-kubernetes' router factory. */
+  authStrategyMap: { [provider: string]: AuthenticationStrategy };
+  config: RootConfigService;
+  logger: LoggerService;
+  auth: AuthService;
+  httpAuth: HttpAuthService;
+  auditor: AuditorService;
+  /** Ends all streams when the backend shuts down. */
+  lifecycle: LifecycleService;
+}
+
+/**
+ * The gateway's routes, to be mounted at the root of plugin-kubernetes'
+ * router and before anything that parses bodies or compresses. Use it in a
+ * router factory of your own when another module needs plugin-kubernetes' one
+ * router slot too; the module of this package does the same.
+ *
+ * Answers nobody but the service `plugin:stateful-apps`. Throws where
+ * the configuration of `statefulApps` contradicts itself.
+ *
+ * @public
+ */
+export function createGatewayRouter(options: GatewayRouterOptions): Router {
+  const { httpAuth, auth, logger, lifecycle, auditor, config } = options;
+  const shutdown = new AbortController();
+  const client = new ApiServerClient(
+    new CredentialSource(options.authStrategyMap),
+  );
+  const tunnels = new MemberTunnels(client);
+  lifecycle.addShutdownHook(() => {
+    shutdown.abort();
+    tunnels.close();
+    client.close();
+  });
+  const create = readWriteSettings(config, 'create');
+  const repair = readWriteSettings(config, 'repair');
+  const backup = readWriteSettings(config, 'backup');
+  const off = { create: create.off, repair: repair.off, backup: backup.off };
+  for (const use of ['create', 'repair', 'backup'] as const) {
+    const reason = off[use];
+    if (
+      reason &&
+      config.getOptionalBoolean(`${WRITE_USES[use].path}.enabled`)
+    ) {
+      logger.warn(reason);
+    }
+  }
+  const context: GatewayContext = {
+    directory: new ClusterDirectory({
+      clusterSupplier: options.clusterSupplier,
+      authStrategyMap: options.authStrategyMap,
+      settings: readClusterSettings(config, {
+        create: create.clusters,
+        repair: repair.clusters,
+        backup: backup.clusters,
+      }),
+      auth,
+      logger,
+      config,
+    }),
+    client,
+    tunnels,
+    appSecrets: new AppSecrets(client),
+    members: new MemberClient(client, tunnels),
+    auditor,
+    off,
+    shutdown: shutdown.signal,
+  };
+
+  const gateway = PromiseRouter();
+  gateway.use(async (request, response) => {
+    response.set({ [GATEWAY_HEADER]: 'v1', 'Cache-Control': 'no-store' });
+    await requireGatewayClient(httpAuth, request);
+    return 'next';
+  });
+  const route = (
+    method: 'get' | 'put' | 'patch' | 'delete' | 'post',
+    path: string,
+    serve: (
+      context: GatewayContext,
+      request: Request,
+      response: Response,
+    ) => Promise<void>,
+  ) =>
+    gateway[method](path, async (request, response) => {
+      try {
+        await serve(context, request, response);
+      } catch (error) {
+        sendFailure(response, error);
+      }
+    });
+  const resource = '/clusters/:cluster/resources/:resource';
+  route('get', '/clusters', serveClusters);
+  route('get', resource, serveList);
+  route('get', `${resource}/watch`, serveWatch);
+  const pod = '/clusters/:cluster/namespaces/:namespace/pods/:pod';
+  route('get', `${pod}/member`, serveMember);
+  route('get', `${pod}/containers/:container/log`, serveLog);
+  route('get', '/clusters/:cluster/nodes/:node/lease', serveNodeLease);
+  route('get', '/clusters/:cluster/nodes/:node/stats', serveNodeStats);
+  route(
+    'get',
+    '/clusters/:cluster/backup/namespaces/:namespace/pods/:pod/snapshot',
+    serveSnapshot,
+  );
+  for (const { method, path, serve } of createRoutes) {
+    route(method, `/clusters/:cluster/create${path}`, serve);
+  }
+  for (const { method, path, serve } of repairRoutes) {
+    route(
+      method,
+      `/clusters/:cluster/repair/namespaces/:namespace${path}`,
+      serve,
+    );
+  }
+
+  const router = PromiseRouter();
+  router.use(GATEWAY_PATH, gateway);
+  return router;
+}

@@ -1,0 +1,79 @@
+import { ResponseError } from '@backstage/errors';
+import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod/v3';
+import { ActionDependencies } from '../ActionDependencies';
+import { appRefShape } from '../../lib/input';
+import { parseInput } from '../../input/parseInput';
+import { Clock } from '../../wait/Clock';
+import { backupExamples } from './examples';
+import { loadBackups, runJob, timeoutField } from './steps';
+
+const inputSchema = z
+  .object({ ...appRefShape, timeoutSeconds: timeoutField('the backup', 1_800) })
+  .strict();
+
+const outputSchema = z.object({
+  appId: z.string().describe('cluster/namespace/name'),
+  backupId: z
+    .string()
+    .optional()
+    .describe('ID of the verified backup; absent in a dry run'),
+  bytes: z
+    .number()
+    .optional()
+    .describe('Size of the backup; absent in a dry run'),
+});
+
+/** `stateful-apps:consul:backup`: takes a backup and waits until it is verified. */
+export function createBackupAction({
+  apps,
+  clock,
+}: ActionDependencies & { clock: Clock }) {
+  return createTemplateAction({
+    id: 'stateful-apps:consul:backup',
+    description:
+      'Takes an encrypted backup of a Consul cluster and waits until it is stored and verified',
+    examples: backupExamples,
+    supportsDryRun: true,
+    schema: { input: () => inputSchema, output: () => outputSchema },
+    async handler(ctx) {
+      const { timeoutSeconds, ...ref } = parseInput(inputSchema, ctx.input);
+      const { logger, signal } = ctx;
+      const appId = stringifyAppRef(ref);
+      const credentials = await ctx.getInitiatorCredentials();
+      const context = { apps, clock, credentials, ctx, logger, signal };
+      const { service, backups } = await loadBackups(ref, context, 'create');
+      ctx.output('appId', appId);
+      for (const warning of backups.warnings) logger.warn(warning);
+      if (ctx.isDryRun) {
+        logger.info(`Dry run: ${appId} would be backed up.`);
+        return;
+      }
+      logger.info(`Backing up ${appId}.`);
+      const run = await runJob(
+        {
+          name: `The backup of ${appId}`,
+          checkpoint: `backup.${appId}`,
+          timeoutSeconds,
+          start: () => service.create(ref, { credentials, signal }),
+          read: id =>
+            service.getRun(ref, id, { credentials, signal }).catch(error => {
+              // The backend keeps only recent runs.
+              if (error instanceof ResponseError && error.statusCode === 404) {
+                return undefined;
+              }
+              throw error;
+            }),
+        },
+        context,
+      );
+      if (run.state === 'failed') {
+        throw new Error(`The backup of ${appId} failed. ${run.error}`);
+      }
+      logger.info(`Backup ${run.backupId} is stored and verified.`);
+      ctx.output('backupId', run.backupId);
+      ctx.output('bytes', run.bytes);
+    },
+  });
+}

@@ -1,0 +1,101 @@
+import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod/v3';
+import { ActionDependencies } from '../ActionDependencies';
+import { runOnce } from '../../lib/runOnce';
+import { appRefShape } from '../../lib/input';
+import { parseInput } from '../../input/parseInput';
+import { Clock } from '../../wait/Clock';
+import { rehearseExamples } from './examples';
+import {
+  backupIdField,
+  defaultBackupId,
+  loadBackups,
+  runJob,
+  timeoutField,
+} from './steps';
+
+const inputSchema = z
+  .object({
+    ...appRefShape,
+    backup: backupIdField.describe(
+      'ID of the backup. Default: the last backup before a data loss, otherwise the newest that is not a safety backup or an upload',
+    ),
+    timeoutSeconds: timeoutField('the rehearsal', 1_800),
+  })
+  .strict();
+
+const outputSchema = z.object({
+  appId: z.string().describe('cluster/namespace/name'),
+  backupId: z.string().describe('ID of the rehearsed backup'),
+  restoreMs: z
+    .number()
+    .optional()
+    .describe('Milliseconds that the restore took; absent in a dry run'),
+  counts: z
+    .record(z.number())
+    .optional()
+    .describe('Restored records by type, such as keys; absent in a dry run'),
+});
+
+/** `stateful-apps:consul:rehearse`: restores a backup into a scratch pod. */
+export function createRehearseAction({
+  apps,
+  clock,
+}: ActionDependencies & { clock: Clock }) {
+  return createTemplateAction({
+    id: 'stateful-apps:consul:rehearse',
+    description:
+      'Restores a backup of a Consul cluster into a scratch pod and compares the record counts; the cluster itself is not changed',
+    examples: rehearseExamples,
+    supportsDryRun: true,
+    schema: { input: () => inputSchema, output: () => outputSchema },
+    async handler(ctx) {
+      const input = parseInput(inputSchema, ctx.input);
+      const { backup, timeoutSeconds, ...ref } = input;
+      const { logger, signal } = ctx;
+      const appId = stringifyAppRef(ref);
+      const credentials = await ctx.getInitiatorCredentials();
+      const context = { apps, clock, credentials, ctx, logger, signal };
+      const { service, backups } = await loadBackups(ref, context, 'rehearse');
+      // A recovered task keeps its choice, even if a newer backup exists by then.
+      const backupId =
+        backup ||
+        (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
+          defaultBackupId(ref, backups),
+        ));
+      if (!backups.items.some(({ id }) => id === backupId)) {
+        throw new Error(
+          `${appId} has no backup ${backupId}. Check the input \`backup\`.`,
+        );
+      }
+      ctx.output('appId', appId);
+      ctx.output('backupId', backupId);
+      if (ctx.isDryRun) {
+        logger.info(`Dry run: backup ${backupId} would be rehearsed.`);
+        return;
+      }
+      logger.info(`Restoring backup ${backupId} into a scratch pod.`);
+      const name = `The rehearsal of backup ${backupId}`;
+      const rehearsal = await runJob(
+        {
+          name,
+          checkpoint: `rehearse.${appId}.${backupId}`,
+          timeoutSeconds,
+          start: () => service.rehearse(ref, backupId, { credentials, signal }),
+          read: async id => {
+            const { items } = await service.list(ref, { credentials, signal });
+            return items.find(item => item.rehearsal?.id === id)?.rehearsal;
+          },
+        },
+        context,
+      );
+      if (rehearsal.state === 'failed') {
+        throw new Error(`${name} failed. ${rehearsal.error}`);
+      }
+      logger.info(`${name} passed.`);
+      ctx.output('restoreMs', rehearsal.restoreMs);
+      ctx.output('counts', rehearsal.counts);
+    },
+  });
+}

@@ -1,0 +1,200 @@
+import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  AppRef,
+  AppView,
+  BackupsView,
+  describeRun,
+  RepairRequest,
+  RepairsView,
+  RestoreRequest,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod/v3';
+import { ActionDependencies } from '../ActionDependencies';
+import { runOnce } from '../../lib/runOnce';
+import { appRefShape } from '../../lib/input';
+import { parseInput } from '../../input/parseInput';
+import { callApps } from '../../log/callApps';
+import { awaitApproval } from '../../repair/awaitApproval';
+import { followRepair } from '../../lib/followRepair';
+import { plannedRepair } from '../../lib/repair';
+import { RepairContext } from '../../repair/RepairContext';
+import { repairPath } from '../../repair/repairPath';
+import { requireDone } from '../../repair/requireDone';
+import { logPlan } from '../../repair/tellPlan';
+import { Clock } from '../../wait/Clock';
+import { restoreExamples } from './examples';
+import {
+  backupIdField,
+  defaultBackupId,
+  loadBackups,
+  timeoutField,
+} from './steps';
+
+const inputSchema = z
+  .object({
+    ...appRefShape,
+    backup: backupIdField.describe(
+      'ID of the backup. Default: the last backup before a data loss, otherwise the newest that is not a safety backup or an upload',
+    ),
+    keys: z
+      .array(z.string().min(1))
+      .min(1, 'must name at least one key; omit it to restore everything')
+      .max(100, 'must name at most 100 keys; use prefix for more')
+      .optional()
+      .describe('Restores only these keys, at most 100'),
+    prefix: z
+      .string()
+      .trim()
+      .refine(
+        prefix => !/^\/+$/.test(prefix),
+        'must name a prefix, such as config/; omit it to restore everything',
+      )
+      .optional()
+      .describe('Restores only the keys with this prefix, such as config/'),
+    timeoutSeconds: timeoutField('the approval of the plan', 3_600),
+  })
+  .strict();
+
+const consistentInput = inputSchema.refine(
+  ({ keys, prefix }) => !(keys && prefix),
+  { path: ['prefix'], message: 'cannot be combined with keys' },
+);
+
+const outputSchema = z.object({
+  appId: z.string().describe('cluster/namespace/name'),
+  backupId: z.string().describe('ID of the restored backup'),
+  repairId: z
+    .string()
+    .optional()
+    .describe('ID of the restore among the repairs; absent in a dry run'),
+  safetyBackupId: z
+    .string()
+    .optional()
+    .describe('ID of the backup that undoes the restore, if one was taken'),
+  report: z.string().describe('What was done and what was lost, as Markdown'),
+});
+
+/** A recreated StatefulSet has no recovery offer, and its newest backup may be of the empty cluster. */
+function backupToRestore(ref: AppRef, backups: BackupsView): string {
+  const id = defaultBackupId(ref, backups);
+  const lostAt = backups.items.find(it => it.id === id)?.afterLossAt;
+  if (backups.recovery || lostAt === undefined) return id;
+  throw new Error(
+    `The newest backup of ${stringifyAppRef(
+      ref,
+    )} was taken after the data loss of ${lostAt}, and lacks the lost data. Name the backup to restore in the input \`backup\`.`,
+  );
+}
+
+/** `stateful-apps:consul:restore`: plans a restore, waits for its approval, and follows it. */
+export function createRestoreAction({
+  apps,
+  clock,
+  appUrl,
+}: ActionDependencies & {
+  clock: Clock;
+  /** Base URL of the frontend. A task's log links only absolute URLs. */
+  appUrl: string;
+}) {
+  return createTemplateAction({
+    id: 'stateful-apps:consul:restore',
+    description:
+      'Plans the restore of a Consul backup, or of some of its keys, waits until an operator approves the plan in the tab of the app, and follows the restore to its end',
+    examples: restoreExamples,
+    supportsDryRun: true,
+    schema: { input: () => inputSchema, output: () => outputSchema },
+    async handler(ctx) {
+      const input = parseInput(consistentInput, ctx.input);
+      const { backup, keys, prefix: typed, timeoutSeconds, ...ref } = input;
+      const { logger, signal } = ctx;
+      const appId = stringifyAppRef(ref);
+      const credentials = await ctx.getInitiatorCredentials();
+      const context = { apps, clock, credentials, logger, signal };
+      const { view, backups } = await loadBackups(ref, context);
+      // A recovered task keeps its choice, even if a newer backup exists by then.
+      const backupId =
+        backup ||
+        (await runOnce(ctx, `restore.${appId}.backup`, async () =>
+          backupToRestore(ref, backups),
+        ));
+      // No Consul key starts with a slash, and `consul kv` drops it too.
+      const prefix = typed?.replace(/^\/+/, '');
+      const request: RestoreRequest = {
+        repair: 'restore',
+        backup: backupId,
+        ...(keys && { keys: [...new Set(keys)] }),
+        ...(prefix && { prefix }),
+      };
+      const matches = (other: RepairRequest) => isSameRestore(request, other);
+      ctx.output('appId', appId);
+      ctx.output('backupId', backupId);
+
+      const repairs = await callApps(
+        `The repairs of ${appId} could not be listed`,
+        () => apps.getRepairs(ref, { credentials, signal }),
+      );
+      const before = await runOnce(ctx, `restore.${appId}.before`, async () =>
+        repairs.repairs
+          .filter(({ state }) => state !== 'running')
+          .map(({ id }) => id),
+      );
+      let approved = repairs.repairs.find(
+        ({ id, state, request: other }) =>
+          matches(other) &&
+          !before.includes(id) &&
+          (state === 'running' || state === 'done'),
+      );
+      if (!approved || ctx.isDryRun) {
+        await logRestorePlan(view, request, repairs, context);
+        if (ctx.isDryRun) {
+          logger.info('Dry run: nothing is restored.');
+          ctx.output('report', 'Dry run: nothing was restored.');
+          return;
+        }
+        const denied = repairs.off ?? backups.denied.restore;
+        if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
+        const page = `${appUrl}${repairPath(view, request)}`;
+        logger.info(`Review the key changes and approve the plan: ${page}`);
+        approved = await awaitApproval(view, before, {
+          ...context,
+          matches,
+          deadline: clock.now() + timeoutSeconds * 1_000,
+        });
+      }
+
+      logger.info(`Approved by ${approved.approvedBy}:`);
+      const run = await followRepair(ref, approved.id, context);
+      ctx.output('repairId', run.id);
+      ctx.output('safetyBackupId', run.safetyBackup);
+      ctx.output('report', describeRun(run));
+      requireDone(run);
+      logger.info(`Backup ${backupId} is restored. ${run.why ?? ''}`);
+    },
+  });
+}
+
+/** @throws Error if the plan is refused or no user can approve it. */
+async function logRestorePlan(
+  view: AppView,
+  request: RestoreRequest,
+  { off, isOffForAll }: RepairsView,
+  context: RepairContext,
+): Promise<void> {
+  const unchanged = `${stringifyAppRef(view.ref)} was not changed`;
+  if (isOffForAll) {
+    throw new Error(`${unchanged}: a restore requires repairs. ${off}`);
+  }
+  const { plan, refusal } = await plannedRepair(view, request, context);
+  logPlan(view.ref, request, plan, context.logger);
+  if (refusal) {
+    throw new Error(`${unchanged}: a precheck failed. ${refusal.sentence}`);
+  }
+}
+
+/** The approver may skip the safety backup, but must restore the same keys from the same backup. */
+function isSameRestore(wanted: RestoreRequest, other: RepairRequest): boolean {
+  const scope = ({ backup, prefix, keys = [] }: RestoreRequest) =>
+    JSON.stringify([backup, prefix, [...keys].sort()]);
+  return other.repair === 'restore' && scope(other) === scope(wanted);
+}

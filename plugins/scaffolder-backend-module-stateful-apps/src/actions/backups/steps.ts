@@ -1,0 +1,173 @@
+import { ActionContext } from '@backstage/plugin-scaffolder-node';
+import { JsonObject } from '@backstage/types';
+import {
+  AppRef,
+  AppView,
+  BackupOperation,
+  BackupsView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { BackupsService } from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod/v3';
+import { requireConsul } from '../../lib/requireConsul';
+import { runOnce } from '../../lib/runOnce';
+import { callApps } from '../../log/callApps';
+import { explainError } from '../../log/explainError';
+import { RepairContext } from '../../repair/RepairContext';
+import { isTransient } from '../../wait/mayPass';
+import { pollUntil } from '../../lib/wait';
+
+const POLL_MS = 1_000;
+
+/** An optional backup ID. Forms send an empty string for a field that was left empty. */
+export const backupIdField = z.string().trim().max(200).optional();
+
+/** How long a step waits, with what it waits for. */
+export function timeoutField(what: string, defaultSeconds: number) {
+  return z
+    .number()
+    .int()
+    .min(60)
+    .max(86_400)
+    .default(defaultSeconds)
+    .describe(
+      `How long to wait for ${what}, 60 to 86400 seconds. Default: ${defaultSeconds}`,
+    );
+}
+
+/**
+ * Loads a Consul app and its backups.
+ *
+ * @param operation - what the task's user must be allowed to do, so that a dry run fails as the real run would.
+ * @throws Error if the app is not Consul, backups are disabled, or the operation is denied.
+ */
+export async function loadBackups(
+  ref: AppRef,
+  { apps, credentials, signal }: RepairContext,
+  operation?: BackupOperation,
+): Promise<{ view: AppView; service: BackupsService; backups: BackupsView }> {
+  const appId = stringifyAppRef(ref);
+  const service = apps.backups;
+  if (!service) {
+    throw new Error(
+      'The installed implementation of statefulAppsServiceRef does not support backups. Use the default service, or implement its `backups` property.',
+    );
+  }
+  const view = await callApps(`${appId} could not be read`, () =>
+    apps.getApp(ref, { credentials, signal }),
+  );
+  requireConsul(view);
+  const backups = await callApps(
+    `The backups of ${appId} could not be listed`,
+    () => service.list(ref, { credentials, signal }),
+  );
+  if (backups.disabled !== undefined) {
+    throw new Error(`Backups of ${appId} are disabled. ${backups.disabled}`);
+  }
+  const denied = operation && backups.denied[operation];
+  if (denied !== undefined) {
+    throw new Error(`You cannot ${operation} a backup of ${appId}. ${denied}`);
+  }
+  return { view, service, backups };
+}
+
+/**
+ * The backup that a step uses if its input names none: the recovery backup
+ * after a loss, otherwise the newest snapshot of the app's own data. Safety
+ * backups and uploads are skipped, because they hold replaced or older data.
+ *
+ * @throws Error if there is no such backup.
+ */
+export function defaultBackupId(ref: AppRef, backups: BackupsView): string {
+  const id =
+    backups.recovery?.backupId ??
+    backups.items.find(
+      ({ trigger, isForeign }) =>
+        !isForeign && trigger !== 'safety' && trigger !== 'upload',
+    )?.id;
+  if (id) return id;
+  throw new Error(
+    `${stringifyAppRef(
+      ref,
+    )} has no backup to use by default. Take a backup, or name one in the input \`backup\`.`,
+  );
+}
+
+/** A backup run or a rehearsal. */
+interface Job {
+  id: string;
+  state: string;
+}
+
+/**
+ * Starts a job and waits for its end. A recovered or retried task follows the
+ * job that it started before, and starts another only if that job failed or
+ * is no longer known.
+ *
+ * @throws Error if the job cannot be read or does not end in time.
+ */
+export async function runJob<TJob extends Job>(
+  job: {
+    /** For messages, such as "The backup of a/b/c". */
+    name: string;
+    checkpoint: string;
+    timeoutSeconds: number;
+    start(): Promise<TJob>;
+    read(id: string): Promise<TJob | undefined>;
+  },
+  context: RepairContext & {
+    ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
+  },
+): Promise<TJob> {
+  const { ctx, clock, logger, signal } = context;
+  let isNew = false;
+  const id = await runOnce(ctx, job.checkpoint, async () => {
+    isNew = true;
+    return (await callApps(`${job.name} could not be started`, job.start)).id;
+  });
+  if (!isNew) {
+    const earlier = await callApps(`${job.name} could not be read`, () =>
+      job.read(id),
+    );
+    if (!earlier || earlier.state === 'failed') {
+      const checkpoint = `${job.checkpoint}.after.${id}`;
+      return runJob({ ...job, checkpoint }, context);
+    }
+  }
+
+  let lastFailure: string | undefined;
+  const poll = async () => {
+    let current: TJob | undefined;
+    try {
+      current = await job.read(id);
+    } catch (error) {
+      signal?.throwIfAborted();
+      const message = explainError(error);
+      if (!isTransient(error)) {
+        throw new Error(`${job.name} could not be read: ${message}`, {
+          cause: error,
+        });
+      }
+      if (message !== lastFailure) logger.warn(`${message} Retrying.`);
+      lastFailure = message;
+      return undefined;
+    }
+    if (!current) {
+      throw new Error(
+        `${job.name} is no longer listed, so its result is unknown. Run the step again.`,
+      );
+    }
+    return current.state === 'running' ? undefined : current;
+  };
+  const deadline = clock.now() + job.timeoutSeconds * 1_000;
+  const ended = await pollUntil(poll, {
+    clock,
+    signal,
+    deadline,
+    intervalMs: POLL_MS,
+  });
+  if (ended) return ended;
+  throw new Error(
+    `${job.name} did not finish within ${job.timeoutSeconds} seconds and may still be running. Check the Backups section of the app's tab, or raise \`timeoutSeconds\`.`,
+  );
+}

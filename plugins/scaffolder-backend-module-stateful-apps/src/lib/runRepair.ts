@@ -1,0 +1,119 @@
+import { ActionContext } from '@backstage/plugin-scaffolder-node';
+import { JsonObject } from '@backstage/types';
+import {
+  AppRef,
+  AppView,
+  nameRepair,
+  RepairRequest,
+  RepairRun,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { runOnce } from './runOnce';
+import { callApps } from '../log/callApps';
+import { followRepair } from './followRepair';
+import { RepairContext } from '../repair/RepairContext';
+import { repairPath } from '../repair/repairPath';
+import { requireDone } from '../repair/requireDone';
+import { logPlan } from '../repair/tellPlan';
+
+interface TaskContext extends RepairContext {
+  ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
+}
+
+/**
+ * Has a repair that loses nothing carried out for whoever started the task, and
+ * follows it to its end. In a dry run it tells the plan.
+ *
+ * @returns `undefined` for a dry run.
+ * @throws Error where it is refused, does not come to its end, or loses
+ * something: that a person accepts on its page, and nobody else.
+ */
+export async function runRepair(
+  view: AppView,
+  request: RepairRequest,
+  reason: string,
+  context: TaskContext,
+): Promise<RepairRun | undefined> {
+  const { apps, credentials, ctx, logger, signal } = context;
+  const { ref } = view;
+  const appId = stringifyAppRef(ref);
+  const what = nameRepair(request, ref);
+  const options = { credentials, signal };
+
+  const begin = async () => {
+    const plan = await callApps(`There is no plan to ${what}`, () =>
+      apps.getRepairPlan(ref, request, options),
+    );
+    logPlan(ref, request, plan, logger);
+    const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
+    if (refusal) {
+      throw new Error(
+        `${appId} stays as it is: it is refused to ${what}. ${refusal.sentence}`,
+      );
+    }
+    if (plan.loss) {
+      const page = repairPath(view, request);
+      throw new Error(
+        `${appId} stays as it is: only a person can accept what is lost. Read the plan and approve it: ${page}`,
+      );
+    }
+    if (ctx.isDryRun) return {};
+    const { id } = await callApps(`${appId} stays as it is`, () =>
+      apps.approveRepair(
+        ref,
+        {
+          request,
+          planId: plan.id,
+          expiresAt: plan.expiresAt,
+          name: ref.name,
+          acceptsLoss: true,
+          reason,
+        },
+        options,
+      ),
+    );
+    return { id };
+  };
+
+  const key = `repair.${appId}.${Object.values(request).join('.')}`;
+  const id = await beginOnce(key, begin, ref, context);
+  if (!id) return undefined;
+  try {
+    const run = await followRepair(ref, id, context);
+    requireDone(run);
+    return run;
+  } catch (error) {
+    if (signal?.aborted) {
+      // The task is gone; what it began ends before its next step.
+      await apps.cancelRepair(ref, id, { credentials }).catch(() => undefined);
+    }
+    throw error;
+  }
+}
+
+/**
+ * Begins a repair, or finds the one that this task began before. One that ended
+ * early has changed nothing that is left half done: a task that is tried again
+ * begins another.
+ */
+async function beginOnce(
+  key: string,
+  begin: () => Promise<{ id?: string }>,
+  ref: AppRef,
+  context: TaskContext,
+): Promise<string | undefined> {
+  const { apps, credentials, ctx, signal } = context;
+  let isNew = false;
+  const { id } = await runOnce<{ id?: string }>(ctx, key, () => {
+    isNew = true;
+    return begin();
+  });
+  if (!id || isNew) return id;
+  const { state } = await callApps(
+    `What became of repair ${id} is not known`,
+    () => apps.getRepair(ref, id, { credentials, signal }),
+  );
+  return state === 'stopped'
+    ? beginOnce(`${key}.after.${id}`, begin, ref, context)
+    : id;
+}

@@ -1,0 +1,282 @@
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import { mockServices } from '@backstage/backend-test-utils';
+import { JsonObject } from '@backstage/types';
+import {
+  GuardResult,
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  DataPlace,
+  PracticeCluster,
+  PracticeClusterStage,
+  startPracticeCluster,
+} from 'practice-cluster';
+import { clockServiceRef } from '../clock/clockServiceRef';
+import { RepairGatewayClient } from '../gateway/RepairGatewayClient';
+import { repairGatewayServiceRef } from '../clusters/repairGatewayServiceRef';
+import { openFileDatabase } from './openFileDatabase';
+import { BACKUP_KEY, startChain } from './startChain';
+import { OutputRecorder } from './OutputRecorder';
+
+/** How much of the cluster's time passes while others have a moment to work. */
+const TURN_MS = 50;
+
+/** Leaders look after their servers as often: what happens hangs on when. */
+const ROUND_MS = 10_000;
+
+/** A practice cluster behind real HTTP, and our backend with the real gateway; both on one clock. */
+export class RepairDriver extends PracticeClusterStage {
+  #cluster!: PracticeCluster;
+  #chain?: Awaited<ReturnType<typeof startChain>>;
+  readonly #told = new OutputRecorder();
+  /** Where backends have died; none dies while it is left out. */
+  #deaths?: Set<string>;
+  /** Nothing that a dead backend does has an effect any more. */
+  #isDead = false;
+  #database!: Awaited<ReturnType<typeof openFileDatabase>>;
+
+  #consul?: JsonObject[];
+
+  static async start(
+    data: DataPlace,
+    set?: string,
+    options: {
+      /** Changes the Consul container before the backend first sees it. */
+      container?: object;
+      /** The gateway's `consul` config. */
+      consul?: JsonObject[];
+    } = {},
+  ): Promise<RepairDriver> {
+    const stage = new RepairDriver(1, data, set);
+    stage.#consul = options.consul;
+    if (options.container) {
+      const containers = [{ name: 'consul', ...options.container }];
+      const patch = { spec: { template: { spec: { containers } } } };
+      await stage.act({ kind: 'patch-set', patch });
+      const pods = await stage.names();
+      await stage.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
+      await stage.pass(12 * ROUND_MS);
+    }
+    // While nobody has requests on their way it takes next to no time.
+    await stage.prepare();
+    const { world } = stage;
+    stage.#cluster = await startPracticeCluster({ world, manualClock: true });
+    stage.#database = await openFileDatabase();
+    const { client } = stage.#database.knex;
+    const connect = client.acquireConnection.bind(client);
+    client.acquireConnection = stage.#whileAlive(connect);
+    await stage.#startBackend();
+    do await stage.pass(ROUND_MS);
+    while (!(await stage.#isFoundHealthy()));
+    return stage;
+  }
+
+  async #startBackend(): Promise<void> {
+    const { clock } = this.world;
+    const { knex } = this.#database;
+    this.#chain = await startChain(this.#cluster, {
+      consul: this.#consul,
+      features: [
+        mockServices.database.factory({ knex, migrations: { skip: false } }),
+        ...this.#told.services(meta => this.#dieAt(meta)),
+        createServiceFactory({
+          service: repairGatewayServiceRef,
+          deps: {
+            auth: coreServices.auth,
+            discovery: coreServices.discovery,
+          },
+          factory: deps => {
+            const gateway = RepairGatewayClient.create(deps);
+            return new Proxy(gateway, {
+              get: (_, name) => {
+                const member = Reflect.get(gateway, name, gateway);
+                return typeof member === 'function'
+                  ? this.#whileAlive(member.bind(gateway))
+                  : member;
+              },
+            });
+          },
+        }),
+        createServiceFactory({
+          service: clockServiceRef,
+          deps: {},
+          factory: () => ({
+            now: () => clock.now(),
+            elapsed: () => clock.now(),
+            after: (delayMs, task) => clock.after(delayMs, task),
+          }),
+        }),
+      ],
+    });
+  }
+
+  /** Between the intent of a step and what it does, and between that and its result. */
+  #dieAt(audited: any): void {
+    const { step, actionType } = audited?.meta ?? {};
+    const moment = `${step} ${actionType} ${audited?.status}`;
+    if (!step || !this.#deaths || this.#deaths.has(moment)) return;
+    this.#deaths.add(moment);
+    this.#isDead = true;
+  }
+
+  #whileAlive<P extends unknown[], R>(call: (...parameters: P) => R) {
+    return (...parameters: P): R => {
+      if (this.#isDead) throw new Error('The backend is dead.');
+      return call(...parameters);
+    };
+  }
+
+  /**
+   * Has a backend die before and after each thing that a repair does, and the
+   * next one start.
+   *
+   * @returns the step, what it does, and where it died.
+   */
+  killAtEachBoundary(): ReadonlySet<string> {
+    this.#deaths = new Set();
+    return this.#deaths;
+  }
+
+  async restartBackend(): Promise<void> {
+    await this.during(this.#chain!.stop());
+    this.#isDead = false;
+    await this.#startBackend();
+  }
+
+  async names(): Promise<string[]> {
+    return (await this.pods()).map(({ metadata }) => metadata.name);
+  }
+
+  async pass(ms: number): Promise<void> {
+    if (!this.#chain) {
+      this.world.clock.advance(ms);
+      return;
+    }
+    const end = this.now() + ms;
+    while (this.now() < end) {
+      this.world.clock.advance(Math.min(TURN_MS, end - this.now()));
+      // Requests take real time.
+      await new Promise(resolve => setTimeout(resolve, 2));
+    }
+  }
+
+  /** Lets time pass until something is so. */
+  async until<T>(
+    found: () => Promise<T | undefined>,
+    limitMs = 300_000,
+  ): Promise<T> {
+    const end = this.now() + limitMs;
+    for (;;) {
+      const result = await this.during(found());
+      if (result !== undefined) return result;
+      if (this.now() > end) throw new Error('It has not come about in time.');
+      await this.pass(500);
+    }
+  }
+
+  /** Time does not stand still for who waits for an answer. */
+  async during<T>(answer: Promise<T>): Promise<T> {
+    let isOver = false;
+    const ended = answer.finally(() => {
+      isOver = true;
+    });
+    while (!isOver) await this.pass(TURN_MS);
+    return ended;
+  }
+
+  #urlOf(path: string): string {
+    return `${this.#chain!.url}/apps/practice/course/${this.set}${path}`;
+  }
+
+  /** Time stands still meanwhile, so that tests begin at the same point of a round. */
+  async #isFoundHealthy(): Promise<boolean> {
+    const { verdict } = await (await fetch(this.#urlOf(''))).json();
+    return verdict?.state === 'healthy';
+  }
+
+  /** Asks our API below the path of the app. */
+  async api(
+    path: string,
+    body?: object,
+  ): Promise<{ status: number; body: any }> {
+    const response = await this.during(
+      fetch(this.#urlOf(path), {
+        ...(body && {
+          method: 'POST',
+          headers: { 'Content-Type': 'application/json' },
+          body: JSON.stringify(body),
+        }),
+      }),
+    );
+    const answer = { status: response.status, body: await response.json() };
+    this.#told.tell(answer);
+    return answer;
+  }
+
+  async #planOf(request: RepairRequest): Promise<any> {
+    const query = new URLSearchParams(
+      Object.entries(request).map(([key, value]) => [key, `${value}`]),
+    );
+    return (await this.api(`/repair-plan?${query}`)).body;
+  }
+
+  /** Says that a machine is off for good, as the plan that waits for it asks for. */
+  async confirmHostOff(request: RepairRequest): Promise<void> {
+    const [, name, words] = await this.until(async () => {
+      const { guards = [] } = await this.#planOf(request);
+      const commands = guards.map((it: GuardResult) => it.command);
+      return (
+        / --overwrite (\S+)='(.* by )'"\$who"/.exec(commands.join('\n')) ??
+        undefined
+      );
+    });
+    this.world.store.update('statefulsets', 'course', this.set, draft => {
+      const { annotations } = draft.metadata;
+      draft.metadata.annotations = { ...annotations, [name]: `${words}anna` };
+    });
+  }
+
+  /** Approves the plan as soon as nothing speaks against it. */
+  async repair(request: RepairRequest = { repair: 'quorum' }): Promise<string> {
+    const plan = await this.until(async () => {
+      const body = await this.#planOf(request);
+      return body.steps?.length > 0 ? body : undefined;
+    });
+    const { status, body } = await this.api('/repairs', {
+      request,
+      planId: plan.id,
+      expiresAt: plan.expiresAt,
+      name: this.set,
+      acceptsLoss: true,
+      acceptsStaleSurvivor: true,
+      reason: 'It has to be.',
+    });
+    if (status !== 202) throw new Error(JSON.stringify(body));
+    return body.id;
+  }
+
+  ended(id: string): Promise<RepairRun> {
+    return this.until(async () => {
+      if (this.#isDead) await this.restartBackend();
+      const { body } = await this.api(`/repairs/${id}`);
+      // One that has just died says that it failed.
+      return (body.state ?? 'running') === 'running' ? undefined : body;
+    }, 3_600_000);
+  }
+
+  /** The secrets that stand as they are in the database, a log, an event or an answer of the API: tokens, keys, and what else is given. */
+  findSecrets(...more: string[]): Promise<string[]> {
+    const secrets = [BACKUP_KEY, ...Object.values(this.#cluster.tokens)];
+    return this.#told.findSecrets(this.#database.knex, [...secrets, ...more]);
+  }
+
+  async stop(): Promise<void> {
+    await this.#chain?.stop();
+    await this.#cluster.close();
+    await this.#database.close();
+  }
+}

@@ -1,0 +1,160 @@
+import {
+  AuthService,
+  BackstageCredentials,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import { Clock } from '../clock/Clock';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { AppRecord } from '../state/AppRecord';
+import { describedComponent } from '../service/describedComponent';
+import { AnnotatedEntities } from './AnnotatedEntities';
+import { principalKey } from '../service/principalKey';
+import { withDeadline } from '../service/withinLimit';
+
+/** What a reader sees of the catalog is asked for anew after so long. */
+const MAX_AGE_MS = 30_000;
+
+/** Nobody waits longer for the catalog than for the app itself. */
+const LIMIT_MS = 2_000;
+
+/** Whether a reader sees an entity, by its reference. */
+type Sight = Map<string, Promise<boolean>>;
+
+/**
+ * The entities of apps, as a reader may know them: those that claim an app and
+ * those that its StatefulSet points back at, where the catalog has them. Only
+ * the latter give rights; see `AppOwners`.
+ */
+export class AppEntities {
+  readonly #catalog: CatalogService;
+  readonly #auth: AuthService;
+  readonly #claims: AnnotatedEntities;
+  readonly #clock: Clock;
+  readonly #logger: LoggerService;
+  readonly #settings: CreateSettings;
+  readonly #usesPolicy: boolean;
+  readonly #readers = new Map<string, { since: number; sight: Sight }>();
+
+  constructor(options: {
+    catalog: CatalogService;
+    auth: AuthService;
+    clock: Clock;
+    logger: LoggerService;
+    settings: CreateSettings;
+    /** Without a policy everybody sees the same of the catalog. */
+    isPolicyAsked: boolean;
+  }) {
+    this.#catalog = options.catalog;
+    this.#auth = options.auth;
+    this.#claims = new AnnotatedEntities(options);
+    this.#clock = options.clock;
+    this.#logger = options.logger;
+    this.#settings = options.settings;
+    this.#usesPolicy = options.isPolicyAsked;
+  }
+
+  /** References for each of the apps, those that claim it first: they have its board. */
+  async of(
+    records: readonly AppRecord[],
+    credentials: BackstageCredentials,
+  ): Promise<string[][]> {
+    try {
+      return await withDeadline(
+        this.#clock,
+        LIMIT_MS,
+        this.#known(records, credentials),
+      );
+    } catch (error) {
+      this.#logger.warn(
+        'The catalog does not say which entities of apps it has; those that StatefulSets point back at are told.',
+        { error: String(error) },
+      );
+      return records.map(({ view }) => view.entityRefs);
+    }
+  }
+
+  /**
+   * The entities that the catalog has but hides from the reader. Entities that
+   * do not exist are not hidden. If the catalog does not respond, none are.
+   */
+  async hidden(
+    entityRefs: readonly string[],
+    credentials: BackstageCredentials,
+  ): Promise<Set<string>> {
+    if (!this.#usesPolicy || entityRefs.length === 0) return new Set();
+    const find = async () => {
+      const seen = await this.#seen(new Set(entityRefs), credentials);
+      const unseen = new Set(entityRefs.filter(ref => !seen.has(ref)));
+      if (unseen.size === 0) return unseen;
+      return this.#seen(unseen, await this.#auth.getOwnServiceCredentials());
+    };
+    try {
+      return await withDeadline(this.#clock, LIMIT_MS, find());
+    } catch (error) {
+      this.#logger.debug('Cannot check which entities a reader may see.', {
+        error: String(error),
+      });
+      return new Set();
+    }
+  }
+
+  async #known(
+    records: readonly AppRecord[],
+    credentials: BackstageCredentials,
+  ): Promise<string[][]> {
+    const claims = await this.#claims.of(records);
+    const named = records.map(({ view }, index) => [
+      // Anybody may claim an app; whom it points back at as well comes first.
+      ...new Set([
+        ...claims[index].filter(ref => view.entityRefs.includes(ref)),
+        ...claims[index],
+        ...view.entityRefs,
+      ]),
+    ]);
+    const seen = await this.#seen(new Set(named.flat()), credentials);
+    return records.map((record, index) => {
+      // The catalog reads it from the StatefulSet in a moment.
+      const described = describedComponent(record, this.#settings)?.entityRef;
+      return named[index].filter(ref => seen.has(ref) || ref === described);
+    });
+  }
+
+  /** Those of the entities that the catalog has and shows to the reader. */
+  async #seen(
+    refs: ReadonlySet<string>,
+    credentials: BackstageCredentials,
+  ): Promise<Set<string>> {
+    const sight = this.#visibilityOf(credentials);
+    const unknown = [...refs].filter(ref => !sight.has(ref));
+    if (unknown.length > 0) {
+      const answer = this.#catalog.getEntitiesByRefs(
+        { entityRefs: unknown, fields: ['kind'] },
+        { credentials },
+      );
+      for (const [index, ref] of unknown.entries()) {
+        sight.set(
+          ref,
+          answer.then(({ items }) => items[index] !== undefined),
+        );
+      }
+      answer.catch(() => unknown.forEach(ref => sight.delete(ref)));
+    }
+    const seen = await Promise.all([...refs].map(ref => sight.get(ref)));
+    return new Set([...refs].filter((_, index) => seen[index]));
+  }
+
+  #visibilityOf(credentials: BackstageCredentials): Sight {
+    const now = this.#clock.elapsed();
+    for (const [key, { since }] of this.#readers) {
+      if (since + MAX_AGE_MS <= now) this.#readers.delete(key);
+    }
+    const key = this.#usesPolicy ? principalKey(credentials) : '';
+    let reader = this.#readers.get(key);
+    if (!reader) {
+      reader = { since: now, sight: new Map() };
+      this.#readers.set(key, reader);
+    }
+    return reader.sight;
+  }
+}

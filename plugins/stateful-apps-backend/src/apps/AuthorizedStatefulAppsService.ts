@@ -1,0 +1,293 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import {
+  AuthorizeResult,
+  PolicyDecision,
+} from '@backstage/plugin-permission-common';
+import {
+  AdviceView,
+  AppListView,
+  AppRef,
+  AppStreamMessage,
+  AppView,
+  DescribedEntitiesView,
+  DrainOrderView,
+  FleetStreamMessage,
+  ForecastView,
+  HistoryView,
+  LogStreamMessage,
+  LogsView,
+  ServerViewsView,
+  statefulAppsAppReadPermission,
+  statefulAppsDiagnosticsReadPermission,
+  TimelineView,
+} from '@stateful-apps/backstage-plugin-common';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { AppStore } from '../state/AppStore';
+import { AppOwners } from '../auth/owners';
+import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
+import {
+  AppFilter,
+  CallOptions,
+  ClusterFilter,
+  ForecastRequest,
+  ListAppsRequest,
+  ListEntitiesRequest,
+  LogsRequest,
+  StatefulAppsService,
+  TimelineRequest,
+  WatchAppRequest,
+  WatchFleetRequest,
+  WatchLogsRequest,
+} from './StatefulAppsService';
+
+/** What a caller may see. */
+interface ReaderScope {
+  /** Whether that is everything. */
+  whole: boolean;
+  readable: AppFilter;
+  mayKnow: ClusterFilter;
+}
+
+/** Lets callers see the apps that they may read and their clusters, and no others. */
+export class AuthorizedStatefulAppsService implements StatefulAppsService {
+  readonly #inner: StatefulAppsService;
+  readonly #authorizer: AppAuthorizer;
+  readonly #usesPolicy: boolean;
+  readonly #matches: (
+    decision: PolicyDecision,
+    resource: AppResource | undefined,
+  ) => boolean;
+  readonly #owners: AppOwners;
+  readonly #store: AppStore;
+  readonly #clock: Clock;
+  readonly #auth: AuthService;
+
+  constructor(options: {
+    inner: StatefulAppsService;
+    authorizer: AppAuthorizer;
+    /** Whether a policy is asked at all: without one the framework allows everything. */
+    isPolicyAsked: boolean;
+    /** Applies a decision to one app, as `createConditionAuthorizer` makes it. */
+    matches: (
+      decision: PolicyDecision,
+      resource: AppResource | undefined,
+    ) => boolean;
+    owners: AppOwners;
+    store: AppStore;
+    clock: Clock;
+    auth: AuthService;
+  }) {
+    this.#inner = options.inner;
+    this.#authorizer = options.authorizer;
+    this.#usesPolicy = options.isPolicyAsked;
+    this.#matches = options.matches;
+    this.#owners = options.owners;
+    this.#store = options.store;
+    this.#clock = options.clock;
+    this.#auth = options.auth;
+  }
+
+  async listApps(
+    request: ListAppsRequest,
+    options: CallOptions,
+  ): Promise<AppListView> {
+    const { readable, mayKnow } = await this.#scope(options);
+    return this.#inner.listApps({ ...request, readable, mayKnow }, options);
+  }
+
+  async getApp(ref: AppRef, options: CallOptions): Promise<AppView> {
+    await this.#require(ref, options);
+    return this.#inner.getApp(ref, options);
+  }
+
+  async getHistory(ref: AppRef, options: CallOptions): Promise<HistoryView> {
+    await this.#require(ref, options);
+    return this.#inner.getHistory(ref, options);
+  }
+
+  async getTimeline(
+    request: TimelineRequest,
+    options: CallOptions,
+  ): Promise<TimelineView> {
+    await this.#require(request.ref, options);
+    const view = await this.#inner.getTimeline(request, options);
+    const { readsEarlier, present } = await this.#authorizer.readableSets(
+      request.ref,
+      options.credentials,
+    );
+    if (readsEarlier) return view;
+    // Actions name users and their reasons, which belong to the earlier app's owners.
+    const since = Date.parse(present?.creationTimestamp ?? '');
+    const items = view.items.filter(
+      ({ lane, at }) => lane !== 'action' || Date.parse(at) >= since,
+    );
+    return { ...view, items };
+  }
+
+  async getAdvice(ref: AppRef, options: CallOptions): Promise<AdviceView> {
+    await this.#require(ref, options);
+    return this.#inner.getAdvice(ref, options);
+  }
+
+  async getServerViews(
+    ref: AppRef,
+    options: CallOptions,
+  ): Promise<ServerViewsView> {
+    await this.#require(ref, options);
+    return this.#inner.getServerViews(ref, options);
+  }
+
+  async getForecast(
+    request: ForecastRequest,
+    options: CallOptions,
+  ): Promise<ForecastView> {
+    await this.#require(request.ref, options);
+    return this.#inner.getForecast(request, options);
+  }
+
+  async getDrainOrder(
+    ref: AppRef,
+    options: CallOptions,
+  ): Promise<DrainOrderView> {
+    await this.#require(ref, options);
+    return this.#inner.getDrainOrder(ref, options);
+  }
+
+  async listEntities(
+    request: ListEntitiesRequest,
+    options: CallOptions,
+  ): Promise<DescribedEntitiesView> {
+    const { whole, ...scope } = await this.#scope(options);
+    const view = await this.#inner.listEntities(
+      { ...request, ...scope },
+      options,
+    );
+    return { ...view, complete: view.complete && whole };
+  }
+
+  async watchApp(
+    request: WatchAppRequest,
+    options: CallOptions,
+  ): Promise<AsyncIterable<AppStreamMessage>> {
+    await this.#require(request.ref, options);
+    const messages = await this.#inner.watchApp(request, options);
+    return guardAppStream(messages, {
+      clock: this.#clock,
+      expiresAt: options.credentials.expiresAt,
+      recheck: () => this.#require(request.ref, options),
+    });
+  }
+
+  async watchFleet(
+    request: WatchFleetRequest,
+    options: CallOptions,
+  ): Promise<AsyncIterable<FleetStreamMessage>> {
+    const apps = new ReadableApps(this.#store, await this.#scope(options));
+    const messages = await this.#inner.watchFleet(
+      {
+        ...request,
+        readable: record => apps.mayRead(record),
+        mayKnow: cluster => apps.mayKnow(cluster),
+      },
+      options,
+    );
+    return guardFleetStream(messages, {
+      clock: this.#clock,
+      expiresAt: options.credentials.expiresAt,
+      recheck: async () => apps.replace(await this.#scope(options)),
+    });
+  }
+
+  async getLogs(request: LogsRequest, options: CallOptions): Promise<LogsView> {
+    await this.#requireLogs(request.ref, options);
+    return this.#inner.getLogs(request, options);
+  }
+
+  async watchLogs(
+    request: WatchLogsRequest,
+    options: CallOptions,
+  ): Promise<AsyncIterable<LogStreamMessage>> {
+    await this.#requireLogs(request.ref, options);
+    const messages = await this.#inner.watchLogs(request, options);
+    return guardAppStream(messages, {
+      clock: this.#clock,
+      expiresAt: options.credentials.expiresAt,
+      recheck: () => this.#requireLogs(request.ref, options),
+    });
+  }
+
+  async #requireLogs(ref: AppRef, options: CallOptions): Promise<void> {
+    const permission = statefulAppsDiagnosticsReadPermission;
+    if (!this.#usesPolicy) {
+      throw new NotAllowedError(
+        `Logs may hold secrets, and permission.enabled is not true: everybody who is signed in could read them. Switch the permission framework on, and grant ${permission.name}.`,
+      );
+    }
+    const { credentials } = options;
+    // Policies are not asked about services, so a service needs an explicit grant.
+    if (
+      this.#auth.isPrincipal(credentials, 'service') &&
+      !credentials.principal.accessRestrictions?.permissionNames?.includes(
+        permission.name,
+      )
+    ) {
+      throw new NotAllowedError(
+        `Logs may contain secrets, so a service token cannot read them by default. Call with a user's credentials, or list ${permission.name} in the token's accessRestrictions in backend.auth.externalAccess.`,
+      );
+    }
+    await this.#require(ref, options, permission);
+  }
+
+  #require(
+    ref: AppRef,
+    { credentials }: CallOptions,
+    permission: AppPermission = statefulAppsAppReadPermission,
+  ): Promise<void> {
+    return this.#authorizer.require(permission, ref, credentials);
+  }
+
+  /** @throws NotAllowedError where no app at all may be read. */
+  async #scope(options: CallOptions): Promise<ReaderScope> {
+    const decision = await this.#authorizer.decide(
+      statefulAppsAppReadPermission,
+      options.credentials,
+    );
+    if (decision.result === AuthorizeResult.DENY) {
+      throw new NotAllowedError(
+        `You may not read stateful apps: the permission ${statefulAppsAppReadPermission.name} is denied. Ask those who look after this Backstage for it.`,
+      );
+    }
+    if (decision.result === AuthorizeResult.ALLOW) {
+      return { whole: true, readable: () => true, mayKnow: () => true };
+    }
+    await this.#owners.load(this.#store.records());
+    const readable: AppFilter = record =>
+      this.#matches(decision, {
+        ref: record.view.ref,
+        owners: this.#owners.of(record),
+      });
+    return {
+      whole: false,
+      readable,
+      mayKnow: name => this.#mayKnow(name, decision, readable),
+    };
+  }
+
+  /** A cluster in which an app may be read, or any app at all that it may have. */
+  #mayKnow(
+    cluster: string | undefined,
+    decision: PolicyDecision,
+    readable: AppFilter,
+  ): boolean {
+    if (cluster === undefined) return false;
+    const ref = { cluster, namespace: '', name: '' };
+    if (this.#matches(decision, { ref, owners: [] })) return true;
+    for (const record of this.#store.records()) {
+      if (record.view.ref.cluster === cluster && readable(record)) return true;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,313 @@
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  AdviceView,
+  advise,
+  AppListView,
+  AppRef,
+  AppStreamMessage,
+  AppView,
+  compareServerViews,
+  DescribedEntitiesView,
+  drainOrder,
+  DrainOrderView,
+  FleetStreamMessage,
+  forecast,
+  ForecastView,
+  HistoryView,
+  LogStreamMessage,
+  LogsView,
+  replacementView,
+  ServerViewsView,
+  TimelineView,
+} from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { HistoryStore } from '../history/HistoryStore';
+import { AppLogs } from '../logs/AppLogs';
+import { ViewerTracker } from '../probe/ViewerTracker';
+import { AppLookup } from '../state/AppLookup';
+import { AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/sources';
+import { TimelineStore } from '../timeline/TimelineStore';
+import { FleetWatcher } from '../watch/types';
+import { AppEntities } from './AppEntities';
+import { unownedPods } from '../service/barePods';
+import { countStates } from '../service/countStates';
+import { decodeCursor } from '../service/decodeCursor';
+import { describedComponent } from '../service/describedComponent';
+import { encodeCursor } from '../service/encodeCursor';
+import { isFleetComplete } from '../service/isReadWhole';
+import { matchesQuery } from '../service/matchesQuery';
+import { pageOfRows } from './query';
+import { principalKey } from '../service/principalKey';
+import { selectForEntity } from './entitySelection';
+import {
+  CallOptions,
+  ForecastRequest,
+  ListAppsRequest,
+  ListEntitiesRequest,
+  LogsRequest,
+  StatefulAppsService,
+  TimelineRequest,
+  WatchAppRequest,
+  WatchFleetRequest,
+  WatchLogsRequest,
+} from './StatefulAppsService';
+import { streamApp } from '../service/streamApp';
+import { streamFleet } from './streams';
+import { streamLogs } from '../service/streamLogs';
+import { visibleClusters } from '../service/visibleClusters';
+
+/** Where a page of a timeline ends: instant and number of an entry. */
+const entrySchema = z.tuple([z.string().max(32), z.number().int()]);
+
+/** Answers from the store; who may ask is decided around it. */
+export class DefaultStatefulAppsService implements StatefulAppsService {
+  readonly #store: AppStore;
+  readonly #clusters: ClusterDirectory;
+  readonly #fleet: Pick<FleetWatcher, 'clusters'>;
+  readonly #apps: AppLookup;
+  readonly #entities: AppEntities;
+  readonly #history: HistoryStore;
+  readonly #timelines: TimelineStore;
+  readonly #logs: AppLogs;
+  readonly #viewers: ViewerTracker;
+  readonly #catalog: CatalogService;
+  readonly #clock: Clock;
+  readonly #settings: CreateSettings;
+
+  constructor(options: {
+    store: AppStore;
+    clusters: ClusterDirectory;
+    fleet: Pick<FleetWatcher, 'clusters'>;
+    apps: AppLookup;
+    entities: AppEntities;
+    history: HistoryStore;
+    timelines: TimelineStore;
+    logs: AppLogs;
+    viewers: ViewerTracker;
+    catalog: CatalogService;
+    clock: Clock;
+    settings: CreateSettings;
+  }) {
+    this.#store = options.store;
+    this.#clusters = options.clusters;
+    this.#fleet = options.fleet;
+    this.#apps = options.apps;
+    this.#entities = options.entities;
+    this.#history = options.history;
+    this.#timelines = options.timelines;
+    this.#logs = options.logs;
+    this.#viewers = options.viewers;
+    this.#catalog = options.catalog;
+    this.#clock = options.clock;
+    this.#settings = options.settings;
+  }
+
+  async listApps(
+    request: ListAppsRequest,
+    { credentials }: CallOptions,
+  ): Promise<AppListView> {
+    const { entityRef, states, readable, mayKnow } = request;
+    const all = [...this.#store.records()].filter(it => readable?.(it) ?? true);
+    // The catalog takes its time, and what changes meanwhile is not among the rows.
+    const moment = {
+      revision: this.#store.revision,
+      asOf: this.#clusters.asOf(),
+      ...(this.#clusters.isLoading() && { loading: true }),
+    };
+    const clusters = visibleClusters(this.#clusters, mayKnow);
+    // Pods are no apps; who may see only some apps is not told of them.
+    const pods = mayKnow?.() ?? true ? unownedPods(this.#fleet) : [];
+    const isWhole = !moment.loading && clusters.problems.length === 0;
+    const among = {
+      all,
+      pods,
+      ...(isWhole && { clusters: clusters.statuses }),
+    };
+    const { records, problems } = entityRef
+      ? await selectForEntity(this.#catalog, credentials, entityRef, among)
+      : { records: all, problems: [] };
+    const now = this.#clock.now();
+    const matching = records.filter(it => matchesQuery(it, request, now));
+    const rows = states?.length
+      ? matching.filter(({ summary }) => states.includes(summary.state))
+      : matching;
+    const { page, nextCursor } = pageOfRows(rows, request);
+    const entityRefs = await this.#entities.of(page, credentials);
+    const allProblems = [...clusters.problems, ...problems];
+    return {
+      items: page.map(({ summary }, index) => ({
+        ...summary,
+        entityRefs: entityRefs[index].length ? entityRefs[index] : undefined,
+      })),
+      ...(nextCursor && { nextCursor }),
+      total: rows.length,
+      counts: countStates(matching.map(({ summary }) => summary)),
+      clusters: clusters.statuses,
+      ...moment,
+      sentAt: isoTime(this.#clock),
+      ...(allProblems.length > 0 && { problems: allProblems }),
+    };
+  }
+
+  async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {
+    const record = this.#apps.record(ref);
+    this.#viewers.touch(ref);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    const [[entityRefs], hidden] = await Promise.all([
+      this.#entities.of([record], credentials),
+      this.#entities.hidden(record.view.entityRefs, credentials),
+    ]);
+    const pointedAt = record.view.entityRefs.filter(it => !hidden.has(it));
+    const isSame =
+      entityRefs.length === pointedAt.length &&
+      entityRefs.every(each => pointedAt.includes(each));
+    return {
+      ...record.view,
+      entityRefs,
+      ...(!isSame && { pointedAt }),
+      asOf,
+      sentAt: isoTime(this.#clock),
+    };
+  }
+
+  async getHistory(ref: AppRef): Promise<HistoryView> {
+    const { statefulSet } = this.#apps.record(ref);
+    const changes = await this.#history.list(ref.cluster, statefulSet.uid);
+    return {
+      items: changes.map(change => ({
+        ordinal: change.ordinal,
+        ...replacementView(change),
+      })),
+    };
+  }
+
+  async getTimeline({
+    ref,
+    limit,
+    cursor,
+  }: TimelineRequest): Promise<TimelineView> {
+    const [at, id] = cursor ? decodeCursor(entrySchema, cursor) : [];
+    const before = at && id ? { at, id } : undefined;
+    const { items, next } = await this.#timelines.list(ref, { limit, before });
+    if (items.length === 0 && !before) this.#apps.record(ref);
+    const nextCursor = next && encodeCursor([next.at, next.id]);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    return { asOf, items, ...(nextCursor && { nextCursor }) };
+  }
+
+  async getAdvice(ref: AppRef): Promise<AdviceView> {
+    const inputs = this.#apps.inputsOf(ref);
+    return {
+      ...advise(inputs),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+    };
+  }
+
+  async getServerViews(ref: AppRef): Promise<ServerViewsView> {
+    const inputs = this.#apps.inputsOf(ref);
+    // Servers that somebody looks at are asked more often.
+    this.#viewers.touch(ref);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    return { ...compareServerViews(inputs), asOf };
+  }
+
+  async getForecast({ ref, question }: ForecastRequest): Promise<ForecastView> {
+    const inputs = this.#apps.inputsOf(ref);
+    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    return { ...forecast(inputs, question), question, asOf };
+  }
+
+  async getDrainOrder(ref: AppRef): Promise<DrainOrderView> {
+    const inputs = this.#apps.inputsOf(ref);
+    return {
+      ...drainOrder(inputs),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+    };
+  }
+
+  async listEntities({
+    readable,
+    mayKnow,
+  }: ListEntitiesRequest): Promise<DescribedEntitiesView> {
+    const items = [...this.#store.records()].flatMap(record => {
+      const { ref } = record.view;
+      const described = describedComponent(record, this.#settings);
+      if (!described || !(readable?.(record) ?? true)) return [];
+      const createdAt = record.statefulSet.creationTimestamp;
+      return [{ ref, ...described, ...(createdAt && { createdAt }) }];
+    });
+    const { statuses } = visibleClusters(this.#clusters, mayKnow);
+    const complete = isFleetComplete(this.#clusters, this.#settings);
+    return { items, complete, clusters: statuses };
+  }
+
+  async watchApp(
+    { ref, after, signal }: WatchAppRequest,
+    { credentials }: CallOptions,
+  ): Promise<AsyncIterable<AppStreamMessage>> {
+    this.#apps.record(ref);
+    const close = this.#viewers.open(ref);
+    if (signal.aborted) close();
+    signal.addEventListener('abort', close, { once: true });
+    return streamApp({
+      store: this.#store,
+      clock: this.#clock,
+      ref,
+      after,
+      signal,
+      asOf: () => this.#clusters.asOf(ref.cluster, ref.namespace),
+      hidden: refs => this.#entities.hidden(refs, credentials),
+    });
+  }
+
+  async watchFleet(
+    { after, signal, readable, mayKnow }: WatchFleetRequest,
+    { credentials }: CallOptions,
+  ): Promise<AsyncIterable<FleetStreamMessage>> {
+    return streamFleet({
+      store: this.#store,
+      clusters: this.#clusters,
+      clock: this.#clock,
+      after,
+      signal,
+      readable,
+      mayKnow,
+      hidden: refs => this.#entities.hidden(refs, credentials),
+    });
+  }
+
+  async getLogs(
+    { ref, previous }: LogsRequest,
+    { credentials }: CallOptions,
+  ): Promise<LogsView> {
+    this.#apps.record(ref);
+    const reading = new AbortController();
+    const { signal } = reading;
+    const reader = principalKey(credentials);
+    const log = this.#logs.open(ref, { previous, reader, signal });
+    try {
+      await log.opened;
+      return {
+        revision: log.end,
+        sources: log.sources(),
+        entries: log.entries(),
+      };
+    } finally {
+      reading.abort();
+    }
+  }
+
+  async watchLogs(
+    { ref, previous, after, signal }: WatchLogsRequest,
+    { credentials }: CallOptions,
+  ): Promise<AsyncIterable<LogStreamMessage>> {
+    this.#apps.record(ref);
+    const reader = principalKey(credentials);
+    const log = this.#logs.open(ref, { previous, reader, signal });
+    return streamLogs({ log, clock: this.#clock, after, signal });
+  }
+}

@@ -1,0 +1,131 @@
+import {
+  BackstageCredentials,
+  PermissionsService,
+} from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import {
+  AuthorizeResult,
+  PolicyDecision,
+  ResourcePermission,
+} from '@backstage/plugin-permission-common';
+import {
+  AppRef,
+  RESOURCE_TYPE_STATEFUL_APP,
+  statefulAppsAppReadPermission,
+  StatefulSetFacts,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import { AppStore } from '../state/AppStore';
+import { AppOwners } from './owners';
+import { AppMatcher } from '../service/registerApps';
+
+/** A permission that is decided on for each app. */
+export type AppPermission = ResourcePermission<
+  typeof RESOURCE_TYPE_STATEFUL_APP
+>;
+
+const VERBS: Readonly<Record<string, string>> = {
+  'stateful-apps.backup.create': 'back up',
+  'stateful-apps.backup.restore': 'restore',
+  'stateful-apps.backup.rehearse': 'rehearse a restore of',
+};
+
+/** What callers may do with the apps that are watched. */
+export class AppAuthorizer {
+  readonly #permissions: PermissionsService;
+  readonly #matches: AppMatcher;
+  readonly #owners: AppOwners;
+  readonly #store: AppStore;
+
+  constructor(options: {
+    permissions: PermissionsService;
+    matches: AppMatcher;
+    owners: AppOwners;
+    store: AppStore;
+  }) {
+    this.#permissions = options.permissions;
+    this.#matches = options.matches;
+    this.#owners = options.owners;
+    this.#store = options.store;
+  }
+
+  /** @throws NotAllowedError that names the permission. */
+  async require(
+    permission: AppPermission,
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<void> {
+    const refusal = await this.refusalOf(permission, ref, credentials);
+    if (refusal !== undefined) throw new NotAllowedError(refusal);
+  }
+
+  /**
+   * Why a caller may not, in a sentence; `undefined` where they may.
+   *
+   * @param setUid - of the StatefulSet that is meant, where that may be an
+   * earlier one of its name: who owns the present one has no right to it.
+   */
+  async refusalOf(
+    permission: AppPermission,
+    ref: AppRef,
+    credentials: BackstageCredentials,
+    setUid?: string,
+  ): Promise<string | undefined> {
+    const decision = await this.decide(permission, credentials);
+    const record = this.#store.get(ref);
+    if (decision.result === AuthorizeResult.CONDITIONAL) {
+      await this.#owners.load([record]);
+    }
+    const isEarlier =
+      record && setUid !== undefined && record.statefulSet.uid !== setUid;
+    // An app that does not exist is judged as if nobody owned it, so that the
+    // answer does not tell whether it exists.
+    const owners = isEarlier ? [] : this.#owners.of(record);
+    if (this.#matches(decision, { ref, owners })) return undefined;
+    const verb =
+      VERBS[permission.name] ??
+      (permission.attributes.action === 'read' ? 'read' : 'repair');
+    const name = stringifyAppRef(ref);
+    const then = isEarlier ? ' as it was before it was created anew' : '';
+    return `You may not ${verb} ${name}${then}: the permission ${permission.name} does not cover it. Ask those who look after this Backstage for it.`;
+  }
+
+  /**
+   * Which StatefulSets of this name the caller may read. Owning the
+   * present StatefulSet gives no access to the history of an earlier one.
+   */
+  async readableSets(
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<{ readsEarlier: boolean; present?: StatefulSetFacts }> {
+    const matches = await this.matcher(
+      statefulAppsAppReadPermission,
+      credentials,
+    );
+    return {
+      readsEarlier: matches({ ref, owners: [] }),
+      present: this.#store.get(ref)?.statefulSet,
+    };
+  }
+
+  /** Asks the policy once, for apps whose owners the caller of this method knows. */
+  async matcher(
+    permission: AppPermission,
+    credentials: BackstageCredentials,
+  ): Promise<(app: AppResource) => boolean> {
+    const decision = await this.decide(permission, credentials);
+    return app => this.#matches(decision, app);
+  }
+
+  async decide(
+    permission: AppPermission,
+    credentials: BackstageCredentials,
+  ): Promise<PolicyDecision> {
+    const [decision] = await this.#permissions.authorizeConditional(
+      [{ permission }],
+      { credentials },
+    );
+    return decision;
+  }
+}

@@ -1,0 +1,194 @@
+import {
+  ANNOTATION_EXPECTED_OWNER,
+  AppRef,
+  Ownership,
+  StatefulSetFacts,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import { Clock } from '../clock/Clock';
+import { CreateSettings } from '../create/settings/CreateSettings';
+import { AppStore } from '../state/AppStore';
+import { describedComponent } from '../service/describedComponent';
+import { EntityLinks, Link } from './EntityLinks';
+import { EntityOwners } from './EntityOwners';
+
+const CHECK_MS = 60_000;
+
+/** The part of an app's record that determines its owners. */
+export interface OwnedApp {
+  view: { ref: AppRef; entityRefs: string[] };
+  statefulSet: StatefulSetFacts;
+}
+
+/**
+ * Determines who owns apps. Normally these are the catalog owners of the
+ * entities that the StatefulSet names. A StatefulSet can also name the owner
+ * itself, which holds before the catalog has the entity and whoever adds it.
+ */
+export class AppOwners {
+  readonly #entities: EntityOwners;
+  readonly #links: EntityLinks;
+  readonly #settings: CreateSettings;
+  readonly #store: AppStore;
+  readonly #described = new WeakMap<
+    StatefulSetFacts,
+    ReturnType<typeof describedComponent>
+  >();
+
+  constructor(options: {
+    entities: EntityOwners;
+    links: EntityLinks;
+    settings: CreateSettings;
+    store: AppStore;
+  }) {
+    this.#entities = options.entities;
+    this.#links = options.links;
+    this.#settings = options.settings;
+    this.#store = options.store;
+  }
+
+  /** Sees to it that `of` knows the owners of these apps as of the last minute. */
+  async load(records: Iterable<OwnedApp | undefined>): Promise<void> {
+    const links = [...records].flatMap(it => (it ? this.#linksOf(it) : []));
+    await this.#entities.load(links.map(link => link.entityRef));
+    await this.#links.sync(links);
+  }
+
+  /** Checks all apps regularly, so that a missing entity is recorded even if nobody opens its app. Returns a function that stops it. */
+  watch(clock: Clock): () => void {
+    let isStopped = false;
+    let cancel: () => void;
+    const schedule = () => {
+      cancel = clock.after(CHECK_MS, async () => {
+        await this.load(this.#store.records());
+        this.#links.evict();
+        if (!isStopped) schedule();
+      });
+    };
+    schedule();
+    return () => {
+      isStopped = true;
+      cancel();
+    };
+  }
+
+  /** The owners as notification recipients. An entity stands for its owners unless one of them is refused. */
+  async recipientsOf(record: OwnedApp): Promise<string[]> {
+    await this.load([record]);
+    if (expectedOwners(record)) return this.of(record);
+    const owners = this.of(record);
+    const recipients = record.view.entityRefs.flatMap(entityRef => {
+      if (entityRef === this.#describedBy(record)?.entityRef) return owners;
+      const entity = this.#entities.get(entityRef);
+      if (!entity) {
+        throw new Error(
+          `Cannot read the owners of ${entityRef} from the catalog.`,
+        );
+      }
+      if (entity === 'missing') return entityRef;
+      const accepted = entity.owners.filter(owner => owners.includes(owner));
+      return accepted.length === entity.owners.length ? entityRef : accepted;
+    });
+    return [...new Set(recipients)];
+  }
+
+  /** Entity references of those who own the app; none of one that does not exist. */
+  of(record: OwnedApp | undefined): string[] {
+    if (!record) return [];
+    const { creationTimestamp } = record.statefulSet;
+    const expected = expectedOwners(record);
+    if (expected) return expected;
+    const described = this.#describedBy(record);
+    return [
+      ...(described ? [described.description.owner.toLowerCase()] : []),
+      ...this.#linksOf(record).flatMap(link =>
+        this.#ownersOf([link.entityRef], creationTimestamp).filter(owner =>
+          this.#links.allowed(link).includes(owner),
+        ),
+      ),
+    ];
+  }
+
+  /**
+   * Those who own what is left of an app.
+   *
+   * @param createdAt - when the remaining object was created, if known.
+   */
+  async ofLeft(
+    ref: AppRef,
+    ownership: Ownership | undefined,
+    createdAt?: string,
+  ): Promise<string[]> {
+    if (!ownership) return [];
+    const { entityRef, owner } = ownership;
+    if (owner !== undefined) return [owner];
+    await this.#entities.load([entityRef]);
+    const allowed = await this.#links.allowedForLeft({ ref, entityRef });
+    if (allowed?.isExpected) return allowed.owners;
+    return this.#ownersOf([entityRef], createdAt).filter(
+      it => allowed?.owners.includes(it) ?? true,
+    );
+  }
+
+  /** Whether another app names this entity without having this owner. */
+  async isNamedByOthers(
+    entityRef: string,
+    { ref, owner }: { ref: AppRef; owner: string },
+  ): Promise<boolean> {
+    const others = [...this.#store.records()].filter(
+      ({ view }) =>
+        view.entityRefs.includes(entityRef) &&
+        stringifyAppRef(view.ref) !== stringifyAppRef(ref),
+    );
+    await this.load(others);
+    return others.some(other => !this.of(other).includes(owner));
+  }
+
+  /**
+   * Anyone who may create an app can have it describe a component. Such a
+   * component therefore gives no ownership of objects that are older than its app.
+   */
+  #ownersOf(entityRefs: string[], createdAt: string | undefined): string[] {
+    return this.#entities.of(
+      entityRefs.filter(entityRef => {
+        const app = this.#entities.describingApp(entityRef);
+        if (app === undefined) return true;
+        const describedAt = this.#store.get(app)?.statefulSet.creationTimestamp;
+        return Date.parse(describedAt ?? '') < Date.parse(createdAt ?? '');
+      }),
+    );
+  }
+
+  /** Links to the entities whose owners come from the catalog. */
+  #linksOf(record: OwnedApp): Link[] {
+    const described = this.#describedBy(record)?.entityRef;
+    const { ref, entityRefs } = record.view;
+    const setUid = record.statefulSet.uid;
+    const expected = expectedOwners(record);
+    return entityRefs
+      .filter(entityRef => entityRef !== described)
+      .map(entityRef => ({ ref, setUid, entityRef, expected }));
+  }
+
+  #describedBy(record: OwnedApp): ReturnType<typeof describedComponent> {
+    const { statefulSet } = record;
+    if (!this.#described.has(statefulSet)) {
+      const described = describedComponent(record, this.#settings);
+      this.#described.set(statefulSet, described);
+    }
+    return this.#described.get(statefulSet);
+  }
+}
+
+function expectedOwners({ statefulSet }: OwnedApp): string[] | undefined {
+  const text = statefulSet.annotations[ANNOTATION_EXPECTED_OWNER];
+  if (text === undefined) return undefined;
+  try {
+    const ref = parseEntityRef(text.trim(), { defaultKind: 'group' });
+    return [stringifyEntityRef(ref)];
+  } catch {
+    // Falling back to the catalog would undo the protection that was intended.
+    return [];
+  }
+}

@@ -1,0 +1,107 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { Config } from '@backstage/config';
+import {
+  AppRef,
+  RetentionPolicy,
+} from '@stateful-apps/backstage-plugin-common';
+import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
+import { Clock } from '../../clock/Clock';
+import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
+import { BackupRepository } from '../types';
+import { BackupFiles } from './BackupFiles';
+import { BackupIndex } from './BackupIndex';
+import { DefaultBackupRepository } from './DefaultBackupRepository';
+import { Keyring } from './Keyring';
+import { SharedDirectoryCheck } from './SharedDirectoryCheck';
+import { StoreMonitor } from './StoreMonitor';
+
+const KEY = 'statefulApps.backups';
+
+export interface BackupStorage {
+  repository: BackupRepository;
+  /** The largest snapshot that `save` accepts. */
+  maxBytes: number;
+  /** Problems of the store that put this app's backups at risk. */
+  warnings(app: AppRef): Promise<string[]>;
+  /** Call it every minute in every replica. It never throws. */
+  maintain(): Promise<void>;
+}
+
+/**
+ * Reads `keys`, `store`, `retention` and `maxSnapshotMiB`, and throws if one is
+ * invalid. It does not access the store, so the backend starts without it.
+ */
+export async function createBackupStorage(options: {
+  config: Config;
+  knex: Knex;
+  clock: Clock;
+  logger: LoggerService;
+  /** From the extension point. Replaces the configured store. */
+  store?: BackupStore;
+}): Promise<BackupStorage> {
+  const { config, knex, clock, logger } = options;
+  const keys = await Keyring.fromConfig(config);
+  const retention = readRetention(config);
+  const maxBytes = (readCount(config, 'maxSnapshotMiB', 1) ?? 4096) * 2 ** 20;
+  const { store, warning } = options.store
+    ? { store: options.store, warning: undefined }
+    : readBackupStore(config);
+
+  const files = new BackupFiles(store, keys);
+  const index = new BackupIndex(knex, clock);
+  const sharing =
+    store instanceof LocalBackupStore
+      ? new SharedDirectoryCheck(store, knex, clock)
+      : undefined;
+  const parts = { files, index, clock, logger };
+  const monitor = new StoreMonitor({ ...parts, store, keys, sharing });
+  return {
+    repository: new DefaultBackupRepository({
+      ...parts,
+      retention,
+      maxBytes,
+      indexed: () => monitor.indexed(),
+    }),
+    maxBytes,
+    warnings: async app => [
+      ...(await monitor.warnings(app)),
+      ...(warning ? [warning] : []),
+    ],
+    maintain: () => monitor.maintain(),
+  };
+}
+
+function readRetention(config: Config): RetentionPolicy {
+  const policy = {
+    last: readCount(config, 'retention.last', 1) ?? 24,
+    daily: readCount(config, 'retention.daily', 0) ?? 7,
+    weekly: readCount(config, 'retention.weekly', 0) ?? 4,
+    safetyDays: readCount(config, 'retention.safetyDays', 1) ?? 7,
+  };
+  // A mistyped rule would silently delete backups that it was meant to keep.
+  const unknown = config
+    .getOptionalConfig(`${KEY}.retention`)
+    ?.keys()
+    .find(name => !Object.hasOwn(policy, name));
+  if (unknown) {
+    throw new Error(
+      `${KEY}.retention.${unknown} is not a retention rule. Use last, daily, weekly or safetyDays.`,
+    );
+  }
+  return policy;
+}
+
+function readCount(
+  config: Config,
+  name: string,
+  minimum: number,
+): number | undefined {
+  const value = config.getOptionalNumber(`${KEY}.${name}`);
+  if (value !== undefined && !(Number.isInteger(value) && value >= minimum)) {
+    throw new Error(
+      `${KEY}.${name} is ${value}. Use a whole number of at least ${minimum}.`,
+    );
+  }
+  return value;
+}

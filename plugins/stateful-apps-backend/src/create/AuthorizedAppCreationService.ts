@@ -1,0 +1,229 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import {
+  AppRef,
+  ConsulMembersView,
+  ConsulVotersView,
+  CreateAppResult,
+  CreateOptionsView,
+  DeleteAppRequest,
+  DeleteAppResult,
+  matchesNamespace,
+  Ownership,
+  PreflightReport,
+  statefulAppsAppCreatePermission,
+  statefulAppsAppDeletePermission,
+  statefulAppsAppReadPermission,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppCreationService,
+  CreationCall,
+  OwnerFilter,
+  UnparsedAppRequest,
+} from './AppCreationService';
+import { CreateSettings } from './settings/CreateSettings';
+import { namespacesInDecision } from './settings/namespacesInDecision';
+import { AppStore } from '../state/AppStore';
+import { AppOwners } from '../auth/owners';
+import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { CreateAdmission } from './CreateAdmission';
+import { AppMatcher } from '../service/registerApps';
+
+/**
+ * Lets users create and delete apps where they may, and nobody else. Where
+ * creating is switched off, or the permission framework is, nobody may: that
+ * framework would allow everything.
+ */
+export class AuthorizedAppCreationService implements AppCreationService {
+  readonly #inner: AppCreationService;
+  readonly #settings: CreateSettings;
+  readonly #auth: AuthService;
+  readonly #authorizer: AppAuthorizer;
+  readonly #matches: AppMatcher;
+  readonly #owners: AppOwners;
+  readonly #store: AppStore;
+  readonly #admission: CreateAdmission;
+  readonly #ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
+
+  constructor(options: {
+    inner: AppCreationService;
+    settings: CreateSettings;
+    auth: AuthService;
+    authorizer: AppAuthorizer;
+    matches: AppMatcher;
+    owners: AppOwners;
+    store: AppStore;
+    admission: CreateAdmission;
+    /** To whom what is left of an app belongs whose StatefulSet is gone. */
+    ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
+  }) {
+    this.#inner = options.inner;
+    this.#settings = options.settings;
+    this.#auth = options.auth;
+    this.#authorizer = options.authorizer;
+    this.#matches = options.matches;
+    this.#owners = options.owners;
+    this.#store = options.store;
+    this.#admission = options.admission;
+    this.#ownershipOfLeft = options.ownershipOfLeft;
+  }
+
+  async createOptions(
+    request: object,
+    call: CreationCall,
+  ): Promise<CreateOptionsView> {
+    const { off } = this.#settings;
+    if (off) return { clusters: [], message: off };
+    this.#requireUser(call);
+    const permission = statefulAppsAppCreatePermission;
+    const decision = await this.#authorizer.decide(
+      permission,
+      call.credentials,
+    );
+    const creatable = (cluster: string, namespace: string) =>
+      this.#matches(decision, {
+        ref: { cluster, namespace, name: '' },
+        owners: [],
+      });
+    const view = await this.#inner.createOptions(
+      { ...request, creatable, permitted: namespacesInDecision(decision) },
+      call,
+    );
+    if (view.clusters.length > 0 || view.message) return view;
+    const message = `You may create apps in none of the clusters and namespaces that are set up for it: the permission ${permission.name} covers none. Ask those who look after this Backstage for it.`;
+    return { ...view, message };
+  }
+
+  async preflight(
+    asked: UnparsedAppRequest,
+    call: CreationCall,
+  ): Promise<PreflightReport> {
+    await this.#requireCreate(asked.ref, call);
+    const readable = await this.#readable(asked.ref, call);
+    const admit = this.#admit(call);
+    return this.#inner.preflight({ ...asked, readable, admit }, call);
+  }
+
+  async create(
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
+  ): Promise<CreateAppResult> {
+    await this.#requireCreate(asked.ref, call);
+    const readable = await this.#readable(asked.ref, call);
+    const admit = this.#admit(call);
+    return this.#inner.create({ ...asked, readable, admit }, call);
+  }
+
+  async delete(
+    request: DeleteAppRequest & { dryRun: boolean },
+    call: CreationCall,
+  ): Promise<DeleteAppResult> {
+    this.#requireOn(call);
+    const { ref } = request;
+    await this.#require(statefulAppsAppDeletePermission, ref, call, () =>
+      this.#ownersOf(ref),
+    );
+    return this.#inner.delete(request, call);
+  }
+
+  async consulMembers(
+    ref: AppRef,
+    call: CreationCall,
+  ): Promise<ConsulMembersView> {
+    await this.#requireQueryAccess(ref, call);
+    return this.#inner.consulMembers(ref, call);
+  }
+
+  async consulVoters(
+    ref: AppRef,
+    call: CreationCall,
+  ): Promise<ConsulVotersView> {
+    await this.#requireQueryAccess(ref, call);
+    return this.#inner.consulVoters(ref, call);
+  }
+
+  /** Pods are asked with the credential that creates, and answer what reading would. */
+  async #requireQueryAccess(ref: AppRef, call: CreationCall): Promise<void> {
+    await this.#requireCreate(ref, call);
+    await this.#require(statefulAppsAppReadPermission, ref, call, () =>
+      this.#ownersOf(ref),
+    );
+  }
+
+  async #requireCreate(ref: AppRef, call: CreationCall): Promise<void> {
+    this.#requireOn(call);
+    // Decided by cluster and namespace. `CreateAdmission` protects apps that exist.
+    await this.#require(statefulAppsAppCreatePermission, ref, call, () => []);
+  }
+
+  #admit(call: CreationCall): UnparsedAppRequest['admit'] {
+    const user = this.#requireUser(call).toLowerCase();
+    const { credentials } = call;
+    return (facts, report) =>
+      this.#admission.admit(facts, report, { user, credentials });
+  }
+
+  async #readable(
+    ref: AppRef,
+    { credentials }: CreationCall,
+  ): Promise<OwnerFilter> {
+    const permission = statefulAppsAppReadPermission;
+    const decision = await this.#authorizer.decide(permission, credentials);
+    return owner => this.#matches(decision, { ref, owners: [owner] });
+  }
+
+  #requireOn(call: CreationCall): void {
+    const { off } = this.#settings;
+    if (off) throw new NotAllowedError(off);
+    this.#requireUser(call);
+  }
+
+  /** Returns the user's entity reference. Policies are never asked about services, which may do everything. */
+  #requireUser({ credentials }: CreationCall): string {
+    if (this.#auth.isPrincipal(credentials, 'user')) {
+      return credentials.principal.userEntityRef;
+    }
+    throw new NotAllowedError(
+      'Apps are created and deleted in the name of a user; call with the credentials of the user who asks for it.',
+    );
+  }
+
+  /**
+   * @param owners - asked only where the decision hangs on it.
+   * @throws NotAllowedError that names the permission.
+   */
+  async #require(
+    permission: AppPermission,
+    ref: AppRef,
+    call: CreationCall,
+    owners: () => string[] | Promise<string[]>,
+  ): Promise<void> {
+    const decision = await this.#authorizer.decide(
+      permission,
+      call.credentials,
+    );
+    const conditional = decision.result === AuthorizeResult.CONDITIONAL;
+    const resource = { ref, owners: conditional ? await owners() : [] };
+    if (this.#matches(decision, resource)) return;
+    const { action } = permission.attributes;
+    throw new NotAllowedError(
+      `You may not ${action} ${stringifyAppRef(ref)}: the permission ${
+        permission.name
+      } does not cover it. Ask those who look after this Backstage for it.`,
+    );
+  }
+
+  async #ownersOf(ref: AppRef): Promise<string[]> {
+    const record = this.#store.get(ref);
+    if (record) {
+      await this.#owners.load([record]);
+      return this.#owners.of(record);
+    }
+    const { namespaces = [] } = this.#settings.clusters.get(ref.cluster) ?? {};
+    // Elsewhere nothing was created, and nothing is asked.
+    if (!matchesNamespace(namespaces, ref.namespace)) return [];
+    return this.#owners.ofLeft(ref, await this.#ownershipOfLeft(ref));
+  }
+}

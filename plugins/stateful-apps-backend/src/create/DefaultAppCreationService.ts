@@ -1,0 +1,270 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  NotAllowedError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  AppManifests,
+  AppRef,
+  assessPreflight,
+  buildApp,
+  ConsulMembersView,
+  ConsulVotersView,
+  CreateAppRequest,
+  CreateAppResult,
+  CreateOptionsView,
+  DeleteAppRequest,
+  DeleteAppResult,
+  judgedVersion,
+  matchesNamespace,
+  PreflightFacts,
+  PreflightReport,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  CreateGateway,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { AppStore } from '../state/AppStore';
+import { FleetWatcher, WatchedCluster } from '../watch/types';
+import {
+  AppCreationService,
+  CreationCall,
+  NamespaceFilter,
+  UnparsedAppRequest,
+} from './AppCreationService';
+import { deleteApp } from './deleteApp';
+import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';
+import { fetchConsulMembers } from './members/askConsulMembers';
+import { fetchConsulVoters } from './members/askConsulVoters';
+import { ServerCommandRequest } from './consulMembers';
+import { describeChoices } from './describeChoices';
+import { CreateSettings } from './settings/CreateSettings';
+import { listTargets } from './listTargets';
+import { writeApp } from './write/writeApp';
+
+/** Gathers, has pure functions decide, and writes; who may ask is decided around it. */
+export class DefaultAppCreationService implements AppCreationService {
+  readonly #gateway: CreateGateway;
+  readonly #fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
+  readonly #settings: CreateSettings;
+  readonly #crypto: Crypto;
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #store: Pick<AppStore, 'get'>;
+  readonly #catalog: CatalogService;
+  readonly #auth: AuthService;
+  /** Apps that this process is writing. */
+  readonly #busy = new Set<string>();
+
+  constructor(options: {
+    gateway: CreateGateway;
+    fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
+    settings: CreateSettings;
+    /** Where keys and tokens come from. */
+    crypto: Crypto;
+    clock: Pick<Clock, 'now'>;
+    store: Pick<AppStore, 'get'>;
+    catalog: CatalogService;
+    auth: AuthService;
+  }) {
+    this.#gateway = options.gateway;
+    this.#fleet = options.fleet;
+    this.#settings = options.settings;
+    this.#crypto = options.crypto;
+    this.#clock = options.clock;
+    this.#store = options.store;
+    this.#catalog = options.catalog;
+    this.#auth = options.auth;
+  }
+
+  async createOptions(
+    {
+      creatable = () => true,
+      permitted = [],
+    }: { creatable?: NamespaceFilter; permitted?: string[] },
+    { signal }: CreationCall,
+  ): Promise<CreateOptionsView> {
+    const { targets, message } = listTargets(this.#settings, this.#fleet, {
+      creatable,
+      permitted,
+    });
+    const clusters = await Promise.all(
+      targets.map(choice =>
+        describeChoices({
+          ...choice,
+          gateway: this.#gateway,
+          watched: this.#watched(choice.cluster),
+          signal,
+        }),
+      ),
+    );
+    return { clusters, ...(message && { message }) };
+  }
+
+  async preflight(
+    asked: UnparsedAppRequest,
+    { signal }: CreationCall,
+  ): Promise<PreflightReport> {
+    const facts = await this.#gather(asked.read(), asked, signal);
+    return (await decide(asked, facts)).preflight;
+  }
+
+  async create(
+    { dryRun, ...asked }: UnparsedAppRequest & { dryRun: boolean },
+    { signal }: CreationCall,
+  ): Promise<CreateAppResult> {
+    const request = asked.read();
+    return this.#exclusively(request.ref, dryRun, async () => {
+      const facts = await this.#gather(request, asked, signal);
+      const { preflight, mark } = await decide(asked, facts);
+      if (!preflight.allowed) {
+        return {
+          dryRun,
+          outcome: 'refused',
+          preflight,
+          changes: [],
+          notes: [],
+        };
+      }
+      const written = await writeApp({
+        gateway: this.#gateway,
+        crypto: this.#crypto,
+        clock: this.#clock,
+        ref: request.ref,
+        manifests: mark(buildApp(request)),
+        namespaceMissing: facts.namespace.state === 'missing',
+        running: mayRun(facts),
+        judgedVersion: judgedVersion(facts),
+        dryRun,
+        signal,
+      });
+      return { ...written, preflight };
+    });
+  }
+
+  async delete(
+    { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
+    { signal }: CreationCall,
+  ): Promise<DeleteAppResult> {
+    this.#requireNamed(request.ref);
+    const gateway = this.#gateway;
+    return this.#exclusively(request.ref, dryRun, () =>
+      deleteApp({ gateway, request, dryRun, signal }).catch(error => {
+        throw unread(error, request.ref);
+      }),
+    );
+  }
+
+  async consulMembers(
+    ref: AppRef,
+    call: CreationCall,
+  ): Promise<ConsulMembersView> {
+    return fetchConsulMembers(this.#serverRequest(ref, call));
+  }
+
+  async consulVoters(
+    ref: AppRef,
+    call: CreationCall,
+  ): Promise<ConsulVotersView> {
+    return fetchConsulVoters(this.#serverRequest(ref, call));
+  }
+
+  #serverRequest(ref: AppRef, { signal }: CreationCall): ServerCommandRequest {
+    this.#requireNamed(ref);
+    return {
+      gateway: this.#gateway,
+      watched: this.#watched(ref.cluster),
+      ref,
+      signal,
+    };
+  }
+
+  /** Of a creation the preflight tells this along with all else. */
+  #requireNamed({ cluster, namespace }: AppRef): void {
+    if (
+      matchesNamespace(
+        this.#settings.clusters.get(cluster)?.namespaces ?? [],
+        namespace,
+      )
+    ) {
+      return;
+    }
+    throw new NotAllowedError(
+      `Nothing is done to apps in namespace ${namespace} of cluster ${cluster}: statefulApps.create.clusters does not name it.`,
+    );
+  }
+
+  #watched(cluster: string): WatchedCluster | undefined {
+    return this.#fleet.clusters().get(cluster);
+  }
+
+  async #gather(
+    request: CreateAppRequest,
+    { readable = () => true }: UnparsedAppRequest,
+    signal: AbortSignal | undefined,
+  ): Promise<PreflightFacts> {
+    return gatherPreflightFacts(request, buildApp(request), {
+      settings: this.#settings,
+      gateway: this.#gateway,
+      watched: this.#watched(request.ref.cluster),
+      store: this.#store,
+      catalog: this.#catalog,
+      auth: this.#auth,
+      readable,
+      signal,
+    });
+  }
+
+  /**
+   * One writer per app in this process, for people who click twice. Between
+   * replicas the API server decides object by object: applying the same twice
+   * changes nothing, of two different requests each object is as one of them
+   * wants it and the next run brings all to one, and keys are never made twice
+   * (see SecretKeeper).
+   */
+  async #exclusively<T>(
+    ref: AppRef,
+    dryRun: boolean,
+    run: () => Promise<T>,
+  ): Promise<T> {
+    if (dryRun) return run();
+    const app = stringifyAppRef(ref);
+    if (this.#busy.has(app)) {
+      throw new ConflictError(
+        `${app} is being created or deleted by another request; ask again when that has ended.`,
+      );
+    }
+    this.#busy.add(app);
+    try {
+      return await run();
+    } finally {
+      this.#busy.delete(app);
+    }
+  }
+}
+
+/** The preflight as this caller may see it, and the marks that the caller's objects get. */
+async function decide({ admit }: UnparsedAppRequest, facts: PreflightFacts) {
+  const preflight = assessPreflight(facts);
+  const mark = (manifests: AppManifests) => manifests;
+  return admit ? admit(facts, preflight) : { preflight, mark };
+}
+
+/** Whether pods of the app may run; so they may where it could not be asked. */
+function mayRun({ objects }: PreflightFacts): boolean {
+  return objects.some(
+    ({ object, state }) => object.kind === 'StatefulSet' && state !== 'absent',
+  );
+}
+
+/** What belongs to an app could not be read, so that nothing was begun. */
+function unread(error: unknown, ref: AppRef): unknown {
+  if (!(error instanceof GatewayError)) return error;
+  return new ServiceUnavailableError(
+    `What belongs to ${stringifyAppRef(ref)} cannot be read: ${error.message}`,
+    error,
+  );
+}

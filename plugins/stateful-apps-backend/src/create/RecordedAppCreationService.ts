@@ -1,0 +1,96 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import {
+  Action,
+  AppRef,
+  ConsulMembersView,
+  ConsulVotersView,
+  CreateAppResult,
+  CreateOptionsView,
+  DeleteAppRequest,
+  DeleteAppResult,
+  describeAction,
+  PreflightReport,
+} from '@stateful-apps/backstage-plugin-common';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import {
+  AppCreationService,
+  CreationCall,
+  UnparsedAppRequest,
+} from './AppCreationService';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
+
+/** Puts what was created, changed and deleted into the timeline of the app, with who asked for it. */
+export class RecordedAppCreationService implements AppCreationService {
+  readonly #inner: AppCreationService;
+  readonly #timeline: TimelineRecorder;
+  readonly #auth: AuthService;
+  readonly #clock: Clock;
+
+  constructor(options: {
+    inner: AppCreationService;
+    timeline: TimelineRecorder;
+    auth: AuthService;
+    clock: Clock;
+  }) {
+    this.#inner = options.inner;
+    this.#timeline = options.timeline;
+    this.#auth = options.auth;
+    this.#clock = options.clock;
+  }
+
+  createOptions(
+    request: object,
+    call: CreationCall,
+  ): Promise<CreateOptionsView> {
+    return this.#inner.createOptions(request, call);
+  }
+
+  preflight(
+    asked: UnparsedAppRequest,
+    call: CreationCall,
+  ): Promise<PreflightReport> {
+    return this.#inner.preflight(asked, call);
+  }
+
+  async create(
+    asked: UnparsedAppRequest & { dryRun: boolean },
+    call: CreationCall,
+  ): Promise<CreateAppResult> {
+    const result = await this.#inner.create(asked, call);
+    await this.#record(asked.ref, { type: 'create', result }, call);
+    return result;
+  }
+
+  async delete(
+    request: DeleteAppRequest & { dryRun: boolean },
+    call: CreationCall,
+  ): Promise<DeleteAppResult> {
+    const result = await this.#inner.delete(request, call);
+    await this.#record(request.ref, { type: 'delete', result }, call);
+    return result;
+  }
+
+  consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView> {
+    return this.#inner.consulMembers(ref, call);
+  }
+
+  consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView> {
+    return this.#inner.consulVoters(ref, call);
+  }
+
+  async #record(
+    ref: AppRef,
+    action: Pick<Action, 'type' | 'result'>,
+    { credentials }: CreationCall,
+  ): Promise<void> {
+    const entry = describeAction({
+      ...action,
+      at: isoTime(this.#clock),
+      ...(this.#auth.isPrincipal(credentials, 'user') && {
+        initiator: credentials.principal.userEntityRef,
+      }),
+    });
+    if (entry) await this.#timeline.record(ref, entry);
+  }
+}

@@ -1,0 +1,68 @@
+import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { nginxRequest } from '../__testUtils__/createRequests';
+import { startCreationService } from '../__testUtils__/startCreationService';
+
+// A backend starts in seconds on a machine that has other work.
+jest.setTimeout(60_000);
+
+describe('what is done through the plugin', () => {
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
+
+  async function timeline(): Promise<TimelineEntry[]> {
+    const { body } = await creator.ask(
+      'GET',
+      '/apps/one/course/web/timeline',
+      '/apps/{cluster}/{namespace}/{name}/timeline',
+    );
+    return body.items ?? [];
+  }
+
+  beforeEach(async () => {
+    creator = await startCreationService();
+  });
+
+  afterEach(() => creator.stop());
+
+  it('stands in the timeline of the app, with who did it, also when the app is gone', async () => {
+    await creator.create(nginxRequest(), true);
+    expect(await timeline()).toEqual([]);
+
+    await creator.create(nginxRequest());
+    await creator.clock.advance(1000);
+    // Nothing is left to change.
+    await creator.create(nginxRequest());
+    const choices = { deleteClaims: true, deleteSecrets: true };
+    await creator.remove('web', choices, true);
+    await creator.remove('web', choices);
+
+    const by = { lane: 'action', initiator: 'user:default/mock' };
+    expect(await timeline()).toEqual([
+      expect.objectContaining({
+        ...by,
+        reason: 'AppDeleted',
+        evidence: expect.arrayContaining([
+          { object: 'StatefulSet/web', field: 'change', value: 'deleted' },
+        ]),
+      }),
+      expect.objectContaining({
+        ...by,
+        reason: 'AppCreated',
+        sentence: 'The app was created: 4 objects.',
+      }),
+    ]);
+  });
+
+  it('says where it ended', async () => {
+    creator.cluster.onWrite = async ({ resource }) => {
+      if (resource === 'services') {
+        throw new GatewayError('forbidden', 'A webhook refuses it.');
+      }
+    };
+    await creator.create(nginxRequest());
+    const [entry] = await timeline();
+    expect(entry.sentence).toMatch(
+      /^The app was changed: 1 object\. It ended half way, at Service course\/web: /,
+    );
+  });
+});

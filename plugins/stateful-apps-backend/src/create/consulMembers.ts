@@ -1,0 +1,111 @@
+import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
+import {
+  AppRef,
+  isOurs,
+  PodFacts,
+  StatefulSetFacts,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  ContainerOperation,
+  CreateGateway,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { ClusterStore, WatchedCluster } from '../watch/types';
+import { cleanLines } from './members/cleanLines';
+
+/** The container that apps created here run Consul in. */
+const CONTAINER = 'consul';
+const TIMEOUT_MS = 10_000;
+/** Whoever waits for an answer does not wait for all of nine servers. */
+const MAX_PODS = 3;
+const MAX_BYTES = 64 * 1024;
+
+/** Whose servers are asked, and by which way. */
+export interface ServerCommandRequest {
+  gateway: CreateGateway;
+  watched: WatchedCluster | undefined;
+  ref: AppRef;
+  signal?: AbortSignal;
+}
+
+/**
+ * Runs one of Consul's commands in the first ready pod of an app that was
+ * created here; in the next one, where that pod does not answer. Where access
+ * control is on, the container has the token that the command takes.
+ *
+ * @param read - makes the answer of what is printed; `undefined` where that is none.
+ * @throws NotFoundError, or ServiceUnavailableError where no pod answers.
+ */
+export async function runOnServer<T>(
+  { gateway, watched, ref, signal }: ServerCommandRequest,
+  operation: ContainerOperation,
+  read: (stdout: string) => T | undefined,
+): Promise<{ answer: T; pod: string }> {
+  const store = requireStore(watched, ref);
+  const pods = readyPodsOf(store, requireConsul(store, ref));
+  let problem = 'no pod is ready; see why on its page.';
+  for (const { name: pod, uid } of pods) {
+    try {
+      const { exitCode, stdout, stderr } = await gateway.runInContainer({
+        cluster: ref.cluster,
+        namespace: ref.namespace,
+        pod,
+        uid,
+        container: CONTAINER,
+        operation,
+        timeoutMs: TIMEOUT_MS,
+        maxBytes: MAX_BYTES,
+        signal,
+      });
+      const answer = exitCode === 0 ? read(stdout) : undefined;
+      if (answer !== undefined) return { answer, pod };
+      problem =
+        exitCode === 0
+          ? `what it prints in pod ${pod} cannot be read.`
+          : `in pod ${pod} it ended with ${exitCode}: ${cleanLines(stderr)}`;
+    } catch (error) {
+      if (!(error instanceof GatewayError)) throw error;
+      problem = `pod ${pod}: ${error.message}`;
+    }
+  }
+  throw new ServiceUnavailableError(
+    `Consul cannot be asked in the pods of ${stringifyAppRef(ref)}: ${problem}`,
+  );
+}
+
+function requireStore(
+  watched: WatchedCluster | undefined,
+  ref: AppRef,
+): ClusterStore {
+  if (watched?.watcher) return watched.watcher.store;
+  if (!watched) throw new NotFoundError(`There is no cluster ${ref.cluster}.`);
+  const { message = 'it is not being read.' } = watched.cluster;
+  throw new ServiceUnavailableError(`Cluster ${ref.cluster}: ${message}`);
+}
+
+function requireConsul(store: ClusterStore, ref: AppRef): StatefulSetFacts {
+  const set = store.find('statefulsets', ref.name, ref.namespace);
+  if (set?.app.kind === 'consul' && isOurs({ metadata: set }, ref.name)) {
+    return set;
+  }
+  throw new NotFoundError(
+    `There is no Consul cluster ${stringifyAppRef(
+      ref,
+    )} that was created here; commands are run in no other.`,
+  );
+}
+
+function readyPodsOf(store: ClusterStore, set: StatefulSetFacts): PodFacts[] {
+  return store
+    .podsOf(set.uid)
+    .filter(
+      pod =>
+        pod.deletionTimestamp === undefined &&
+        pod.conditions.some(
+          ({ type, status }) => type === 'Ready' && status === 'True',
+        ),
+    )
+    .sort((a, b) => (a.ordinal ?? 0) - (b.ordinal ?? 0))
+    .slice(0, MAX_PODS);
+}

@@ -1,0 +1,117 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  AppRef,
+  DeleteAppRequest,
+  DeleteAppResult,
+  nameObject,
+  ObjectChange,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  CreateGateway,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+
+import { explainFailure } from './write/errors';
+import { requireManaged } from './write/requireOurs';
+import { requireWanted } from './write/requireWanted';
+import { WriteProblem } from './write/WriteProblem';
+import { findObjects, FoundObject } from './findObjects';
+
+const GO_ON = 'What was not deleted stands as it was; ask again to go on.';
+
+/**
+ * Deletes an app that was created here, and nothing else. The StatefulSet goes
+ * first, so that it makes no new pods; its pods then end by themselves, each
+ * with its hook and its time. What they mount stays with them until they have
+ * ended.
+ *
+ * @throws NotFoundError where there is nothing of the app.
+ */
+export async function deleteApp(options: {
+  gateway: CreateGateway;
+  request: DeleteAppRequest;
+  dryRun: boolean;
+  signal?: AbortSignal;
+}): Promise<DeleteAppResult> {
+  const { gateway, request, dryRun, signal } = options;
+  const { ref } = request;
+  const found = await findObjects(gateway, ref, signal);
+  if (found.length === 0) throw nothingOf(ref);
+
+  const changes: ObjectChange[] = [];
+  for (const each of found) {
+    const object = each.ref;
+    try {
+      requireWanted(object, signal);
+      requireDeletable(each, request);
+      const kept = isRelevant(each, request);
+      if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
+      changes.push({ object, change: kept ? 'kept' : 'deleted', diff: [] });
+    } catch (error) {
+      const failure = explainFailure(error, object, GO_ON);
+      return { dryRun, outcome: 'failed', changes, failure };
+    }
+  }
+  return { dryRun, outcome: 'done', changes };
+}
+
+async function deleteObject(
+  gateway: CreateGateway,
+  cluster: string,
+  { ref, resource, object }: FoundObject,
+  dryRun: boolean,
+): Promise<void> {
+  const { namespace, name } = ref;
+  try {
+    await gateway.deleteObject(
+      { cluster, resource, namespace, name },
+      { uid: object.metadata.uid, dryRun },
+    );
+  } catch (error) {
+    // Somebody else was faster.
+    if (error instanceof GatewayError && error.reason === 'not-found') return;
+    throw error;
+  }
+}
+
+function isRelevant(
+  { resource }: FoundObject,
+  request: DeleteAppRequest,
+): boolean {
+  switch (resource) {
+    case 'persistentvolumeclaims':
+      return !request.deleteClaims;
+    case 'secrets':
+      return !request.deleteSecrets;
+    default:
+      return false;
+  }
+}
+
+function requireDeletable(
+  { ref, resource, object }: FoundObject,
+  { ref: app, deleteClaims }: DeleteAppRequest,
+): void {
+  requireManaged(ref, object, app.name);
+  if (resource !== 'statefulsets' || deleteClaims) return;
+  const { persistentVolumeClaimRetentionPolicy: policy } = object.spec as {
+    persistentVolumeClaimRetentionPolicy?: { whenDeleted?: string };
+  };
+  if (policy?.whenDeleted !== 'Delete') return;
+  throw new WriteProblem(
+    ref,
+    `${nameObject(
+      ref,
+    )} was changed to take its claims with it when it is deleted, and the data on them.`,
+    'Set its persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, or ask for the claims to be deleted.',
+  );
+}
+
+function nothingOf(ref: AppRef): NotFoundError {
+  return new NotFoundError(
+    `There is nothing of ${stringifyAppRef(
+      ref,
+    )}: no StatefulSet of this name, and no object that was created here for it.`,
+  );
+}

@@ -1,0 +1,193 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { consulRequest } from '../__testUtils__/createRequests';
+import { startCreationService } from '../__testUtils__/startCreationService';
+
+const OURS = {
+  'app.kubernetes.io/managed-by': 'stateful-apps',
+  'app.kubernetes.io/instance': 'consul',
+};
+const KEEP = { deleteClaims: false, deleteSecrets: false };
+const ALL = { deleteClaims: true, deleteSecrets: true };
+
+// A backend starts in seconds on a machine that has other work.
+jest.setTimeout(60_000);
+
+describe('deleting apps', () => {
+  let creator: Awaited<ReturnType<typeof startCreationService>>;
+
+  beforeEach(async () => {
+    creator = await startCreationService();
+    await creator.create(consulRequest());
+    for (const ordinal of [0, 1]) {
+      creator.cluster.put('persistentvolumeclaims', {
+        kind: 'PersistentVolumeClaim',
+        metadata: {
+          name: `data-consul-${ordinal}`,
+          namespace: 'course',
+          labels: OURS,
+        },
+      });
+    }
+    // Of another app, and of nobody's making here.
+    creator.cluster.put('secrets', {
+      kind: 'Secret',
+      metadata: { name: 'consul-other', namespace: 'course' },
+    });
+    creator.cluster.writes.length = 0;
+  });
+
+  afterEach(() => creator.stop());
+
+  function standing(): string[] {
+    return [...creator.cluster.objects.keys()].sort();
+  }
+
+  function changed(body: any, change: string): string[] {
+    return body.changes
+      .filter((it: any) => it.change === change)
+      .map(({ object }: any) => `${object.kind} ${object.name}`);
+  }
+
+  it('takes the StatefulSet first, keeps claims and Secrets, and lists them', async () => {
+    const { body } = await creator.remove('consul', KEEP);
+    expect(body).toMatchObject({ dryRun: false, outcome: 'done' });
+    expect(changed(body, 'deleted')).toEqual([
+      'StatefulSet consul',
+      'PodDisruptionBudget consul',
+      'Service consul',
+      'Service consul-client',
+      'RoleBinding consul',
+      'Role consul',
+      'ServiceAccount consul',
+    ]);
+    expect(changed(body, 'kept')).toEqual([
+      'Secret consul-acl',
+      'Secret consul-ca',
+      'Secret consul-gossip',
+      'Secret consul-tls',
+      'PersistentVolumeClaim data-consul-0',
+      'PersistentVolumeClaim data-consul-1',
+    ]);
+    expect(creator.cluster.writes[0]).toMatchObject({
+      verb: 'delete',
+      resource: 'statefulsets',
+    });
+    expect(standing()).toEqual([
+      'namespaces /course',
+      'persistentvolumeclaims course/data-consul-0',
+      'persistentvolumeclaims course/data-consul-1',
+      'secrets course/consul-acl',
+      'secrets course/consul-ca',
+      'secrets course/consul-gossip',
+      'secrets course/consul-other',
+      'secrets course/consul-tls',
+    ]);
+  });
+
+  it('takes claims and Secrets where that is asked for, and only its own', async () => {
+    const { body } = await creator.remove('consul', ALL);
+    expect(changed(body, 'kept')).toEqual([]);
+    expect(standing()).toEqual([
+      'namespaces /course',
+      'secrets course/consul-other',
+    ]);
+  });
+
+  it('goes on with the same keys when it is created again', async () => {
+    const key = creator.cluster.find('secrets', 'consul-gossip', 'course').data;
+    await creator.remove('consul', KEEP);
+    const { body } = await creator.create(consulRequest());
+    expect(body.outcome).toBe('done');
+    expect(
+      creator.cluster.find('secrets', 'consul-gossip', 'course').data,
+    ).toEqual(key);
+  });
+
+  it('deletes nothing in a dry run, and says the same', async () => {
+    const before = standing();
+    const tried = await creator.remove('consul', KEEP, true);
+    expect(standing()).toEqual(before);
+    const done = await creator.remove('consul', KEEP);
+    expect(tried.body).toEqual({ ...done.body, dryRun: true });
+  });
+
+  it('leaves a StatefulSet alone that was not created here', async () => {
+    creator.cluster.put('statefulsets', {
+      kind: 'StatefulSet',
+      metadata: { name: 'theirs', namespace: 'course' },
+      spec: {},
+    });
+    const { body } = await creator.remove('theirs', ALL);
+    expect(body).toMatchObject({
+      outcome: 'failed',
+      changes: [],
+      failure: {
+        object: { kind: 'StatefulSet', name: 'theirs' },
+        message: expect.stringMatching(/is not of the app theirs/),
+      },
+    });
+    expect(creator.cluster.writes).toEqual([]);
+  });
+
+  it('does not delete a set that would take its claims with it', async () => {
+    const set = creator.cluster.find('statefulsets', 'consul', 'course');
+    set.spec.persistentVolumeClaimRetentionPolicy = { whenDeleted: 'Delete' };
+    const { body } = await creator.remove('consul', KEEP);
+    expect(body.failure.message).toMatch(/take its claims with it/);
+    expect(creator.cluster.writes).toEqual([]);
+    const all = await creator.remove('consul', ALL);
+    expect(all.body.outcome).toBe('done');
+  });
+
+  it('stops where the API server refuses, and goes on from there', async () => {
+    creator.cluster.onWrite = async ({ resource }) => {
+      if (resource === 'roles') {
+        throw new GatewayError('forbidden', 'roles is forbidden');
+      }
+    };
+    const { body } = await creator.remove('consul', KEEP);
+    expect(body).toMatchObject({
+      outcome: 'failed',
+      failure: {
+        object: { kind: 'Role', name: 'consul' },
+        message: 'roles is forbidden',
+        next: expect.stringMatching(/docs\/rbac\/create\.yaml.*ask again/),
+      },
+    });
+    creator.cluster.onWrite = async () => {};
+    const again = await creator.remove('consul', KEEP);
+    expect(changed(again.body, 'deleted')).toEqual([
+      'Role consul',
+      'ServiceAccount consul',
+    ]);
+  });
+
+  it('means the object that it found, and none that took its name', async () => {
+    creator.cluster.onWrite = async ({ resource }) => {
+      if (resource !== 'services') return;
+      creator.cluster.find('services', 'consul', 'course').metadata.uid = 'new';
+    };
+    const { body } = await creator.remove('consul', KEEP);
+    expect(body.failure.object).toMatchObject({
+      kind: 'Service',
+      name: 'consul',
+    });
+    expect(creator.cluster.find('services', 'consul', 'course')).toBeDefined();
+  });
+
+  it('says so where there is nothing', async () => {
+    const { status, body } = await creator.remove('nothing', KEEP);
+    expect(status).toBe(404);
+    expect(body.error.message).toMatch(/nothing of one\/course\/nothing/);
+  });
+
+  it('begins nothing while it cannot see what there is', async () => {
+    creator.cluster.listObjects = async () => {
+      throw new GatewayError('unreachable', 'Nobody answers.');
+    };
+    const { status, body } = await creator.remove('consul', KEEP);
+    expect(status).toBe(503);
+    expect(body.error.message).toMatch(/cannot be read: Nobody answers/);
+    expect(creator.cluster.writes).toEqual([]);
+  });
+});

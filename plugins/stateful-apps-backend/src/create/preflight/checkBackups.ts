@@ -1,0 +1,44 @@
+import {
+  CreateAppRequest,
+  parseBackupSchedule,
+  PreflightFacts,
+} from '@stateful-apps/backstage-plugin-common';
+import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
+import { CronTime } from 'cron';
+import { clusterErrorMessage } from '../gather/messageOf';
+
+/** Whether the requested backup schedule could run; `undefined` if none is requested. */
+export async function checkBackups(
+  gateway: CreateGateway,
+  { ref, options }: CreateAppRequest,
+  signal: AbortSignal | undefined,
+): Promise<PreflightFacts['backups']> {
+  if (options.kind !== 'consul' || !options.backupSchedule) return undefined;
+  const schedule = parseBackupSchedule(options.backupSchedule);
+  if (schedule.type === 'cron' && !isEverDue(schedule.expression)) {
+    return {
+      state: 'blocked',
+      message: `The cron expression "${schedule.expression}" matches no date. Its fields are minute, hour, day of month, month and day of week.`,
+    };
+  }
+  if (schedule.type === 'off' || !gateway.checkBackups) return undefined;
+  try {
+    const { tls, acls } = options;
+    const { problem } = await gateway.checkBackups(ref, { tls, acls, signal });
+    return problem
+      ? { state: 'blocked', message: problem }
+      : { state: 'ready' };
+  } catch (error) {
+    return { state: 'unknown', message: clusterErrorMessage(error) };
+  }
+}
+
+/** The input check accepts any five fields, also 30 February or minute 61. */
+function isEverDue(expression: string): boolean {
+  try {
+    new CronTime(expression, 'UTC').sendAt();
+    return true;
+  } catch {
+    return false;
+  }
+}

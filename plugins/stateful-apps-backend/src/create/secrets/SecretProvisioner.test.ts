@@ -1,0 +1,206 @@
+import {
+  buildApp,
+  CreateAppRequest,
+  SecretNeed,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { X509Certificate } from 'crypto';
+import { consulRequest } from '../../__testUtils__/createRequests';
+import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
+import { SecretProvisioner } from './SecretProvisioner';
+
+const NOW = Date.parse('2026-11-22T10:00:00Z');
+const DAY_MS = 86_400_000;
+
+const needs = buildApp(consulRequest() as CreateAppRequest).secrets;
+
+function needOf(purpose: SecretNeed['purpose']): SecretNeed {
+  return needs.find(need => need.purpose === purpose)!;
+}
+
+describe('SecretProvisioner', () => {
+  let cluster: FakeCreateGateway;
+
+  beforeEach(() => {
+    cluster = new FakeCreateGateway('course');
+  });
+
+  function provisioner(options: { now?: number; running?: boolean } = {}) {
+    return new SecretProvisioner({
+      gateway: cluster,
+      crypto,
+      clock: { now: () => options.now ?? NOW },
+      cluster: 'one',
+      app: 'consul',
+      dryRun: false,
+      running: options.running ?? false,
+    });
+  }
+
+  /** Sees to all Secrets, and tells what was done and said. */
+  async function keepAll(options: { now?: number; running?: boolean } = {}) {
+    const each = provisioner(options);
+    const changes: string[] = [];
+    const notes: string[] = [];
+    for (const need of needs) {
+      const kept = await each.ensure(need);
+      changes.push(`${kept.change.change} ${kept.change.object.name}`);
+      notes.push(...kept.notes);
+    }
+    return { changes, notes };
+  }
+
+  function valueOf(name: string, key: string): string {
+    const { data } = cluster.find('secrets', name, 'course');
+    return Buffer.from(data[key], 'base64').toString();
+  }
+
+  it('renews the certificate of the servers before its end, by the authority that stands', async () => {
+    await keepAll();
+    const before = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
+    expect((await keepAll({ now: NOW + 330 * DAY_MS })).notes).toEqual([
+      expect.stringMatching(/ends at 2027-11-22.* again in its last 30 days/),
+    ]);
+    const { changes, notes } = await keepAll({ now: NOW + 340 * DAY_MS });
+    expect(changes).toEqual([
+      'unchanged consul-gossip',
+      'unchanged consul-ca',
+      'changed consul-tls',
+      'unchanged consul-acl',
+    ]);
+    expect(notes).toEqual([
+      expect.stringMatching(
+        /made anew, as it ends at 2027-11-22.* -l app=consul .*kill -HUP/,
+      ),
+      expect.stringMatching(/ends at 2028-10-27/),
+    ]);
+    const after = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
+    const authority = new X509Certificate(valueOf('consul-ca', 'tls.crt'));
+    expect(after.verify(authority.publicKey)).toBe(true);
+    expect(Date.parse(after.validTo)).toBeGreaterThan(
+      Date.parse(before.validTo),
+    );
+  });
+
+  it('never makes an authority anew: it tells of its end, and then refuses', async () => {
+    await keepAll();
+    const { changes, notes } = await keepAll({ now: NOW + 3300 * DAY_MS });
+    expect(changes).toContain('unchanged consul-ca');
+    expect(notes.join()).toMatch(
+      /authority in Secret course\/consul-ca ends at/,
+    );
+    await expect(keepAll({ now: NOW + 3651 * DAY_MS })).rejects.toMatchObject({
+      message: expect.stringMatching(
+        /consul-ca cannot be used: the authority ended/,
+      ),
+    });
+  });
+
+  /** Has another replica see to a Secret right before the first write of this one. */
+  function overtake(...purposes: Array<SecretNeed['purpose']>) {
+    cluster.onWrite = async () => {
+      cluster.onWrite = async () => {};
+      const fast = provisioner();
+      for (const purpose of purposes) await fast.ensure(needOf(purpose));
+    };
+  }
+
+  it.each(['gossip-key', 'certificate-authority', 'bootstrap-token'] as const)(
+    'goes on with the %s of another replica that was faster',
+    async purpose => {
+      const seen: unknown[] = [];
+      const { applyObject } = FakeCreateGateway.prototype;
+      cluster.applyObject = async (...args) => {
+        const after: any = await applyObject.apply(cluster, args);
+        seen.push(after.data);
+        return after;
+      };
+      overtake(purpose);
+      const { change } = await provisioner().ensure(needOf(purpose));
+      expect(change.change).toBe('unchanged');
+      const { name } = needOf(purpose);
+      expect(seen).toEqual([cluster.find('secrets', name, 'course').data]);
+    },
+  );
+
+  it('signs by the authority that stands, also where another replica made it', async () => {
+    const slow = provisioner();
+    overtake('certificate-authority', 'server-certificate');
+    await slow.ensure(needOf('certificate-authority'));
+    await slow.ensure(needOf('server-certificate'));
+    overtake('certificate-authority', 'server-certificate');
+    await keepAll();
+    const authority = new X509Certificate(valueOf('consul-ca', 'tls.crt'));
+    const server = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
+    expect(server.verify(authority.publicKey)).toBe(true);
+    expect(valueOf('consul-tls', 'ca.crt')).toBe(authority.toString());
+  });
+
+  it.each(['gossip-key', 'certificate-authority', 'bootstrap-token'] as const)(
+    'does not replace a %s that pods still use',
+    async purpose => {
+      await keepAll();
+      const { name } = needOf(purpose);
+      cluster.objects.delete(`secrets course/${name}`);
+      await expect(keepAll({ running: true })).rejects.toMatchObject({
+        object: { kind: 'Secret', name },
+        message: expect.stringMatching(/is gone, but pods of the app may use/),
+        next: expect.stringMatching(
+          purpose === 'gossip-key'
+            ? /with its Secrets and its claims/
+            : /but no claims/,
+        ),
+      });
+      expect(cluster.find('secrets', name, 'course')).toBeUndefined();
+    },
+  );
+
+  it('uses no Secret that is somebody else’s, or that lacks a key', async () => {
+    const need = needOf('gossip-key');
+    const metadata = { name: need.name, namespace: 'course' };
+    cluster.put('secrets', { kind: 'Secret', metadata });
+    await expect(provisioner().ensure(need)).rejects.toMatchObject({
+      message: expect.stringMatching(/is not of the app consul/),
+    });
+    cluster.put('secrets', {
+      kind: 'Secret',
+      metadata: { ...metadata, labels: need.labels },
+      data: { other: 'eA==' },
+    });
+    await expect(provisioner().ensure(need)).rejects.toMatchObject({
+      message: expect.stringMatching(/it has no key gossip\.json/),
+    });
+    expect(cluster.writes).toEqual([]);
+  });
+
+  it.each([
+    ['tls.key', /consul-ca cannot be used: it cannot sign/],
+    ['tls.crt', /consul-ca cannot be used: its certificate cannot be read/],
+  ])('says so where %s of the authority was spoilt', async (key, why) => {
+    await keepAll();
+    cluster.objects.delete('secrets course/consul-tls');
+    const { data } = cluster.find('secrets', 'consul-ca', 'course');
+    data[key] = Buffer.from('spoilt').toString('base64');
+    await expect(keepAll()).rejects.toMatchObject({
+      object: { name: 'consul-ca' },
+      message: expect.stringMatching(why),
+    });
+  });
+
+  it('hides values that the API server quotes', async () => {
+    cluster.applyObject = async (_ref, { data }: any) => {
+      const value = data['gossip.json'];
+      const text = Buffer.from(value, 'base64').toString();
+      const { encrypt } = JSON.parse(text);
+      throw new GatewayError(
+        'invalid',
+        `not allowed: ${value}, ${text}, ${encrypt}`,
+      );
+    };
+    const error = await provisioner()
+      .ensure(needOf('gossip-key'))
+      .catch(it => it);
+    expect(error.message).toBe('not allowed: <hidden>, <hidden>, <hidden>');
+    expect(error.cause).toBeUndefined();
+  });
+});

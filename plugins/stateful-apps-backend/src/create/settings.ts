@@ -1,0 +1,63 @@
+import { Config } from '@backstage/config';
+import {
+  parseNamespaceList,
+  splitList,
+} from '@stateful-apps/backstage-plugin-common';
+import { withConfigProblems } from '../lib/config';
+import { CreateClusterSettings, CreateSettings } from './settings/CreateSettings';
+
+const PATH = 'statefulApps.create';
+
+/**
+ * Reads `statefulApps.create`. It is off unless it is switched on and the
+ * permission framework is, too, as that would otherwise allow everything to
+ * everybody.
+ */
+export function readCreateSettings(config: Config): CreateSettings {
+  if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
+    return off(
+      withConfigProblems(
+        config,
+        `${PATH}.enabled`,
+        `Creating apps is switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters.`,
+      ),
+    );
+  }
+  if (config.getOptionalBoolean('permission.enabled') !== true) {
+    return off(
+      `Creating apps is refused, as permission.enabled is not true: everybody who is signed in could create and delete apps. Switch the permission framework on.`,
+    );
+  }
+  const clusters = new Map<string, CreateClusterSettings>();
+  for (const cluster of config.getOptionalConfigArray(`${PATH}.clusters`) ??
+    []) {
+    clusters.set(cluster.getString('name').trim(), {
+      namespaces: parseNamespaceList(cluster.get('namespaces')),
+      createNamespaces: cluster.getOptionalBoolean('createNamespaces') ?? false,
+      ...(cluster.getOptionalBoolean('useAppSecrets') && {
+        useAppSecrets: true,
+      }),
+    });
+  }
+  if (clusters.size > 0)
+    return { clusters, allowedImages: readAllowedImages(config) };
+  return off(
+    withConfigProblems(
+      config,
+      `${PATH}.clusters`,
+      `There is no cluster to create apps in; name clusters and namespaces in ${PATH}.clusters.`,
+    ),
+  );
+}
+
+function readAllowedImages(config: Config): string[] | undefined {
+  const key = `${PATH}.allowedImages`;
+  const value = config.getOptional(key);
+  return typeof value === 'string'
+    ? splitList(value)
+    : config.getOptionalStringArray(key)?.flatMap(splitList);
+}
+
+function off(reason: string): CreateSettings {
+  return { off: reason, clusters: new Map() };
+}

@@ -1,0 +1,43 @@
+import {
+  buildApp,
+  KubernetesObject,
+  parseConsulInput,
+  parseNginxInput,
+  SecretObject,
+} from '@stateful-apps/backstage-plugin-common';
+import { placeholderSecret } from '../secrets/imagineSecret';
+import { objectRef } from './objectRefs';
+import { requireValid } from './preconditions';
+
+const place = { cluster: 'one', namespace: 'course', name: 'web' };
+const apps = [
+  parseNginxInput(place),
+  parseConsulInput({ ...place, preset: 'course' }),
+  parseConsulInput({ ...place, tls: true, acls: true }),
+].map(buildApp);
+const objects = apps.flatMap(app => app.objects);
+const secrets = apps.flatMap(app => app.secrets.map(placeholderSecret));
+
+function check(object: KubernetesObject | SecretObject) {
+  requireValid(object, objectRef(object));
+}
+
+describe('Kubernetes’ schema', () => {
+  it('fits every object that is made here', () => {
+    expect(secrets).toHaveLength(4);
+    for (const object of [...secrets, ...objects]) {
+      expect(() => check(object)).not.toThrow();
+    }
+  });
+
+  it('tells each field that does not fit', () => {
+    const set: any = structuredClone(
+      objects.find(({ kind }) => kind === 'StatefulSet'),
+    );
+    set.spec.replicas = 'three';
+    delete set.spec.selector;
+    expect(() => check(set)).toThrow(
+      /^StatefulSet course\/web does not fit .*selector.*replicas|replicas.*selector/,
+    );
+  });
+});

@@ -1,0 +1,157 @@
+import {
+  AuditorService,
+  AuthService,
+  LoggerService,
+  PermissionsRegistryService,
+  PermissionsService,
+  RootConfigService,
+} from '@backstage/backend-plugin-api';
+import { readDurationFromConfig } from '@backstage/config';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import { durationToMilliseconds } from '@backstage/types';
+import {
+  CreateGateway,
+  RepairGateway,
+} from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
+import { Clock } from './clock/Clock';
+import { AppCreationService } from './create/AppCreationService';
+import { DefaultAppCreationService } from './create/DefaultAppCreationService';
+import { findLeftoverOwnership } from './create/deletion/findLeftOwnership';
+import { CreateSettings } from './create/settings/CreateSettings';
+import { HistoryStore } from './history/HistoryStore';
+import { AppLogs } from './logs/AppLogs';
+import { ViewerTracker } from './probe/ViewerTracker';
+import { createRepairs } from './repair/createRepairs';
+import { DefaultRepairService } from './repair/DefaultRepairService';
+import { RepairService } from './repair/RepairService';
+import { RepairSettings } from './repair/settings/RepairSettings';
+import { AppLookup } from './state/AppLookup';
+import { AppStore } from './state/AppStore';
+import { ClusterDirectory } from './state/sources';
+import { InputsSource } from './state/InputsSource';
+import { TimelineRecorder } from './timeline/TimelineRecorder';
+import { TimelineStore } from './timeline/TimelineStore';
+import { FleetWatcher } from './watch/types';
+import { AppEntities } from './apps/AppEntities';
+import { AppOwners } from './auth/owners';
+import { AppAuthorizer } from './auth/AppAuthorizer';
+import { AuditedAppCreationService } from './create/AuditedAppCreationService';
+import { AuditedRepairService } from './repair/AuditedRepairService';
+import { AuditedStatefulAppsService } from './apps/AuditedStatefulAppsService';
+import { AuthorizedAppCreationService } from './create/AuthorizedAppCreationService';
+import { AuthorizedRepairService } from './repair/AuthorizedRepairService';
+import { AuthorizedStatefulAppsService } from './apps/AuthorizedStatefulAppsService';
+import { CreateAdmission } from './create/CreateAdmission';
+import { DefaultStatefulAppsService } from './apps/DefaultStatefulAppsService';
+import { EntityLinks } from './auth/EntityLinks';
+import { EntityOwners } from './auth/EntityOwners';
+import { RecordedAppCreationService } from './create/RecordedAppCreationService';
+import { AppMatcher, registerApps } from './service/registerApps';
+import { StatefulAppsService } from './apps/StatefulAppsService';
+
+const GRACE_KEY = 'statefulApps.ownership.gracePeriod';
+
+/** Who owns each app, and what callers may do with it. */
+export interface AppAccess {
+  owners: AppOwners;
+  matches: AppMatcher;
+  authorizer: AppAuthorizer;
+}
+
+/** Registers the resource type with the permission framework, so call it once. */
+export function createAppAccess(options: {
+  store: AppStore;
+  settings: CreateSettings;
+  knex: Knex;
+  config: RootConfigService;
+  auth: AuthService;
+  catalog: CatalogService;
+  clock: Clock;
+  logger: LoggerService;
+  permissions: PermissionsService;
+  permissionsRegistry: PermissionsRegistryService;
+}): AppAccess {
+  const graceMs = durationToMilliseconds(
+    options.config.has(GRACE_KEY)
+      ? readDurationFromConfig(options.config, { key: GRACE_KEY })
+      : { minutes: 10 },
+  );
+  const entities = new EntityOwners(options);
+  const links = new EntityLinks({ ...options, entities, graceMs });
+  const owners = new AppOwners({ ...options, entities, links });
+  const matches = registerApps({ ...options, owners });
+  const authorizer = new AppAuthorizer({ ...options, owners, matches });
+  return { owners, matches, authorizer };
+}
+
+/** What reads and what writes, each with its decorators, from the outside in: audit, permission, answers. What writes is recorded in between. */
+export function createService(options: {
+  store: AppStore;
+  clusters: ClusterDirectory;
+  inputs: InputsSource;
+  fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
+  createGateway: CreateGateway;
+  repairGateway: RepairGateway;
+  settings: CreateSettings;
+  repairs: ReturnType<typeof createRepairs> & { settings: RepairSettings };
+  crypto: Crypto;
+  history: HistoryStore;
+  timeline: TimelineRecorder;
+  timelines: TimelineStore;
+  logs: AppLogs;
+  viewers: ViewerTracker;
+  auditor: AuditorService;
+  auth: AuthService;
+  catalog: CatalogService;
+  clock: Clock;
+  logger: LoggerService;
+  permissions: PermissionsService;
+  /** Whether a policy is asked at all. */
+  isPolicyAsked: boolean;
+  access: AppAccess;
+}): {
+  service: StatefulAppsService;
+  creator: AppCreationService;
+  repairer: RepairService;
+} {
+  const { owners, matches, authorizer } = options.access;
+  const apps = new AppLookup(options);
+  const service = new AuthorizedStatefulAppsService({
+    ...options,
+    owners,
+    matches,
+    authorizer,
+    inner: new DefaultStatefulAppsService({
+      ...options,
+      apps,
+      entities: new AppEntities(options),
+    }),
+  });
+  const repairer = new AuthorizedRepairService({
+    ...options,
+    authorizer,
+    settings: options.repairs.settings,
+    inner: new DefaultRepairService({ ...options, ...options.repairs, apps }),
+  });
+  const creator = new AuthorizedAppCreationService({
+    ...options,
+    owners,
+    matches,
+    authorizer,
+    admission: new CreateAdmission({ ...options, owners, authorizer }),
+    ownershipOfLeft: ref => findLeftoverOwnership(options.createGateway, ref),
+    inner: new RecordedAppCreationService({
+      ...options,
+      inner: new DefaultAppCreationService({
+        ...options,
+        gateway: options.createGateway,
+      }),
+    }),
+  });
+  return {
+    service: new AuditedStatefulAppsService({ ...options, inner: service }),
+    creator: new AuditedAppCreationService({ ...options, inner: creator }),
+    repairer: new AuditedRepairService({ ...options, inner: repairer }),
+  };
+}

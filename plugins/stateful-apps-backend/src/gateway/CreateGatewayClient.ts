@@ -1,0 +1,198 @@
+import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AccessAttributes,
+  ContainerRequest,
+  ContainerResult,
+  CreateGateway,
+  GatewayObjectRef,
+  WritableResource,
+} from '@stateful-apps/backstage-plugin-node';
+import { parseContainerResult } from '../clusters/containerResultOf';
+import { GatewayConnection } from './GatewayConnection';
+import { malformedResponseError } from '../clusters/malformedAnswer';
+import { reviewAccess } from './sharedRequests';
+import { withTimeout } from '../clusters/withTimeout';
+
+/** How long the gateway may take; its own limits are below. */
+const TIMEOUT_MS = 75_000;
+
+/** What a command's answer may take longer on its way back. */
+const CONTAINER_GRACE_MS = 5_000;
+
+/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
+const MAX_OBJECTS_BYTES = 16 * 1024 * 1024;
+
+/** Of a command's answer, what is around its output. */
+const MAX_RESULT_BYTES = 64 * 1024;
+
+/** Of an answer that repeats `maxBytes` of output as JSON, each byte of which may be escaped as six. */
+const CONTAINER_FACTOR = 6;
+
+/** Speaks HTTP to the gateway module's part for creating. */
+export class CreateGatewayClient implements CreateGateway {
+  readonly #connection: GatewayConnection;
+
+  private constructor(connection: GatewayConnection) {
+    this.#connection = connection;
+  }
+
+  static create(options: {
+    discovery: DiscoveryService;
+    auth: AuthService;
+  }): CreateGatewayClient {
+    return new CreateGatewayClient(GatewayConnection.create(options));
+  }
+
+  async getObject(
+    ref: GatewayObjectRef,
+    options?: { signal?: AbortSignal },
+  ): Promise<unknown | undefined> {
+    const { object } = await this.#connection.requestObject(
+      {
+        path: objectPath(ref),
+        query: { namespace: ref.namespace },
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+    return object;
+  }
+
+  async listObjects(
+    where: {
+      cluster: string;
+      resource: WritableResource;
+      namespace: string;
+      labels: Record<string, string>;
+    },
+    options?: { signal?: AbortSignal },
+  ): Promise<unknown[]> {
+    const { cluster, resource, namespace, labels } = where;
+    const labelSelector = Object.entries(labels)
+      .map(([key, value]) => `${key}=${value}`)
+      .join(',');
+    const { objects } = await this.#connection.requestObject(
+      {
+        path: ['clusters', cluster, 'create', 'objects', resource],
+        query: { namespace, labelSelector },
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_OBJECTS_BYTES,
+    );
+    if (!Array.isArray(objects))
+      throw malformedResponseError('lists no objects');
+    return objects;
+  }
+
+  async applyObject(
+    ref: GatewayObjectRef,
+    object: object,
+    options: { dryRun: boolean; signal?: AbortSignal },
+  ): Promise<unknown> {
+    const answer = await this.#connection.requestObject(
+      {
+        method: 'PATCH',
+        path: objectPath(ref),
+        query: { namespace: ref.namespace, dryRun: options.dryRun },
+        body: object,
+        signal: withTimeout(options.signal, TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+    return answer.object;
+  }
+
+  async deleteObject(
+    ref: GatewayObjectRef,
+    options: { uid: string; dryRun: boolean; signal?: AbortSignal },
+  ): Promise<void> {
+    const { uid, dryRun, signal } = options;
+    await this.#connection.requestObject(
+      {
+        method: 'DELETE',
+        path: objectPath(ref),
+        query: { namespace: ref.namespace, uid, dryRun },
+        signal: withTimeout(signal, TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+  }
+
+  async reviewAccess(
+    cluster: string,
+    attributes: AccessAttributes,
+    options?: { signal?: AbortSignal },
+  ): Promise<{ allowed: boolean; reason?: string }> {
+    const path = ['clusters', cluster, 'create'];
+    return reviewAccess(this.#connection, path, attributes, options);
+  }
+
+  async dryRunAdmission(
+    { cluster, namespace }: Pick<AppRef, 'cluster' | 'namespace'>,
+    body: object,
+    options?: { signal?: AbortSignal },
+  ): Promise<{ object: unknown; warnings: string[] }> {
+    const { object, warnings } = await this.#connection.requestObject(
+      {
+        method: 'POST',
+        path: [
+          'clusters',
+          cluster,
+          'create',
+          'namespaces',
+          namespace,
+          'admission',
+        ],
+        body,
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+    if (!Array.isArray(warnings))
+      throw malformedResponseError('lists no warnings');
+    return { object, warnings: warnings.map(String) };
+  }
+
+  async checkBackups(
+    { cluster, namespace, name }: AppRef,
+    options: { tls: boolean; acls: boolean; signal?: AbortSignal },
+  ): Promise<{ problem?: string }> {
+    const { tls, acls, signal } = options;
+    const { problem } = await this.#connection.requestObject(
+      {
+        path: [
+          ...['clusters', cluster, 'create', 'namespaces', namespace],
+          ...['apps', name, 'backup-check'],
+        ],
+        query: { tls, acls },
+        signal: withTimeout(signal, TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return problem === undefined ? {} : { problem: String(problem) };
+  }
+
+  async runInContainer(request: ContainerRequest): Promise<ContainerResult> {
+    const { cluster, namespace, pod, container, operation } = request;
+    const { uid, timeoutMs, maxBytes } = request;
+    const answer = await this.#connection.requestObject(
+      {
+        method: 'POST',
+        path: [
+          ...['clusters', cluster, 'create', 'namespaces', namespace],
+          ...['pods', pod, 'containers', container, 'operations', operation],
+        ],
+        query: { uid, timeoutMs, maxBytes },
+        signal: withTimeout(request.signal, timeoutMs + CONTAINER_GRACE_MS),
+      },
+      maxBytes * CONTAINER_FACTOR + MAX_RESULT_BYTES,
+    );
+    return parseContainerResult(answer);
+  }
+}
+
+function objectPath({ cluster, resource, name }: GatewayObjectRef): string[] {
+  return ['clusters', cluster, 'create', 'objects', resource, name];
+}

@@ -1,0 +1,178 @@
+import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { toError } from '@backstage/errors';
+import {
+  GATEWAY_HEADER,
+  GATEWAY_PATH,
+  GatewayError,
+  outcomeUnknown,
+} from '@stateful-apps/backstage-plugin-node';
+import { ReadableStream } from 'node:stream/web';
+import { truncatedResponseError } from '../clusters/brokenOff';
+import { gatewayUnreachableError } from '../clusters/gatewayUnreachable';
+import { malformedResponseError } from '../clusters/malformedAnswer';
+import { readBytes } from '../clusters/readBytes';
+import { toGatewayError } from './errors';
+
+const MAX_ERROR_BYTES = 64 * 1024;
+
+/** Tokens of plugins are good for an hour. One for each request would have to be signed thirty times a second while ten Consul clusters change. */
+const TOKEN_MS = 60_000;
+
+/** One request to the gateway. */
+export interface GatewayCall {
+  /** `GET` if left out. */
+  method?: 'GET' | 'PUT' | 'PATCH' | 'DELETE' | 'POST';
+  /** Segments below the gateway's path, not encoded. */
+  path: string[];
+  query?: Record<string, string | number | boolean | undefined>;
+  /** Sent as JSON. */
+  body?: object;
+  /** Sent as it comes, in place of JSON. */
+  content?: AsyncIterable<Uint8Array>;
+  signal: AbortSignal;
+}
+
+/** HTTP to the gateway module, as the plugin itself and nobody else. */
+export class GatewayConnection {
+  readonly #discovery: DiscoveryService;
+  readonly #auth: AuthService;
+  #token?: { text: Promise<string>; until: number };
+
+  private constructor(discovery: DiscoveryService, auth: AuthService) {
+    this.#discovery = discovery;
+    this.#auth = auth;
+  }
+
+  static create(options: {
+    discovery: DiscoveryService;
+    auth: AuthService;
+  }): GatewayConnection {
+    return new GatewayConnection(options.discovery, options.auth);
+  }
+
+  /** The JSON object of a successful answer. */
+  async requestObject(
+    call: GatewayCall,
+    maxBytes: number,
+  ): Promise<Record<string, unknown>> {
+    const { value } = await this.requestJson(call, maxBytes);
+    if (typeof value !== 'object' || !value) {
+      throw malformedResponseError('answers with no object');
+    }
+    return value as Record<string, unknown>;
+  }
+
+  /** The JSON of a successful answer and its size, of at most `maxBytes`. */
+  async requestJson(
+    call: GatewayCall,
+    maxBytes: number,
+  ): Promise<{ value: unknown; bytes: number }> {
+    const response = await this.request(call);
+    try {
+      const body = await readBytes(response, maxBytes);
+      return { value: parseJson(body), bytes: body.length };
+    } catch (error) {
+      throw afterSending(call, truncatedResponseError(error));
+    }
+  }
+
+  /** A successful answer. Only what reads is sent again where the connection broke. */
+  async request(call: GatewayCall): Promise<Response> {
+    const { method = 'GET', body, content, signal } = call;
+    const url = await this.#url(call);
+    const token = await this.#getToken();
+    const init: RequestInit & { duplex: 'half' } = {
+      method,
+      headers: {
+        authorization: `Bearer ${token}`,
+        ...(body && { 'content-type': 'application/json' }),
+        ...(content && { 'content-type': 'application/octet-stream' }),
+      },
+      body: content
+        ? (ReadableStream.from(content) as BodyInit)
+        : body && JSON.stringify(body),
+      // What is sent as it comes has to say so.
+      duplex: 'half',
+      redirect: 'manual',
+      signal,
+    };
+    const send = () => fetch(url, init);
+    // An idle connection may be closed by the other side just as it is used again.
+    const response = await send()
+      .catch(error =>
+        method === 'GET' && isReset(error) ? send() : Promise.reject(error),
+      )
+      .catch(error => {
+        throw afterSending(
+          call,
+          gatewayUnreachableError(error, Boolean(content)),
+        );
+      });
+    const isOfGateway = response.headers.has(GATEWAY_HEADER);
+    if (response.ok && isOfGateway) return response;
+    const words = await readBytes(response, MAX_ERROR_BYTES).catch(() =>
+      Buffer.alloc(0),
+    );
+    const failure = toGatewayError(response, words.toString('utf8'));
+    throw isOfGateway || response.status < 500
+      ? failure
+      : afterSending(call, failure);
+  }
+
+  #getToken(): Promise<string> {
+    const now = performance.now();
+    if (!this.#token || this.#token.until < now) {
+      const text = this.#makeToken();
+      this.#token = { text, until: now + TOKEN_MS };
+      text.catch(() => {
+        this.#token = undefined;
+      });
+    }
+    return this.#token.text;
+  }
+
+  async #makeToken(): Promise<string> {
+    const { token } = await this.#auth.getPluginRequestToken({
+      onBehalfOf: await this.#auth.getOwnServiceCredentials(),
+      targetPluginId: 'kubernetes',
+    });
+    return token;
+  }
+
+  async #url({ path, query = {} }: GatewayCall): Promise<string> {
+    const base = await this.#discovery.getBaseUrl('kubernetes');
+    const parameters = new URLSearchParams();
+    for (const [name, value] of Object.entries(query)) {
+      if (value !== undefined) parameters.set(name, String(value));
+    }
+    const segments = path.map(encodeURIComponent).join('/');
+    return `${base}${GATEWAY_PATH}/${segments}?${parameters}`;
+  }
+}
+
+function parseJson(body: Buffer): unknown {
+  try {
+    return JSON.parse(body.toString('utf8'));
+  } catch {
+    // The parser's own words quote what it read, which may be a Secret.
+    throw new GatewayError(
+      'malformed',
+      'The answer is not JSON; something between the API server and this backend changes it.',
+    );
+  }
+}
+
+/** A failure of which the gateway itself says nothing: of a write, nobody knows whether it was done. What is sent with POST only asks. */
+function afterSending(
+  { method = 'GET' }: GatewayCall,
+  failure: GatewayError,
+): GatewayError {
+  return method === 'GET' || method === 'POST'
+    ? failure
+    : outcomeUnknown(failure);
+}
+
+function isReset(error: unknown): boolean {
+  const { code } = (toError(error).cause ?? {}) as { code?: unknown };
+  return code === 'ECONNRESET' || code === 'UND_ERR_SOCKET';
+}

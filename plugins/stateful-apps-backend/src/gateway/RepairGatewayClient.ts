@@ -1,0 +1,176 @@
+import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import {
+  AccessAttributes,
+  ContainerResult,
+  RepairGateway,
+  RepairObjectRef,
+  RepairTarget,
+  sealed,
+  ServerCommand,
+  ServerContent,
+  unsealed,
+} from '@stateful-apps/backstage-plugin-node';
+import { truncatedResponseError } from '../clusters/brokenOff';
+import { TracedBytes } from '../clusters/TracedBytes';
+import { parseContainerResult } from '../clusters/containerResultOf';
+import { GatewayCall, GatewayConnection } from './GatewayConnection';
+import { reviewAccess } from './sharedRequests';
+import { withTimeout } from '../clusters/withTimeout';
+
+/** How long the gateway may take for an object; its own limits are below. */
+const OBJECT_TIMEOUT_MS = 75_000;
+const COMMAND_TIMEOUT_MS = 150_000;
+const CONTENT_TIMEOUT_MS = 76 * 60_000;
+
+/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
+const MAX_RESULT_BYTES = 1024 * 1024;
+
+interface Options {
+  signal?: AbortSignal;
+}
+
+/** Speaks HTTP to the gateway module's part for repairs. */
+export class RepairGatewayClient implements RepairGateway {
+  readonly #connection: GatewayConnection;
+
+  private constructor(connection: GatewayConnection) {
+    this.#connection = connection;
+  }
+
+  static create(options: {
+    discovery: DiscoveryService;
+    auth: AuthService;
+  }): RepairGatewayClient {
+    return new RepairGatewayClient(GatewayConnection.create(options));
+  }
+
+  reviewAccess(
+    { cluster, namespace }: { cluster: string; namespace: string },
+    attributes: Omit<AccessAttributes, 'namespace'>,
+    options?: Options,
+  ): Promise<{ allowed: boolean; reason?: string }> {
+    const path = repairPath(cluster, namespace);
+    return reviewAccess(this.#connection, path, attributes, options);
+  }
+
+  async run(
+    target: RepairTarget,
+    command: ServerCommand,
+    options?: Options,
+  ): Promise<ContainerResult> {
+    const answer = await this.#connection.requestObject(
+      {
+        ...containerCall(target, 'command'),
+        method: 'PUT',
+        body: command,
+        signal: withTimeout(options?.signal, COMMAND_TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return parseContainerResult(answer);
+  }
+
+  async *save(
+    target: RepairTarget,
+    content: ServerContent,
+    options?: Options,
+  ): AsyncGenerator<Uint8Array, void, undefined> {
+    const { body } = await this.#connection.request({
+      ...containerCall(target, 'content', content),
+      signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
+    });
+    try {
+      yield* unsealed(body ?? []);
+    } catch (error) {
+      throw truncatedResponseError(error);
+    }
+  }
+
+  async load(
+    target: RepairTarget,
+    content: 'data' | 'snapshot' | 'license',
+    bytes: AsyncIterable<Uint8Array>,
+    options?: Options,
+  ): Promise<void> {
+    const source = new TracedBytes(bytes);
+    try {
+      await this.#connection.requestObject(
+        {
+          ...containerCall(target, 'content', content),
+          method: 'PUT',
+          content: sealed(source),
+          signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
+        },
+        MAX_RESULT_BYTES,
+      );
+    } catch (error) {
+      throw source.error ?? error;
+    }
+  }
+
+  async getObject(
+    ref: RepairObjectRef,
+    options?: Options,
+  ): Promise<unknown | undefined> {
+    return this.#object(ref, {}, options);
+  }
+
+  async createObject(
+    ref: RepairObjectRef,
+    object: object,
+    options?: Options,
+  ): Promise<unknown> {
+    return this.#object(ref, { method: 'PUT', body: object }, options);
+  }
+
+  async patchObject(
+    ref: RepairObjectRef,
+    patch: object,
+    options?: Options,
+  ): Promise<unknown> {
+    return this.#object(ref, { method: 'PATCH', body: patch }, options);
+  }
+
+  async deleteObject(
+    ref: RepairObjectRef,
+    options: { uid: string; gracePeriodSeconds?: number; signal?: AbortSignal },
+  ): Promise<void> {
+    const { signal, ...query } = options;
+    await this.#object(ref, { method: 'DELETE', query }, { signal });
+  }
+
+  async #object(
+    { cluster, namespace, resource, name }: RepairObjectRef,
+    call: Pick<GatewayCall, 'method' | 'body' | 'query'>,
+    options?: Options,
+  ): Promise<unknown> {
+    const { object } = await this.#connection.requestObject(
+      {
+        ...call,
+        path: [...repairPath(cluster, namespace), 'objects', resource, name],
+        signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
+      },
+      MAX_OBJECT_BYTES,
+    );
+    return object;
+  }
+}
+
+function repairPath(cluster: string, namespace: string): string[] {
+  return ['clusters', cluster, 'repair', 'namespaces', namespace];
+}
+
+function containerCall(
+  target: RepairTarget,
+  ...what: string[]
+): Pick<GatewayCall, 'path' | 'query'> {
+  const { cluster, namespace, pod, container, ...query } = target;
+  return {
+    path: [
+      ...repairPath(cluster, namespace),
+      ...['pods', pod, 'containers', container, ...what],
+    ],
+    query,
+  };
+}

@@ -1,0 +1,30 @@
+import { AccessAttributes } from '@stateful-apps/backstage-plugin-node';
+import { GatewayConnection } from './GatewayConnection';
+import { malformedResponseError } from '../clusters/malformedAnswer';
+import { withTimeout } from '../clusters/withTimeout';
+
+/** The gateway's own limit is below. */
+const TIMEOUT_MS = 75_000;
+
+const MAX_BYTES = 64 * 1024;
+
+/** @param path - below which the gateway answers for one of its credentials. */
+export async function reviewAccess(
+  connection: GatewayConnection,
+  path: readonly string[],
+  attributes: AccessAttributes,
+  options?: { signal?: AbortSignal },
+): Promise<{ allowed: boolean; reason?: string }> {
+  const { allowed, reason } = await connection.requestObject(
+    {
+      method: 'POST',
+      path: [...path, 'access-reviews'],
+      body: attributes,
+      signal: withTimeout(options?.signal, TIMEOUT_MS),
+    },
+    MAX_BYTES,
+  );
+  if (typeof allowed !== 'boolean')
+    throw malformedResponseError('reviews no access');
+  return { allowed, ...(typeof reason === 'string' && reason && { reason }) };
+}

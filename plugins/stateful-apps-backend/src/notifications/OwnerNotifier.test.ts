@@ -1,0 +1,176 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { HealthState } from '@stateful-apps/backstage-plugin-common';
+import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
+import { makeView } from '../__testUtils__/makeView';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { openDatabase } from '../database/openDatabase';
+import { AppStore } from '../state/AppStore';
+import { DatabaseNoticeStore } from './DatabaseNoticeStore';
+import { OwnerNotifier } from './OwnerNotifier';
+import { NoticeRetention } from '../notices/NoticeRetention';
+import { NoticeStore } from './NoticeStore';
+import { Notification } from '../notices/NotificationService';
+
+const MINUTE = 60_000;
+
+jest.setTimeout(60_000);
+
+describe('OwnerNotifier', () => {
+  const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+  const logger = mockServices.logger.mock();
+  let clock: ManualClock;
+  let store: NoticeStore;
+  let sent: Notification[];
+  let send: () => Promise<void>;
+  let replicas: Array<{ apps: AppStore; keeper: OwnerNotifier }>;
+
+  /** Another replica of the backend, or the same after a restart. */
+  async function start() {
+    const apps = new AppStore(clock);
+    const keeper = new OwnerNotifier({
+      apps,
+      store,
+      notifications: {
+        async send(notification) {
+          await send();
+          sent.push(notification);
+        },
+      },
+      owners: { recipientsOf: async ({ view }) => view.entityRefs },
+      clock,
+      logger,
+      delayMs: MINUTE,
+    });
+    await keeper.start();
+    replicas.push({ apps, keeper });
+  }
+
+  /** All replicas see the app in a state, for some time. */
+  async function see(state: HealthState, ms: number, uid = 'first') {
+    const view = makeView({ state, entityRefs: ['component:default/consul'] });
+    for (const { apps } of replicas) {
+      apps.put(view, makeStatefulSet({ uid }));
+    }
+    // The database answers in real time.
+    for (let passed = 0; passed < ms; passed += MINUTE / 2) {
+      await clock.advance(MINUTE / 2);
+      await new Promise(resolve => setTimeout(resolve, 20));
+    }
+  }
+
+  const titles = () => sent.map(({ payload }) => payload.title);
+
+  beforeEach(async () => {
+    jest.clearAllMocks();
+    clock = new ManualClock();
+    sent = [];
+    send = async () => {};
+    replicas = [];
+    const knex = await databases.init('SQLITE_3');
+    store = new DatabaseNoticeStore(
+      await openDatabase(
+        mockServices.database({ knex, migrations: { skip: false } }),
+      ),
+    );
+    await start();
+  });
+
+  afterEach(() => {
+    for (const { keeper } of replicas) keeper.stop();
+  });
+
+  it('tells once over several replicas, in one thread, until it is over', async () => {
+    await start();
+    await see('healthy', MINUTE);
+    await see('needs-person', 10 * MINUTE);
+    expect(sent).toEqual([
+      {
+        recipients: {
+          type: 'entity',
+          entityRef: ['component:default/consul'],
+        },
+        payload: {
+          title: 'course/consul on one needs a person',
+          description: 'How it is.',
+          severity: 'high',
+          link: '/catalog/default/component/consul/stateful',
+          topic: 'verdict',
+          scope: 'one/course/consul',
+        },
+      },
+    ]);
+    await see('healthy', 10 * MINUTE);
+    expect(titles()).toEqual([
+      'course/consul on one needs a person',
+      'course/consul on one is healthy again',
+    ]);
+    expect(new Set(sent.map(({ payload }) => payload.scope)).size).toBe(1);
+  });
+
+  it('calls nobody for what is over within a minute', async () => {
+    for (let blip = 0; blip < 5; blip += 1) {
+      await see('healthy', 2 * MINUTE);
+      await see('needs-person', MINUTE / 2);
+    }
+    await see('healthy', 5 * MINUTE);
+    expect(sent).toEqual([]);
+  });
+
+  it('does not tell again after a restart, but tells that it is over', async () => {
+    await see('needs-person', 2 * MINUTE);
+    replicas.pop()!.keeper.stop();
+    await start();
+    await see('needs-person', 10 * MINUTE);
+    expect(sent).toHaveLength(1);
+    await see('healthy', 2 * MINUTE);
+    expect(titles()[1]).toMatch(/healthy again$/);
+  });
+
+  it('tells anew of an app that was deleted and made again', async () => {
+    await see('needs-person', 2 * MINUTE);
+    const { ref } = makeView();
+    replicas[0].apps.remove(ref, 'deleted');
+    await see('needs-person', 2 * MINUTE, 'second');
+    expect(sent).toHaveLength(2);
+    await see('healthy', 2 * MINUTE, 'second');
+    expect(titles()[2]).toMatch(/healthy again$/);
+  });
+
+  it('tells that it is over, however long it took', async () => {
+    await see('needs-person', 2 * MINUTE);
+    await clock.advance(60 * 24 * 60 * MINUTE);
+    const [{ apps, keeper }] = replicas;
+    const retention = new NoticeRetention({ apps, store, clock });
+    await retention.prune(new Date(clock.now() - MINUTE).toISOString());
+    keeper.stop();
+    replicas = [];
+    await start();
+    await see('needs-person', 2 * MINUTE);
+    expect(sent).toHaveLength(1);
+    await see('healthy', 2 * MINUTE);
+    expect(titles()[1]).toMatch(/healthy again$/);
+  });
+
+  it('tells nobody that an app is unknown since the start', async () => {
+    await see('unknown', 60 * MINUTE);
+    expect(sent).toEqual([]);
+    await see('healthy', MINUTE);
+    await see('unknown', 6 * MINUTE);
+    expect(titles()).toEqual([
+      'course/consul on one cannot be judged any more',
+    ]);
+  });
+
+  it('tries again what could not be sent, and says once what is missing', async () => {
+    send = () => Promise.reject(new Error('404'));
+    await see('needs-person', 25 * MINUTE);
+    expect(logger.warn).toHaveBeenCalledTimes(1);
+    expect(logger.warn.mock.calls[0][0]).toMatch(
+      /Install @backstage\/plugin-notifications-backend/,
+    );
+    expect(await store.load()).toEqual(new Map());
+    send = async () => {};
+    await see('needs-person', 15 * MINUTE);
+    expect(sent).toHaveLength(1);
+  });
+});

@@ -1,0 +1,190 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  AppRef,
+  AppView,
+  nextNotice,
+  Notice,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { AppRecord } from '../state/AppRecord';
+import { AppStore } from '../state/AppStore';
+import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
+import { NotificationService } from '../notices/NotificationService';
+import { notifyOwners, Recipients } from './NotificationService';
+
+/** What could not be told is tried again after this time. */
+const RETRY_MS = 10 * 60_000;
+
+interface WatchedApp {
+  /** UID of its StatefulSet. */
+  uid: string;
+  view: AppView;
+  since: string;
+  reasonSince: string;
+  wasKnown: boolean;
+  told: SentNotice;
+  isBusy: boolean;
+  /** Takes back the next look at it. */
+  cancel: () => void;
+}
+
+/** Tells the owners of apps that these have become worse, once over all replicas. */
+export class OwnerNotifier {
+  readonly #apps: AppStore;
+  readonly #store: NoticeStore;
+  readonly #notifications: NotificationService;
+  readonly #owners: Recipients;
+  readonly #clock: Clock;
+  readonly #logger: LoggerService;
+  readonly #delayMs: number;
+  readonly #watched = new Map<string, WatchedApp>();
+  #told = new Map<string, OpenNotice>();
+  #isFailing = false;
+  #end = () => {};
+
+  constructor(options: {
+    apps: AppStore;
+    store: NoticeStore;
+    notifications: NotificationService;
+    owners: Recipients;
+    clock: Clock;
+    logger: LoggerService;
+    /** How long a verdict has to stand. */
+    delayMs: number;
+  }) {
+    this.#apps = options.apps;
+    this.#store = options.store;
+    this.#notifications = options.notifications;
+    this.#owners = options.owners;
+    this.#clock = options.clock;
+    this.#logger = options.logger;
+    this.#delayMs = options.delayMs;
+  }
+
+  async start(): Promise<void> {
+    this.#told = await this.#store.load();
+    this.#end = this.#apps.subscribe(change => {
+      if (change.type === 'changed') this.#observe(change.record);
+      else this.#forget(change.ref);
+    });
+    for (const record of this.#apps.records()) this.#observe(record);
+  }
+
+  stop(): void {
+    this.#end();
+    for (const { cancel } of this.#watched.values()) cancel();
+    this.#watched.clear();
+  }
+
+  #observe({ view, statefulSet: { uid } }: AppRecord): void {
+    const key = stringifyAppRef(view.ref);
+    if (this.#watched.get(key)?.uid !== uid) this.#forget(view.ref);
+    const before = this.#watched.get(key);
+    const now = isoTime(this.#clock);
+    if (!before) {
+      const open = this.#told.get(key);
+      const app: WatchedApp = {
+        uid,
+        view,
+        since: now,
+        reasonSince: now,
+        wasKnown: false,
+        told: open?.uid === uid ? open.told : undefined,
+        isBusy: false,
+        cancel: () => {},
+      };
+      this.#watched.set(key, app);
+      this.#check(app);
+      return;
+    }
+    const { state, reason } = before.view.verdict;
+    if (state !== view.verdict.state) before.since = now;
+    if (reason !== view.verdict.reason) before.reasonSince = now;
+    if (state !== 'unknown') before.wasKnown = true;
+    before.view = view;
+    this.#check(before);
+  }
+
+  #forget(ref: AppRef): void {
+    const key = stringifyAppRef(ref);
+    const app = this.#watched.get(key);
+    if (!app) return;
+    app.cancel();
+    this.#watched.delete(key);
+    // It comes back as it was where only its cluster was away.
+    const { uid, told } = app;
+    if (told === undefined) this.#told.delete(key);
+    else this.#told.set(key, { uid, told });
+  }
+
+  #check(app: WatchedApp): void {
+    app.cancel();
+    // It may have gone while its owners were told.
+    if (this.#watched.get(stringifyAppRef(app.view.ref)) !== app) return;
+    if (app.isBusy || app.view.entityRefs.length === 0) return;
+    const { notice, againMs } = nextNotice({
+      ...app,
+      now: isoTime(this.#clock),
+      delayMs: this.#delayMs,
+    });
+    if (notice) void this.#notify(app, notice);
+    if (againMs !== undefined) this.#scheduleCheck(app, againMs);
+  }
+
+  #scheduleCheck(app: WatchedApp, delayMs: number): void {
+    app.cancel = this.#clock.after(delayMs, () => this.#check(app));
+  }
+
+  async #notify(app: WatchedApp, notice: Notice): Promise<void> {
+    const { uid, view, told: from } = app;
+    const subject = { ref: view.ref, uid };
+    const at = isoTime(this.#clock);
+    app.isBusy = true;
+    try {
+      const isFirst = await this.#store.change(subject, {
+        from,
+        to: notice.told,
+        at,
+      });
+      if (isFirst) await this.#send({ uid, view }, notice, from, at);
+      app.told = isFirst ? notice.told : await this.#store.find(subject);
+      this.#isFailing = false;
+      app.isBusy = false;
+      this.#check(app);
+    } catch (error) {
+      this.#warn(error as Error);
+      app.isBusy = false;
+      this.#scheduleCheck(app, RETRY_MS);
+    }
+  }
+
+  /** What cannot be sent was not told. */
+  async #send(
+    { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
+    notice: Notice,
+    from: SentNotice,
+    at: string,
+  ): Promise<void> {
+    try {
+      const statefulSet = this.#apps.get(view.ref)?.statefulSet;
+      if (statefulSet?.uid !== uid) return;
+      const to = { notifications: this.#notifications, owners: this.#owners };
+      await notifyOwners(to, { view, statefulSet }, notice);
+    } catch (error) {
+      const subject = { ref: view.ref, uid };
+      await this.#store.change(subject, { from: notice.told, to: from, at });
+      throw error;
+    }
+  }
+
+  #warn(error: Error): void {
+    if (this.#isFailing) return;
+    this.#isFailing = true;
+    this.#logger.warn(
+      'Owners cannot be told that their apps have become worse. Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.',
+      error,
+    );
+  }
+}

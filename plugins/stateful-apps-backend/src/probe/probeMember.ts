@@ -1,0 +1,122 @@
+import {
+  CONSUL_ENDPOINTS,
+  ConsulOperation,
+  ConsulProbe,
+  parseConsulAnswer,
+  ProbeError,
+} from '@stateful-apps/backstage-plugin-common';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { requestOperations } from './askOperations';
+import { toProbeError } from './requestOperations';
+import { ProbeTarget } from './ProbeTarget';
+
+/** Answered by every server from its own knowledge, with or without a leader. */
+const OPERATIONS: ConsulOperation[] = [
+  'consul-status-leader',
+  'consul-status-peers',
+  'consul-agent-members',
+  'consul-agent-self',
+  'consul-raft-configuration',
+];
+
+const MEMBERS = 'consul-agent-members';
+
+/** The gateway's limit, and enough for about 20,000 members. */
+const LARGE_LIST_BYTES = 8 * 1024 * 1024;
+
+/** No repair waits for longer until a server has been well for long enough. */
+const SETTLING_MS = 60_000;
+
+/** Asks one Consul server for its own view: everything by one request, and the leader for autopilot's besides. */
+export async function probeConsul(
+  gateway: Gateway,
+  clock: Pick<Clock, 'now'>,
+  target: ProbeTarget,
+  signal: AbortSignal,
+): Promise<ConsulProbe> {
+  const probe: ConsulProbe = {
+    kind: 'consul',
+    podUid: target.podUid,
+    at: '',
+    errors: [],
+  };
+  const ask = async (
+    operations: ConsulOperation[],
+    maxBytes?: number,
+  ): Promise<void> => {
+    const answers = await requestOperations(
+      gateway,
+      target,
+      operations,
+      signal,
+      maxBytes,
+    );
+    for (const { operation, outcome } of answers) {
+      if (outcome instanceof Error) {
+        const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
+        probe.errors.push(toProbeError(outcome, target, endpoint));
+        continue;
+      }
+      const { status, body } = outcome;
+      const { facts, error } = parseConsulAnswer(
+        operation,
+        status,
+        body,
+        maxBytes,
+      );
+      Object.assign(probe, facts);
+      if (error) probe.errors.push(error);
+    }
+  };
+  await ask(OPERATIONS);
+  const tooLarge = errorOf(probe, MEMBERS);
+  if (tooLarge?.kind === 'too-large') {
+    probe.errors = probe.errors.filter(error => error !== tooLarge);
+    await ask([MEMBERS], LARGE_LIST_BYTES);
+  }
+  fillRaftServers(probe);
+  // Without a leader, and on followers that have lost it, this one hangs.
+  if (probe.raft?.state === 'Leader') await ask(['consul-autopilot-health']);
+  if (isSettling(probe, clock.now())) {
+    await ask(['consul-autopilot-configuration']);
+  }
+  probe.at = isoTime(clock);
+  return probe;
+}
+
+function errorOf(
+  { errors }: ConsulProbe,
+  operation: ConsulOperation,
+): ProbeError | undefined {
+  const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
+  return errors.find(error => error.endpoint === endpoint);
+}
+
+/**
+ * A server that has had no leader since it started answers no `?stale` query.
+ * Its `agent/self` has the same Raft configuration, without the names.
+ */
+function fillRaftServers(probe: ConsulProbe): void {
+  const kind = errorOf(probe, 'consul-raft-configuration')?.kind;
+  if (probe.leader !== '' || (kind !== 'no-leader' && kind !== 'timeout'))
+    return;
+  const servers = probe.raft?.servers?.map(server => ({
+    ...server,
+    node:
+      probe.members?.find(({ nodeId }) => nodeId === server.nodeId)?.name ??
+      '(unknown)',
+    leader: false,
+  }));
+  if (servers) probe.raftServers = servers;
+}
+
+/** Whether a server has become well, or ill, a moment ago. */
+function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
+  const servers = autopilot?.servers ?? [];
+  return servers.some(
+    ({ stableSince = '' }) =>
+      Math.abs(now - Date.parse(stableSince)) < SETTLING_MS,
+  );
+}

@@ -1,0 +1,66 @@
+import {
+  ProbeError,
+  ProbeErrorKind,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  GatewayError,
+  GatewayErrorReason,
+} from '@stateful-apps/backstage-plugin-node';
+import { namesSetting } from '../lib/config';
+import { ProbeTarget } from './ProbeTarget';
+
+const KINDS: Partial<Record<GatewayErrorReason, ProbeErrorKind>> = {
+  forbidden: 'forbidden',
+  unauthorized: 'unauthorized',
+  timeout: 'timeout',
+  unreachable: 'unreachable',
+  untrusted: 'tls',
+  'not-found': 'unreachable',
+  'too-large': 'too-large',
+  malformed: 'malformed',
+};
+
+/** The API server names the right that is missing, where it is not that of the proxy. */
+const OTHER_RIGHT = /cannot (\w+) resource "(pods(?:\/portforward)?)"/;
+
+/** Go's words for a port that nothing listens on, and for the wrong scheme. */
+const REFUSED_PATTERN = /connection refused/i;
+const TLS_PATTERN = /\btls: |x509: |HTTP response to HTTPS client/;
+
+/** What kept a member from answering, as data. */
+export function toProbeError(
+  error: unknown,
+  { ref, pod }: ProbeTarget,
+  endpoint: string,
+): ProbeError {
+  const said = error instanceof Error ? error.message : String(error);
+  const kind = kindOf(error, said);
+  if ((kind === 'forbidden' || kind === 'unauthorized') && namesSetting(said)) {
+    return { kind, endpoint, message: said };
+  }
+  if (kind === 'forbidden') {
+    const other = OTHER_RIGHT.exec(said);
+    const [, verb, resource] = other ?? ['', 'get', 'pods/proxy'];
+    const role = `stateful-apps-probe${other ? '-connect' : ''}`;
+    return {
+      kind,
+      endpoint,
+      message: `Members are not asked: the credential for cluster ${ref.cluster} may not ${verb} ${resource} in namespace ${ref.namespace}. Grant it the role ${role} there.`,
+    };
+  }
+  if (kind === 'unauthorized') {
+    return {
+      kind,
+      endpoint,
+      message: `Members are not asked: cluster ${ref.cluster} rejects the credential for it (401). Renew the token of statefulApps.clusters[].probe for this cluster or, where it has none, the credential that plugin-kubernetes has for the cluster.`,
+    };
+  }
+  return { kind, endpoint, message: `${pod} was not reached: ${said}` };
+}
+
+function kindOf(error: unknown, said: string): ProbeErrorKind {
+  if (TLS_PATTERN.test(said)) return 'tls';
+  if (REFUSED_PATTERN.test(said)) return 'refused';
+  if (!(error instanceof GatewayError)) return 'failed';
+  return KINDS[error.reason] ?? 'failed';
+}

@@ -1,0 +1,76 @@
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
+import { RepairService } from './RepairService';
+import { AuditedRepairService } from './AuditedRepairService';
+
+const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
+const quorum = { repair: 'quorum' } as const;
+
+type Told = Pick<RepairPlanView, 'id' | 'refusedBy'>;
+
+describe('the audit log of plans', () => {
+  let plan: RepairService['plan'];
+  let audited: Array<Record<string, unknown>>;
+  let repairer: AuditedRepairService;
+
+  beforeEach(() => {
+    audited = [];
+    const inner: Partial<RepairService> = { plan: (...call) => plan(...call) };
+    repairer = new AuditedRepairService({
+      inner: inner as RepairService,
+      auth: mockServices.auth(),
+      auditor: mockServices.auditor.mock({
+        createEvent: async ({ severityLevel }) => ({
+          success: async options => {
+            audited.push({ severityLevel, ...options?.meta });
+          },
+          fail: async ({ error }) => {
+            audited.push({ severityLevel, error: error.message });
+          },
+        }),
+      }),
+    });
+  });
+
+  function read(user = 'user:default/ada') {
+    const credentials = mockCredentials.user(user);
+    return repairer.plan(ref, quorum, { credentials });
+  }
+
+  /** How loud it is when one plan after the other is read. */
+  async function severitiesOf(...plans: Told[]): Promise<unknown[]> {
+    for (const told of plans) {
+      plan = async () => told as RepairPlanView;
+      await read();
+    }
+    return audited.map(({ severityLevel }) => severityLevel);
+  }
+
+  it('is louder for a plan that its reader was not told yet', async () => {
+    expect(
+      await severitiesOf({ id: 'a' }, { id: 'a' }, { id: 'b' }, { id: 'b' }),
+    ).toEqual(['medium', 'low', 'medium', 'low']);
+    await read('user:default/bob');
+    expect(audited.at(-1)).toEqual({ severityLevel: 'medium', planId: 'b' });
+  });
+
+  it('names the guard that refuses it, and is louder once for each', async () => {
+    expect(
+      await severitiesOf(
+        { id: 'a', refusedBy: 'QuorumLost' },
+        { id: 'b', refusedBy: 'QuorumLost' },
+        { id: 'c', refusedBy: 'NoWayBack' },
+      ),
+    ).toEqual(['medium', 'low', 'medium']);
+    expect(audited.at(-1)).toMatchObject({ refusedBy: 'NoWayBack' });
+  });
+
+  it('tells of one that could not be made', async () => {
+    const message = 'It is no Consul cluster.';
+    plan = async () => {
+      throw new Error(message);
+    };
+    await expect(read()).rejects.toThrow(message);
+    expect(audited).toEqual([{ severityLevel: 'low', error: message }]);
+  });
+});

@@ -1,0 +1,169 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import {
+  AppRef,
+  RepairApproval,
+  RepairBackupsView,
+  RepairPlanView,
+  RepairRequest,
+  RepairRun,
+  RepairsView,
+  statefulAppsAppReadPermission,
+  statefulAppsBackupRestorePermission,
+  statefulAppsRepairExecutePermission,
+  statefulAppsSnapshotDownloadPermission,
+} from '@stateful-apps/backstage-plugin-common';
+import { RepairCall, RepairService } from './RepairService';
+import { RepairSettings } from './settings/RepairSettings';
+import { repairDisabledReason } from './settings/whyOff';
+import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+
+const EXECUTE = statefulAppsRepairExecutePermission;
+const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
+
+/**
+ * Lets users see plans and repairs of the apps that they may read, and repair
+ * those that they may repair. What was saved takes a permission of its own: it
+ * holds all that the app knows, and who owns a later one of its name has no
+ * right to that. Where repairs are switched off, or the permission framework is,
+ * nobody may: that framework would allow everything.
+ */
+export class AuthorizedRepairService implements RepairService {
+  readonly #inner: RepairService;
+  readonly #settings: RepairSettings;
+  readonly #auth: AuthService;
+  readonly #authorizer: AppAuthorizer;
+
+  constructor(options: {
+    inner: RepairService;
+    settings: RepairSettings;
+    auth: AuthService;
+    authorizer: AppAuthorizer;
+  }) {
+    this.#inner = options.inner;
+    this.#settings = options.settings;
+    this.#auth = options.auth;
+    this.#authorizer = options.authorizer;
+  }
+
+  async plan(
+    ref: AppRef,
+    request: RepairRequest,
+    call: RepairCall,
+  ): Promise<RepairPlanView> {
+    await this.#requireRead(ref, call);
+    return this.#inner.plan(ref, request, call);
+  }
+
+  async start(
+    ref: AppRef,
+    approval: RepairApproval,
+    call: RepairCall,
+  ): Promise<RepairRun> {
+    await this.#requirePermission(EXECUTE, ref, call);
+    if (approval.request.repair === 'restore') {
+      await this.#requirePermission(
+        statefulAppsBackupRestorePermission,
+        ref,
+        call,
+      );
+    }
+    return this.#inner.start(ref, approval, call);
+  }
+
+  async list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
+    await this.#requireRead(ref, call);
+    const all = await this.#inner.list(ref, call);
+    const { readsEarlier, present } = await this.#authorizer.readableSets(
+      ref,
+      call.credentials,
+    );
+    const repairs = all.repairs.filter(
+      ({ setUid }) => readsEarlier || setUid === present?.uid,
+    );
+    const view = { ...all, repairs };
+    const off = await this.#denialReason(EXECUTE, ref, call);
+    if (off === undefined) return view;
+    const isOffForAll = repairDisabledReason(this.#settings, ref) !== undefined;
+    return { ...view, off, isOffForAll };
+  }
+
+  async get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
+    await this.#requireRead(ref, call);
+    const run = await this.#inner.get(ref, id, call);
+    await this.#requireRead(ref, call, run.setUid);
+    return run;
+  }
+
+  async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
+    await this.#requirePermission(EXECUTE, ref, call);
+    const { setUid } = await this.#inner.get(ref, id, call);
+    await this.#requirePermission(EXECUTE, ref, call, setUid);
+    return this.#inner.cancel(ref, id, call);
+  }
+
+  async listBackups(
+    ref: AppRef,
+    id: string,
+    call: RepairCall,
+  ): Promise<RepairBackupsView> {
+    const { setUid } = await this.get(ref, id, call);
+    const view = await this.#inner.listBackups(ref, id, call);
+    const off = await this.#denialReason(DOWNLOAD, ref, call, setUid);
+    return { ...view, ...(off !== undefined && { off }) };
+  }
+
+  async readBackup(
+    ref: AppRef,
+    id: string,
+    name: string,
+    call: RepairCall,
+  ): Promise<AsyncIterable<Uint8Array>> {
+    // Who may download nothing is not told which repairs there are.
+    await this.#requirePermission(DOWNLOAD, ref, call);
+    const { setUid } = await this.#inner.get(ref, id, call);
+    await this.#requirePermission(DOWNLOAD, ref, call, setUid);
+    return this.#inner.readBackup(ref, id, name, call);
+  }
+
+  async #requireRead(
+    ref: AppRef,
+    { credentials }: RepairCall,
+    setUid?: string,
+  ): Promise<void> {
+    const permission = statefulAppsAppReadPermission;
+    const why = await this.#authorizer.refusalOf(
+      permission,
+      ref,
+      credentials,
+      setUid,
+    );
+    if (why !== undefined) throw new NotAllowedError(why);
+  }
+
+  /** @throws NotAllowedError */
+  async #requirePermission(
+    permission: AppPermission,
+    ref: AppRef,
+    call: RepairCall,
+    setUid?: string,
+  ): Promise<void> {
+    const why = await this.#denialReason(permission, ref, call, setUid);
+    if (why !== undefined) throw new NotAllowedError(why);
+  }
+
+  /** Policies are never asked about services, which may do everything. */
+  async #denialReason(
+    permission: AppPermission,
+    ref: AppRef,
+    { credentials }: RepairCall,
+    setUid?: string,
+  ): Promise<string | undefined> {
+    const off = repairDisabledReason(this.#settings, ref);
+    if (off !== undefined) return off;
+    if (!this.#auth.isPrincipal(credentials, 'user')) {
+      return 'Apps are repaired in the name of a user; call with the credentials of the user who approves it.';
+    }
+    return this.#authorizer.refusalOf(permission, ref, credentials, setUid);
+  }
+}

@@ -1,0 +1,258 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import {
+  AppRef,
+  BackupView,
+  describeRepair,
+  planRepair,
+  planRestore,
+  RepairApproval,
+  RepairBackupsView,
+  RepairPlan,
+  RepairPlanView,
+  RepairRequest,
+  RepairRun,
+  RepairsView,
+  RestoreRequest,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { randomUUID } from 'node:crypto';
+import { RestoreSource } from '../backups/types';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { ViewerTracker } from '../probe/ViewerTracker';
+import { AppLookup } from '../state/AppLookup';
+import { ClusterDirectory } from '../state/sources';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { RepairBackups } from './backup/RepairBackups';
+import { BeingRepairedError } from './BeingRepairedError';
+import { RepairExecutor } from './execute/RepairExecutor';
+import { RepairJournal } from './journal/RepairJournal';
+import { NodeLeases } from './NodeLeases';
+import { planIdOf } from './admission';
+import { RepairCall, RepairService } from './RepairService';
+import { requireConsent } from './requireConsent';
+import { requireFresh } from './requireFresh';
+import { assertClusterAccess } from './clusterAccess';
+import { requireSameApproval } from './requireSameApproval';
+
+/** What keeps a plan back, in the words of the guard. */
+function refusalOf({ refusedBy, guards }: RepairPlan): string {
+  const refusal = guards.find(({ guard }) => guard === refusedBy);
+  return refusal ? ` ${refusal.guard} keeps it back: ${refusal.sentence}` : '';
+}
+
+/** Plans from what is known at this moment, and writes into the journal what was approved; who may is decided around it. */
+export class DefaultRepairService implements RepairService {
+  readonly #apps: AppLookup;
+  readonly #clusters: ClusterDirectory;
+  readonly #leases: Pick<NodeLeases, 'addTo'>;
+  readonly #viewers: ViewerTracker;
+  readonly #journal: RepairJournal;
+  readonly #backups: RepairBackups;
+  readonly #restoreSource?: RestoreSource;
+  readonly #gateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
+  readonly #executor: Pick<RepairExecutor, 'wake'>;
+  readonly #timeline: Pick<TimelineRecorder, 'record'>;
+  readonly #auth: AuthService;
+  readonly #clock: Clock;
+
+  constructor(options: {
+    apps: AppLookup;
+    clusters: ClusterDirectory;
+    leases: Pick<NodeLeases, 'addTo'>;
+    viewers: ViewerTracker;
+    journal: RepairJournal;
+    backups: RepairBackups;
+    restoreSource?: RestoreSource;
+    repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
+    executor: Pick<RepairExecutor, 'wake'>;
+    timeline: Pick<TimelineRecorder, 'record'>;
+    auth: AuthService;
+    clock: Clock;
+  }) {
+    this.#apps = options.apps;
+    this.#clusters = options.clusters;
+    this.#leases = options.leases;
+    this.#viewers = options.viewers;
+    this.#journal = options.journal;
+    this.#backups = options.backups;
+    this.#restoreSource = options.restoreSource;
+    this.#gateway = options.repairGateway;
+    this.#executor = options.executor;
+    this.#timeline = options.timeline;
+    this.#auth = options.auth;
+    this.#clock = options.clock;
+  }
+
+  async plan(
+    ref: AppRef,
+    request: RepairRequest,
+    call: RepairCall,
+  ): Promise<RepairPlanView> {
+    const plan = await this.#planNow(ref, request, call);
+    return {
+      ...plan,
+      id: planIdOf(plan),
+      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+    };
+  }
+
+  async start(
+    ref: AppRef,
+    approval: RepairApproval,
+    call: RepairCall,
+  ): Promise<RepairRun> {
+    const { id = randomUUID(), planId, request, reason } = approval;
+    const approvedBy = this.#userOf(call);
+    const approved = { ref, planId, approvedBy };
+    // Its plan is another one as soon as it has changed something itself.
+    const before = await this.#journal.find(ref, id);
+    if (before) return requireSameApproval(before, approved);
+    const plan = await this.#approvedPlan(ref, approval, call);
+    const run: RepairRun = {
+      id,
+      ref,
+      setUid: this.#apps.record(ref).statefulSet.uid,
+      request,
+      plan,
+      state: 'running',
+      steps: plan.steps.map(() => ({ notes: [] })),
+      approvedBy,
+      reason,
+      approvedAt: isoTime(this.#clock),
+      isCancelled: false,
+    };
+    const begun = await this.#journal.add(run);
+    if (begun === run) {
+      await this.#timeline.record(ref, describeRepair(run));
+      this.#executor.wake();
+      return run;
+    }
+    if (begun.id === id) return requireSameApproval(begun, approved);
+    throw new BeingRepairedError(begun);
+  }
+
+  async list(ref: AppRef): Promise<RepairsView> {
+    return { repairs: await this.#journal.list(ref) };
+  }
+
+  async get(ref: AppRef, id: string): Promise<RepairRun> {
+    const run = await this.#journal.find(ref, id);
+    if (run) return run;
+    throw new NotFoundError(
+      `There is no repair ${id} of ${stringifyAppRef(ref)}.`,
+    );
+  }
+
+  async cancel(ref: AppRef, id: string): Promise<RepairRun> {
+    await this.get(ref, id);
+    await this.#journal.cancel(id);
+    return this.get(ref, id);
+  }
+
+  async listBackups(ref: AppRef, id: string): Promise<RepairBackupsView> {
+    await this.get(ref, id);
+    return { backups: await this.#backups.list(id) };
+  }
+
+  async readBackup(
+    ref: AppRef,
+    id: string,
+    name: string,
+  ): Promise<AsyncIterable<Uint8Array>> {
+    await this.get(ref, id);
+    const bytes = await this.#backups.read(id, name);
+    if (bytes) return bytes;
+    const all = await this.#backups.list(id);
+    throw new NotFoundError(
+      all.length > 0
+        ? `Repair ${id} saved no ${name}; there are ${all
+            .map(it => it.name)
+            .join(', ')}.`
+        : `Nothing is kept of what repair ${id} saved: it saved nothing, or more than a week ago.`,
+    );
+  }
+
+  /** The plan of now, if it is the one that was approved and can be carried out. */
+  async #approvedPlan(
+    ref: AppRef,
+    approval: RepairApproval,
+    call: RepairCall,
+  ): Promise<RepairPlan> {
+    const plan = await this.#planNow(ref, approval.request, call);
+    const name = stringifyAppRef(ref);
+    const refusal = refusalOf(plan);
+    requireFresh(ref, plan, approval, this.#clock.now());
+    if (planIdOf(plan) !== approval.planId) {
+      throw new ConflictError(
+        `The plan for ${name} is another one by now, as what it rests on has changed: read it again.${refusal} Nothing was changed.`,
+      );
+    }
+    requireConsent(ref, plan, approval);
+    if (plan.refusedBy) {
+      throw new ConflictError(
+        `The plan for ${name} has no steps.${refusal} Nothing was changed.`,
+      );
+    }
+    await assertClusterAccess(
+      this.#gateway,
+      ref,
+      this.#apps.inputsOf(ref),
+      plan,
+    );
+    return plan;
+  }
+
+  async #planNow(
+    ref: AppRef,
+    request: RepairRequest,
+    call: RepairCall,
+  ): Promise<RepairPlan> {
+    const inputs = this.#apps.inputsOf(ref);
+    // Servers that somebody looks at are asked more often.
+    this.#viewers.touch(ref);
+    const plan =
+      request.repair === 'restore'
+        ? planRestore(inputs, request, await this.#backupOf(ref, request, call))
+        : planRepair(await this.#leases.addTo(inputs, request), request);
+    if (plan) return plan;
+    throw new NotFoundError(
+      request.repair === 'quorum'
+        ? `${stringifyAppRef(
+            ref,
+          )} is no Consul cluster: there is no quorum to repair.`
+        : `There is no plan for ${request.repair} of ${stringifyAppRef(
+            ref,
+          )}: it makes no sense for this app.`,
+    );
+  }
+
+  /** Checks the caller's access to the backup for the plan, and again for the approval. */
+  #backupOf(
+    ref: AppRef,
+    { backup }: RestoreRequest,
+    { credentials }: RepairCall,
+  ): Promise<BackupView> {
+    if (!this.#restoreSource) {
+      throw new NotAllowedError(
+        'Backups are disabled, so there is nothing to restore. Set `statefulApps.backups.enabled` and `permission.enabled` to `true`.',
+      );
+    }
+    return this.#restoreSource.resolveBackup(ref, backup, credentials);
+  }
+
+  #userOf({ credentials }: RepairCall): string {
+    if (this.#auth.isPrincipal(credentials, 'user')) {
+      return credentials.principal.userEntityRef;
+    }
+    throw new NotAllowedError(
+      'Repairs are approved by users; call with the credentials of the one who approves it.',
+    );
+  }
+}

@@ -1,0 +1,28 @@
+import { ActionHandler } from './ActionContext';
+import { deleteIfExists } from './deleteIfThere';
+import { isOutcomeUnknown } from './errors';
+import { ActionUndoneError } from './TakenBackError';
+
+/** In the order of the plan; where the first one is refused, all stand. */
+export const deletePods: ActionHandler<'delete-pods'> = async (
+  { pods, gracePeriodSeconds },
+  context,
+) => {
+  for (const [index, { pod: name, podUid: uid }] of pods.entries()) {
+    try {
+      await deleteIfExists(
+        context,
+        { resource: 'pods', name },
+        { uid, gracePeriodSeconds },
+      );
+    } catch (error) {
+      context.signal.throwIfAborted();
+      const isFirst = index === 0 && !context.isRepeated;
+      if (!isFirst || isOutcomeUnknown(error)) throw error;
+      throw new ActionUndoneError(
+        `${(error as Error).message} No pod was deleted.`,
+      );
+    }
+  }
+  return `Deleted: ${pods.map(({ pod }) => pod).join(', ')}.`;
+};

@@ -1,0 +1,113 @@
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { DatabaseRepairBackups } from '../backup/DatabaseRepairBackups';
+
+const inputs = quorumLostInputs();
+const server = pinOf(inputs, 0);
+const other = pinOf(inputs, 1);
+const PROVE_COPY: RepairAction = {
+  type: 'prove-copy',
+  server,
+  rescuePod: RESCUE_POD,
+  image: 'consul:1.22',
+};
+
+/** As Consul's image prints them, in KiB. */
+const disk = (free: number, used: number) =>
+  `overlay 41943040 ${41943040 - free} ${free} 9% /\n${used}\t/consul/data\n`;
+
+jest.setTimeout(60_000);
+
+describe('a repair', () => {
+  let rig: RepairHarness;
+
+  beforeEach(async () => {
+    rig = await RepairHarness.open(inputs);
+  });
+
+  afterEach(async () => {
+    jest.restoreAllMocks();
+    await rig.close();
+  });
+
+  /** Saves the data and takes the next step, with these disks under each pod. */
+  async function ended(
+    disks: Record<string, string>,
+    servers = [server],
+    next = PROVE_COPY,
+  ) {
+    rig.gateway.answer = (command, pod) =>
+      command === 'read-disk'
+        ? { exitCode: 0, stdout: disks[pod] ?? '', stderr: '' }
+        : undefined;
+    rig.start();
+    const id = await rig.approve([{ type: 'save-data', servers }, next]);
+    const { state, why } = await rig.ended(id);
+    return { state, why, changes: rig.gateway.changes };
+  }
+
+  it('saves nothing where there is no room for it', async () => {
+    jest
+      .spyOn(DatabaseRepairBackups.prototype, 'freeBytes')
+      .mockResolvedValue(35.9 * 1024 ** 2);
+    const save = jest.spyOn(rig.gateway, 'save');
+    expect(await ended({ 'consul-0': disk(1_000_000, 65_540) })).toMatchObject({
+      why: "The data of consul-0 take 65 MiB, and 35 MiB are free where Backstage's database lies: make room there first.",
+      changes: [],
+    });
+    expect(save).not.toHaveBeenCalled();
+  });
+
+  it('counts what all servers have together, as all of it is saved at once', async () => {
+    jest
+      .spyOn(DatabaseRepairBackups.prototype, 'freeBytes')
+      .mockResolvedValue(100 * 1024 ** 2);
+    const save = jest.spyOn(rig.gateway, 'save');
+    const each = disk(1_000_000, 65_540);
+    const disks = { 'consul-0': each, 'consul-1': each };
+    expect(await ended(disks, [server, other])).toMatchObject({
+      why: "The data of consul-0 and consul-1 take 129 MiB, and 100 MiB are free where Backstage's database lies: make room there first.",
+      changes: [],
+    });
+    expect(save).not.toHaveBeenCalled();
+  });
+
+  it('ends before it changes anything where the disk of the last server is full', async () => {
+    expect(await ended({ 'consul-0': disk(0, 65_540) })).toMatchObject({
+      why: 'A snapshot of consul-0 may take 1 MiB, and 0 MiB are free where its data lie: make room there first.',
+      changes: [],
+    });
+  });
+
+  it('restarts no server that has room for its data only where they are compressed', async () => {
+    const disks = { 'consul-0': disk(102_400, 307_200) };
+    const servers = [server];
+    expect(
+      await ended(disks, servers, {
+        type: 'recover-peers',
+        servers,
+        peers: [],
+      }),
+    ).toMatchObject({
+      why: 'A snapshot of consul-0 may take 300 MiB, and 100 MiB are free where its data lie: make room there first.',
+      changes: [],
+    });
+  });
+
+  it('does not fill the disk of a node with a copy', async () => {
+    const disks = {
+      'consul-0': disk(1_000_000, 65_540),
+      [RESCUE_POD]: disk(20_480, 4),
+    };
+    expect(await ended(disks)).toMatchObject({
+      why: 'The data of consul-0 take 65 MiB, and 20 MiB are free where consul-rescue runs: make room there first.',
+      changes: ['create pods consul-rescue'],
+    });
+  });
+
+  it('is not kept back where a container does not tell of its disk', async () => {
+    expect(await ended({})).toMatchObject({ state: 'done' });
+  });
+});

@@ -1,0 +1,66 @@
+import { ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
+import { ActionHandler, ActionContext } from './ActionContext';
+import { consulApiOf } from './apiOf';
+import { runInServer } from './runIn';
+import { targetOf } from './targetOf';
+import { retryFor } from './retryFor';
+
+/** A server that is busy answers the next question. */
+const ANSWER_MS = 15_000;
+/** How Consul refuses what is so already: by an earlier attempt, an election, or autopilot. */
+const IS_SO =
+  /cannot transfer leadership to itself|was not found in the Raft configuration/;
+
+async function ask(
+  context: ActionContext,
+  server: ServerPin,
+  command: ServerCommand,
+): Promise<void> {
+  const { ref } = context.run;
+  const target = {
+    ...targetOf(ref, server),
+    ...consulApiOf(ref, context.inputs()),
+  };
+  try {
+    await runInServer(context, target, command);
+  } catch (error) {
+    if (!IS_SO.test((error as Error).message)) throw error;
+  }
+}
+
+export const removePeer: ActionHandler<'remove-peer'> = async (
+  { server, nodeId },
+  context,
+) => {
+  await ask(context, server, { command: 'remove-peer', nodeId });
+  return `Server ${nodeId} is out of raft.`;
+};
+
+export const forceLeave: ActionHandler<'force-leave'> = async (
+  { server, member },
+  context,
+) => {
+  await ask(context, server, { command: 'force-leave', member });
+  return `Member ${member} was told to leave.`;
+};
+
+export const transferLeader: ActionHandler<'transfer-leader'> = async (
+  { server, toPod },
+  context,
+) => {
+  const nodeId = await retryFor(context, ANSWER_MS, async () =>
+    nodeIdIn(context, toPod),
+  );
+  await ask(context, server, { command: 'transfer-leader', nodeId });
+  return `${server.pod} has handed over to ${toPod}.`;
+};
+
+/** A server without a volume gets another id with each pod. */
+function nodeIdIn({ inputs }: ActionContext, name: string): string {
+  const now = inputs();
+  const pod = now?.pods.find(it => it.name === name);
+  const probe = now?.probes.get(pod?.uid ?? '');
+  if (probe?.kind === 'consul' && probe.nodeId) return probe.nodeId;
+  throw new Error(`The server in ${name} does not say who it is.`);
+}

@@ -1,0 +1,24 @@
+import { sleep } from '../../lib/clock';
+import { LockLostError } from '../journal/OvertakenError';
+import { ActionContext } from './ActionContext';
+
+const PAUSE_MS = 1_000;
+
+/** Tries again each second what may only need a moment; what failed last is thrown in the end. */
+export async function retryFor<T>(
+  { clock, signal }: ActionContext,
+  limitMs: number,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  const since = clock.elapsed();
+  for (;;) {
+    try {
+      return await attempt();
+    } catch (error) {
+      signal.throwIfAborted();
+      if (error instanceof LockLostError) throw error;
+      if (clock.elapsed() - since >= limitMs) throw error;
+    }
+    await sleep(clock, PAUSE_MS, signal);
+  }
+}

@@ -1,0 +1,78 @@
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { pinOf } from '../../__testUtils__/repairPlans';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
+
+const inputs = quorumLostInputs();
+const server = pinOf(inputs, 0);
+const ACTIONS: RepairAction[] = [
+  { type: 'save-snapshot', server },
+  { type: 'delete-claim', claim: 'data-consul-1', claimUid: 'claim' },
+];
+
+jest.setTimeout(60_000);
+
+describe('a server that gives up its data', () => {
+  let rig: RepairHarness;
+
+  beforeEach(async () => {
+    rig = await RepairHarness.open(inputs);
+    const { namespace: at } = inputs.ref;
+    rig.gateway.objects.set(`persistentvolumeclaims ${at}/data-consul-1`, {
+      metadata: { name: 'data-consul-1', uid: 'claim' },
+    });
+  });
+
+  afterEach(() => rig.close());
+
+  /** How the step that saves them ended, and what was changed. */
+  async function ended() {
+    rig.start();
+    const run = await rig.ended(await rig.approve(ACTIONS));
+    const [{ outcome, notes }] = run.steps;
+    const told = notes.map(({ text }) => text);
+    return { outcome, told, changes: rig.gateway.changes };
+  }
+
+  /** Has Consul, or the road to it, refuse a snapshot. */
+  function refuse(error: Error) {
+    const save = rig.gateway.save.bind(rig.gateway);
+    rig.gateway.save = async function* refusing(target, content) {
+      if (content === 'snapshot') throw error;
+      yield* save(target, content);
+    };
+  }
+
+  it('does so once a snapshot is saved and read back', async () => {
+    expect(await ended()).toEqual({
+      outcome: 'done',
+      told: [
+        expect.stringMatching(/^Saved and read back: consul-0\.snap, /),
+        expect.stringMatching(/^A snapshot of all data is in /),
+      ],
+      changes: ['delete persistentvolumeclaims data-consul-1'],
+    });
+  });
+
+  it('does so by a copy of the data of another where a snapshot takes a token', async () => {
+    refuse(new GatewayError('invalid', 'Permission denied'));
+    expect(await ended()).toMatchObject({
+      outcome: 'done',
+      told: [
+        'Consul gives no snapshot: Permission denied',
+        expect.stringMatching(/^Saved and read back: consul-0-data\.tar\.gz, /),
+        expect.stringMatching(/^The data of consul-0 are in /),
+      ],
+    });
+  });
+
+  it('does not where nothing can be saved', async () => {
+    refuse(new GatewayError('forbidden', 'The right was taken away.'));
+    expect(await ended()).toEqual({
+      outcome: 'failed',
+      told: ['The right was taken away.'],
+      changes: [],
+    });
+  });
+});

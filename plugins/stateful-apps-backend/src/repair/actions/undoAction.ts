@@ -1,0 +1,82 @@
+import {
+  PodPin,
+  RepairAction,
+  ServerPin,
+  shellCommand,
+} from '@stateful-apps/backstage-plugin-common';
+import { LockLostError } from '../journal/OvertakenError';
+import { ActionContext } from './ActionContext';
+import { arePeersStaged } from './arePeersStaged';
+import { hasReadPeers } from './hasReadPeers';
+import { readPod } from './pods';
+import { runsAsPinned } from './runsAsPinned';
+import { retryFor } from './retryFor';
+import { unstagePeers } from './unstagePeers';
+
+const TAKE_BACK_MS = 60_000;
+
+/**
+ * Takes away what a point of no return has prepared, as long as nothing of it was
+ * done.
+ *
+ * @returns whether all is as it was before; in words, what is left for a person
+ * to take away.
+ */
+export async function undoAction(
+  action: RepairAction,
+  context: ActionContext,
+): Promise<boolean | string> {
+  if (action.type === 'delete-pods') return areThere(context, action.pods);
+  if (action.type !== 'recover-peers') return false;
+  const { servers } = action;
+  if (!(await areThere(context, servers))) return false;
+  if (arePeersStaged(context.run)) {
+    const read = await retryFor(context, TAKE_BACK_MS, () =>
+      Promise.all(servers.map(it => hasReadPeers(context, it))),
+    );
+    if (read.includes(true)) return false;
+    await context.note(
+      'No server has read its peers.json: each is taken away again.',
+      { code: 'peers-unstaged' },
+    );
+  }
+  const left = await Promise.all(servers.map(it => unstage(context, it)));
+  return left.filter(Boolean).join(' ') || true;
+}
+
+async function areThere(
+  context: ActionContext,
+  pins: ReadonlyArray<PodPin | ServerPin>,
+): Promise<boolean> {
+  const pods = await Promise.all(pins.map(({ pod }) => readPod(context, pod)));
+  return pins.every((pin, index) => {
+    const pod = pods[index];
+    return (
+      pod?.metadata.uid === pin.podUid &&
+      !pod.metadata.deletionTimestamp &&
+      (!('containerId' in pin) || runsAsPinned(pod, pin))
+    );
+  });
+}
+
+async function unstage(
+  context: ActionContext,
+  server: ServerPin,
+): Promise<string | undefined> {
+  const { run } = context;
+  try {
+    await retryFor(context, TAKE_BACK_MS, () =>
+      unstagePeers(context, [server]),
+    );
+    return undefined;
+  } catch (error) {
+    context.signal.throwIfAborted();
+    if (error instanceof LockLostError) throw error;
+    const { pod, container, dataPath } = server;
+    const file = `${dataPath}/raft/peers.json`;
+    const command = shellCommand`kubectl -n ${run.ref.namespace} exec ${pod} -c ${container} -- rm -f ${file}`;
+    return `peers.json may still lie in ${pod}, and Consul would take it for true at its next start (${
+      (error as Error).message
+    }). Take it away: ${command}`;
+  }
+}

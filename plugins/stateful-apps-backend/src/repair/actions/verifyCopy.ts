@@ -1,0 +1,175 @@
+import { cleanText, ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import { readArchive } from '../backup/archive';
+import { ActionHandler, ActionContext } from './ActionContext';
+import { backupNames } from './backupNames';
+import { saveVerified } from './keep';
+import { objectRef } from './objectRef';
+import { PodObject, readPod } from './pods';
+import { removeRescue } from './removeRescue';
+import { RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
+import { checkRestorePath } from './restorePath';
+import { readDiskSpace, requireDiskSpace } from './diskSpace';
+import { runInServer } from './runIn';
+import { currentServers } from './servers';
+import { targetOf } from './targetOf';
+import { retryFor } from './retryFor';
+
+const START_MS = 120_000;
+const LEAD_MS = 60_000;
+const MAX_MESSAGE_LENGTH = 300;
+
+/** What the copy is worth is known once a server has led on it. */
+export const verifyCopy: ActionHandler<'prove-copy'> = async (
+  action,
+  context,
+) => {
+  const { server, rescuePod: name } = action;
+  const { run, backups, hold, signal, gateway } = context;
+  // One that was begun before may have anything in it.
+  await removeRescue({ type: 'remove-rescue', rescuePod: name }, context);
+  await retryFor(context, START_MS, async () => {
+    if (await readPod(context, name))
+      throw new Error(`${name} is still there.`);
+  });
+  const pod = await startPod(action, context);
+  const { cluster, namespace } = run.ref;
+  const { container, dataPath, nodeId } = server;
+  const target: RepairTarget = {
+    cluster,
+    namespace,
+    pod: name,
+    podUid: pod.uid,
+    container,
+    dataPath,
+  };
+  const data = await backups.read(hold.id, backupNames.data(server));
+  if (!data) throw new Error(`There is no copy of the data of ${server.pod}.`);
+  const disk = await readDiskSpace(context, targetOf(run.ref, server));
+  // Of a node whose disk is full Kubernetes evicts pods, the survivor perhaps.
+  requireDiskSpace({
+    what: `The data of ${server.pod} take`,
+    wanted: disk.used,
+    where: `where ${name} runs`,
+    free: (await readDiskSpace(context, target)).free,
+  });
+  await gateway.load(target, 'data', data, { signal });
+  if (isEnterprise(action, context)) {
+    const from = targetOf(run.ref, server);
+    const license = gateway.save(from, 'license', { signal });
+    await gateway.load(target, 'license', license, { signal });
+  }
+  await runInServer(context, target, {
+    command: 'stage-peers',
+    peers: [{ id: nodeId, address: RESCUE_RAFT_ADDRESS, non_voter: false }],
+    fence: hold.fence,
+  });
+  await context.note(`${name} starts on the copy of ${server.pod}.`);
+  const { bytes } = await retryFor(context, LEAD_MS, async () => {
+    // By this key a cluster is known that the snapshot was restored into.
+    await runInServer(context, target, {
+      command: 'write-marker',
+      marker: 'restored',
+      value: run.id,
+    });
+    return saveVerified(
+      context,
+      { target, content: 'snapshot' },
+      { name: backupNames.snapshot(server), expected: 'snapshot' },
+    );
+  });
+  const meta = await readMeta(context, server);
+  requireLastIndex(context, server, meta.Index);
+  await checkRebuildPath(context, server.pod, bytes + (meta.Size ?? 0));
+  return `A server led alone on the copy of ${server.pod}, and gave a consistent snapshot of it.`;
+};
+
+async function readMeta(
+  { backups, hold }: ActionContext,
+  server: ServerPin,
+): Promise<{ Index?: number; Size?: number }> {
+  const name = backupNames.snapshot(server);
+  const snapshot = await backups.read(hold.id, name);
+  if (!snapshot) throw new Error(`${name} was not saved.`);
+  const files = await readArchive(snapshot);
+  return JSON.parse(files.get('meta.json')?.text ?? '{}');
+}
+
+/** A rescue server that ignores the Raft log still starts, from the last snapshot on disk. */
+function requireLastIndex(
+  { run }: ActionContext,
+  { pod, nodeId }: ServerPin,
+  index = 0,
+): void {
+  const { survivors } = run.plan;
+  const { lastIndex } =
+    survivors.find(it => it.nodeId === nodeId) ?? survivors[0];
+  if (index >= lastIndex) return;
+  throw new Error(
+    `The snapshot ends at Raft index ${index}, but ${pod} has entries up to ${lastIndex}. Restoring it would lose them, so no pod was deleted. Recover from the saved copy manually, with the server's own raft_logstore settings.`,
+  );
+}
+
+/** Also checks the empty servers, because they run with the configuration that the new cluster gets. */
+export async function checkRebuildPath(
+  context: Parameters<typeof currentServers>[0] &
+    Parameters<typeof checkRestorePath>[0] & {
+      run: Pick<ActionContext['run'], 'plan'>;
+    },
+  pod: string,
+  snapshotBytes?: number,
+): Promise<void> {
+  const servers = currentServers(context);
+  const target = servers.find(it => it.pod === pod);
+  if (!target) throw new Error(`${pod} does not run at the moment.`);
+  const survivors = new Set(context.run.plan.survivors.map(it => it.name));
+  const successors = servers.filter(
+    it => it !== target && !survivors.has(it.pod),
+  );
+  await checkRestorePath(context, target, { snapshotBytes, successors });
+}
+
+function isEnterprise(
+  { server, image }: Parameters<typeof verifyCopy>[0],
+  { inputs }: ActionContext,
+): boolean {
+  const probe = inputs()?.probes.get(server.podUid);
+  const build = probe?.kind === 'consul' ? probe.build : undefined;
+  return /enterprise|[-+]ent\b/.test(`${image} ${build}`);
+}
+
+async function startPod(
+  { server, image, rescuePod: name }: Parameters<typeof verifyCopy>[0],
+  context: ActionContext,
+): Promise<{ uid: string }> {
+  const { run, gateway, signal } = context;
+  const like = await readPod(context, server.pod);
+  if (!like) throw new Error(`${server.pod} was replaced.`);
+  const probe = context.inputs()?.probes.get(server.podUid);
+  const { nodeName = server.pod, datacenter = 'dc1' } =
+    probe?.kind === 'consul' ? probe : {};
+  const { namespace } = run.ref;
+  const pod = rescuePod(run.ref, {
+    ...{ name, repairId: run.id, image, server, like, nodeName, datacenter },
+  });
+  await gateway.createObject(objectRef(context, 'pods', name), pod, { signal });
+  return retryFor(context, START_MS, async () => {
+    const now = await readPod(context, name);
+    if (now && isRunning(now)) return { uid: now.metadata.uid };
+    const [container] = now?.status?.containerStatuses ?? [];
+    const why = cleanText(
+      container?.state?.waiting?.message ?? '',
+      MAX_MESSAGE_LENGTH,
+    );
+    throw new Error(
+      `Pod ${name} does not start${
+        why && ` (${why})`
+      }; see: kubectl -n ${namespace} describe pod ${name}`,
+    );
+  });
+}
+
+function isRunning({ status }: PodObject): boolean {
+  const [container] = status?.containerStatuses ?? [];
+  return container?.state?.running !== undefined;
+}

@@ -1,0 +1,38 @@
+import { rulesOf } from '../gateway/__testUtils__/rulesOf';
+import { requiredClusterAccess } from './clusterRightsOf';
+
+const TYPES = [
+  'save-data',
+  'save-snapshot',
+  'recover-peers',
+  'prove-copy',
+  'hold-clients',
+  'release-clients',
+  'delete-pods',
+  'restore-snapshot',
+  'mend-catalog',
+  'remove-rescue',
+  'remove-peer',
+  'force-leave',
+  'transfer-leader',
+  'delete-claim',
+  'change-set',
+  'await',
+  'verify',
+] as const;
+
+it('takes all that the role for repairs gives, and no more', async () => {
+  const rules = await rulesOf('repair.yaml', 'stateful-apps-repair', []);
+  const given = rules.flatMap(({ verbs, resources }) =>
+    verbs.flatMap(verb =>
+      (resources ?? []).map(resource => `${verb} ${resource}`),
+    ),
+  );
+  const steps = TYPES.map(type => ({ action: { type } }));
+  expect(requiredClusterAccess({ steps }).sort()).toEqual(given.sort());
+});
+
+it('is what a plan needs, and no more', () => {
+  const steps = [{ action: { type: 'change-set' } as const }, {}];
+  expect(requiredClusterAccess({ steps })).not.toContain('delete pods');
+});

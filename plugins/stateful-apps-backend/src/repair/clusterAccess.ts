@@ -1,0 +1,138 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  AppInputs,
+  AppRef,
+  canGoWithoutToken,
+  cleanText,
+  consulRightsOf,
+  RepairPlan,
+  stringifyAppRef,
+  usesAcls,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  GatewayError,
+  NO_TOKEN,
+  REPAIR_RESOURCES,
+  RepairGateway,
+  RepairResource,
+} from '@stateful-apps/backstage-plugin-node';
+import { checkRebuildPath } from './actions/verifyCopy';
+import { currentServers } from './actions/servers';
+import { requiredClusterAccess } from './clusterRightsOf';
+
+const MAX_MESSAGE_LENGTH = 300;
+
+type AccessReviewGateway = Pick<RepairGateway, 'run' | 'reviewAccess'>;
+
+/**
+ * Sees, before anything of a plan is done, that the repairing account may do all
+ * of it in the namespace, and, where Consul controls access, that its token
+ * allows all that the steps do.
+ *
+ * @throws ConflictError that names the right which is missing.
+ */
+export async function assertClusterAccess(
+  gateway: AccessReviewGateway,
+  ref: AppRef,
+  inputs: AppInputs,
+  plan: RepairPlan,
+): Promise<void> {
+  try {
+    const missing =
+      (await findForbidden(gateway, ref, inputs, plan)) ??
+      (await findMissing(gateway, ref, inputs, plan));
+    if (!missing) return;
+    throw new ConflictError(`${missing}. Nothing was changed.`);
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+    const why = /[.]$/.test(error.message)
+      ? error.message
+      : `${error.message}.`;
+    throw new ConflictError(`${why} Nothing was changed.`, error);
+  }
+}
+
+async function findForbidden(
+  gateway: AccessReviewGateway,
+  ref: AppRef,
+  inputs: AppInputs,
+  plan: RepairPlan,
+): Promise<string | undefined> {
+  const answers = await Promise.all(
+    requiredClusterAccess(plan).map(async right => {
+      const [verb, path] = right.split(' ');
+      const [resource, subresource] = path.split('/');
+      const { group } = REPAIR_RESOURCES[resource as RepairResource];
+      const ask = (name?: string) =>
+        gateway.reviewAccess(ref, { verb, group, resource, subresource, name });
+      const { allowed, reason } = await ask();
+      if (allowed) return [];
+      // The role may name the pods whose subresources it is for.
+      const names = subresource ? namesOf(subresource, ref, inputs, plan) : [];
+      const ofEach = await Promise.all(names.map(ask));
+      const isEnough = names.length > 0 && ofEach.every(it => it.allowed);
+      return isEnough ? [] : [{ right, reason }];
+    }),
+  );
+  const missing = answers.flat();
+  if (missing.length === 0) return undefined;
+  const rights = missing.map(({ right }) => right).join(', ');
+  const reason = missing.find(it => it.reason)?.reason;
+  return `The account that repairs apps may not ${rights} in namespace ${
+    ref.namespace
+  }${
+    reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : ''
+  }: bind the role of docs/rbac/repair.yaml to it there`;
+}
+
+/** What a role that is for the pods of this app alone has for `resourceNames`. */
+function namesOf(
+  subresource: string,
+  ref: AppRef,
+  inputs: AppInputs,
+  { steps }: RepairPlan,
+): string[] {
+  const servers = currentServers({ run: { ref }, inputs: () => inputs });
+  if (subresource === 'proxy') {
+    return servers.map(
+      ({ scheme = 'http', pod, port = 8500 }) => `${scheme}:${pod}:${port}`,
+    );
+  }
+  const rescue = steps.flatMap(({ action }) =>
+    action?.type === 'prove-copy' ? [action.rescuePod] : [],
+  );
+  return [...servers.map(({ pod }) => pod), ...rescue];
+}
+
+async function findMissing(
+  gateway: AccessReviewGateway,
+  ref: AppRef,
+  inputs: AppInputs,
+  plan: RepairPlan,
+): Promise<string | undefined> {
+  const rights = consulRightsOf(plan);
+  if (!usesAcls(inputs) || rights.length === 0) return undefined;
+  const context = { gateway, run: { ref, plan }, inputs: () => inputs };
+  if (plan.strategy === 'save-and-rebuild') {
+    // `prove-copy` checks this again; here the approver gets the answer at once.
+    return checkRebuildPath(context, plan.survivors[0].name).then(
+      () => undefined,
+      (error: Error) => error.message.replace(/[.]$/, ''),
+    );
+  }
+  const servers = currentServers(context);
+  // One without data knows no token.
+  const best = plan.survivors[0]?.name;
+  const server = servers.find(({ pod }) => pod === best) ?? servers[0];
+  if (!server) throw new ConflictError(`No server of ${ref.name} runs.`);
+  const command = { command: 'check-rights', rights } as const;
+  const { exitCode, stderr } = await gateway.run(server, command);
+  if (exitCode === 0) return undefined;
+  if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
+  // What Consul says itself of one that it does not know.
+  const isOurs = /^(lacks|is missing)/.test(stderr);
+  const told = cleanText(stderr, MAX_MESSAGE_LENGTH);
+  return `The token by which Consul of ${stringifyAppRef(ref)} is repaired ${
+    isOurs ? told : `is refused: ${told}`
+  }`;
+}

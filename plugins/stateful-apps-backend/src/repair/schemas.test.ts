@@ -1,0 +1,55 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import { readQuery } from '../lib/http';
+import { repairQuerySchema, repairRequestSchema } from './schemas';
+
+const nodeId = 'bf6f273b-d69b-895d-c96f-ec0f7e4a9369';
+
+describe('what is to be repaired', () => {
+  it.each<[Record<string, string>, RepairRequest]>([
+    [{}, { repair: 'quorum' }],
+    [
+      { repair: 'remove-peer', nodeId },
+      { repair: 'remove-peer', nodeId },
+    ],
+    [
+      { repair: 'force-leave', member: 'consul-1' },
+      { repair: 'force-leave', member: 'consul-1' },
+    ],
+    [
+      { repair: 'restart-pod', ordinal: '1' },
+      { repair: 'restart-pod', ordinal: 1 },
+    ],
+    [
+      { repair: 'scale', replicas: '5' },
+      { repair: 'scale', replicas: 5 },
+    ],
+    [{ repair: 'roll-back' }, { repair: 'roll-back' }],
+  ])('is read from the query %j and from a body', (query, expected) => {
+    expect(readQuery(repairQuerySchema, query)).toEqual(expected);
+    expect(readQuery(repairRequestSchema, expected)).toEqual(expected);
+  });
+
+  it.each([
+    { repair: 'everything' },
+    { repair: ['quorum', 'restart'] },
+    { repair: 'restart-pod' },
+    { repair: 'restart-pod', ordinal: '' },
+    { repair: 'restart-pod', ordinal: '-1' },
+    { repair: 'restart-pod', ordinal: '1e3' },
+    { repair: 'restart', ordinal: '1' },
+    { repair: 'scale', replicas: '101' },
+    { repair: 'remove-peer', nodeId: 'consul-1' },
+    { repair: 'force-leave', member: '-prune' },
+    { repair: 'force-leave', member: 'a;b' },
+  ])('refuses %j', query => {
+    expect(() => readQuery(repairQuerySchema, query)).toThrow(
+      'The request cannot be read',
+    );
+  });
+
+  it('takes no text for a number in a body', () => {
+    expect(() =>
+      readQuery(repairRequestSchema, { repair: 'scale', replicas: '5' }),
+    ).toThrow('replicas');
+  });
+});

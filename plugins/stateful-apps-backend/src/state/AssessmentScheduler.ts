@@ -1,0 +1,74 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { Clock } from '../clock/Clock';
+import { SlicedQueue } from '../lib/SlicedQueue';
+
+/** The least time between two assessments of one app: at most five pushes a second. */
+const GAP_MS = 200;
+
+/** When an app is assessed: at once after a change, then not again too soon. */
+export class AssessmentScheduler {
+  readonly ref: AppRef;
+  readonly uid: string;
+  readonly #clock: Clock;
+  readonly #queue: SlicedQueue;
+  readonly #run: () => void;
+  #lastRun = -Infinity;
+  #due?: { at: number; cancel: () => void };
+  #isUrgent = false;
+  #isQueued = false;
+  #ended = false;
+
+  constructor(options: {
+    ref: AppRef;
+    uid: string;
+    clock: Clock;
+    queue: SlicedQueue;
+    /** Assesses the app. */
+    run: () => void;
+  }) {
+    this.ref = options.ref;
+    this.uid = options.uid;
+    this.#clock = options.clock;
+    this.#queue = options.queue;
+    this.#run = options.run;
+  }
+
+  /** Sees to it that the app is assessed within `delayMs`, or as soon after as its turn comes. */
+  schedule(delayMs = 0): void {
+    this.#isUrgent = true;
+    if (this.#isQueued) this.#queue.add(this.#turn, true);
+    this.#schedule(delayMs);
+  }
+
+  /** The same for what every app has to hear of at once: whatever changed in a single one goes before it. */
+  scheduleWithOthers(): void {
+    this.#schedule(0);
+  }
+
+  #schedule(delayMs: number): void {
+    if (this.#ended) return;
+    const now = this.#clock.elapsed();
+    const at = Math.max(now + delayMs, this.#lastRun + GAP_MS);
+    if (this.#due && this.#due.at <= at) return;
+    this.#due?.cancel();
+    const cancel = this.#clock.after(at - now, () => {
+      this.#isQueued = true;
+      this.#queue.add(this.#turn, this.#isUrgent);
+    });
+    this.#due = { at, cancel };
+  }
+
+  end(): void {
+    this.#ended = true;
+    this.#due?.cancel();
+  }
+
+  readonly #turn = (): void => {
+    if (this.#ended) return;
+    this.#due = undefined;
+    this.#isUrgent = false;
+    this.#isQueued = false;
+    this.#lastRun = this.#clock.elapsed();
+    this.#run();
+  };
+}

@@ -1,0 +1,145 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  AppRef,
+  projectObject,
+  RESOURCE_NAMES,
+} from '@stateful-apps/backstage-plugin-common';
+import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
+import { HistoryRecorder } from '../history/HistoryRecorder';
+import { ViewerTracker } from '../probe/ViewerTracker';
+import { MemberProber } from '../probe/MemberProber';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { applyEvent } from '../watch/store/applyEvent';
+import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
+import { ClusterWatcher, StoreEvent } from '../watch/types';
+import { AppStore } from './AppStore';
+import { ClusterController } from './ClusterController';
+import { SlicedQueue } from '../lib/SlicedQueue';
+
+const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'web' };
+
+/** A store of which one read fails on demand, as on facts that nobody thought of. */
+class FragileStore extends DefaultClusterStore {
+  broken = false;
+
+  budgetsIn(namespace: string) {
+    if (this.broken) throw new TypeError('odd facts');
+    return super.budgetsIn(namespace);
+  }
+}
+
+describe('ClusterController', () => {
+  const clock = new ManualClock();
+  const store = new FragileStore();
+  const apps = new AppStore(clock);
+  const logger = mockServices.logger.mock();
+  const viewers = new ViewerTracker(clock);
+  const gateway = new FakeGateway();
+  let controller: ClusterController;
+
+  function put(resource: 'statefulsets' | 'pods', raw: object) {
+    const facts = projectObject(resource, raw);
+    applyEvent(store, { type: 'upsert', resource, facts } as StoreEvent);
+  }
+
+  beforeAll(() => {
+    const version = { resourceVersion: '1' };
+    for (const [resource, raw] of [
+      ['statefulsets', rawStatefulSet('web')],
+      ['pods', rawPod('web', 0)],
+    ] as const) {
+      put(resource, { ...raw, metadata: { ...raw.metadata, ...version } });
+    }
+    const watcher: Pick<ClusterWatcher, 'store' | 'freshness'> = {
+      store,
+      freshness: () =>
+        RESOURCE_NAMES.map(resource => ({
+          resource,
+          state: 'live',
+          since: '2026-11-22T10:00:00Z',
+        })),
+    };
+    controller = new ClusterController({
+      cluster: cluster('one'),
+      watcher: watcher as ClusterWatcher,
+      apps,
+      history: new HistoryRecorder({
+        store: {
+          load: async () => ({ changes: [], incarnations: {} }),
+          save: async () => {},
+          list: async () => [],
+          prune: async () => {},
+        },
+        logger,
+      }),
+      timeline: new TimelineRecorder({
+        store: {
+          load: async () => ({ marks: new Map(), last: 0 }),
+          keep: async () => ({ news: [], last: 0 }),
+          add: async () => 0,
+          list: async () => ({ items: [] }),
+          prune: async () => {},
+        },
+        logger,
+      }),
+      prober: onProbe =>
+        new MemberProber({
+          clock,
+          viewers,
+          ask: () => Promise.reject(new Error('Nobody is asked here.')),
+          onProbe,
+          onError: () => {},
+        }),
+      usage: onUsage =>
+        new UsageReader({
+          gateway,
+          cluster: cluster('one'),
+          clock,
+          viewers,
+          onUsage,
+        }),
+      repairs: () => ({}),
+      clock,
+      queue: new SlicedQueue(clock),
+      logger,
+    });
+  });
+
+  afterAll(() => controller.stop());
+
+  const verdict = () => apps.get(REF)!.view.verdict;
+
+  it('calls an app whose assessment fails unknown, says so once, and takes it up again by itself', async () => {
+    await clock.advance(1_000);
+    expect(verdict().state).toBe('healthy');
+
+    store.broken = true;
+    controller.refresh();
+    await clock.advance(1_000);
+    expect(verdict()).toMatchObject({
+      state: 'unknown',
+      reason: 'AssessmentFailed',
+      sentence: expect.stringMatching(/log/),
+    });
+    expect(apps.get(REF)).toMatchObject({
+      summary: { state: 'unknown' },
+      view: { identities: [], set: { replicas: 1 } },
+    });
+    await clock.advance(60_000);
+    expect(logger.error).toHaveBeenCalledTimes(1);
+    expect(logger.error).toHaveBeenCalledWith(
+      expect.stringContaining('one/course/web'),
+      expect.objectContaining({ message: 'odd facts' }),
+    );
+
+    store.broken = false;
+    await clock.advance(10_000);
+    expect(verdict().state).toBe('healthy');
+    expect(logger.info).toHaveBeenCalledWith(
+      'StatefulSet one/course/web can be assessed again.',
+    );
+  });
+});

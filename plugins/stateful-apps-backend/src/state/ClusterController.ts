@@ -1,0 +1,368 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  AppInputs,
+  AppRef,
+  AppView,
+  assessApp,
+  completedSet,
+  countAdvice,
+  FailureMode,
+  PodFacts,
+  StatefulSetFacts,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { entityRefsOf } from './entityRefsOf';
+import { freshnessFor } from './freshnessFor';
+import { gatherInputs } from './gatherInputs';
+import { HistoryRecorder } from '../history/HistoryRecorder';
+import { MemberProber } from '../probe/MemberProber';
+import { probeTargets } from '../probe/probeTargets';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { ClusterWatcher } from '../watch/types';
+import { AppRecord } from './AppRecord';
+import { AppStore } from './AppStore';
+import { BackupLookup } from './BackupLookup';
+import { hasEssentials } from './clusterStatus';
+import { AssessmentScheduler } from './AssessmentScheduler';
+import { RepairLookup } from './RepairLookup';
+import { SlicedQueue } from '../lib/SlicedQueue';
+import { unassessedView } from './unassessedView';
+
+/** What is not healthy is looked at again after this time: how long it has been so is part of the verdict. */
+const UNHEALTHY_MS = 5_000;
+
+/** Verdicts that do not stand for long: the next answers of the servers tell what they come to. */
+const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
+  'Changing',
+  'Electing',
+]);
+
+/** What could not be assessed is tried again after this time, if nothing changes sooner. */
+const FAILED_MS = 10_000;
+
+/** Keeps the apps of one cluster assessed: after each change of an object, a probe, a disk use or a freshness. */
+export class ClusterController {
+  readonly #cluster: GatewayCluster;
+  readonly #watcher: ClusterWatcher;
+  readonly #apps: AppStore;
+  readonly #history: HistoryRecorder;
+  readonly #timeline: TimelineRecorder;
+  readonly #prober: MemberProber;
+  readonly #usage: UsageReader;
+  readonly #repairs: RepairLookup;
+  readonly #backups?: BackupLookup;
+  readonly #clock: Clock;
+  readonly #queue: SlicedQueue;
+  readonly #logger: LoggerService;
+  readonly #kept = new Map<string, AssessmentScheduler>();
+  readonly #keptByName = new Map<string, AssessmentScheduler>();
+  /** What the pods and nodes of an app looked like when it was last assessed. */
+  readonly #marks = new Map<string, string>();
+  /** Apps whose last assessment failed; the log has it once. */
+  readonly #failing = new Set<string>();
+
+  constructor(options: {
+    cluster: GatewayCluster;
+    watcher: ClusterWatcher;
+    apps: AppStore;
+    history: HistoryRecorder;
+    timeline: TimelineRecorder;
+    prober: (onProbe: (ref: AppRef) => void) => MemberProber;
+    usage: (onUsage: (ref: AppRef) => void) => UsageReader;
+    repairs: RepairLookup;
+    backups?: BackupLookup;
+    clock: Clock;
+    queue: SlicedQueue;
+    logger: LoggerService;
+  }) {
+    this.#cluster = options.cluster;
+    this.#watcher = options.watcher;
+    this.#apps = options.apps;
+    this.#history = options.history;
+    this.#timeline = options.timeline;
+    this.#prober = options.prober(ref => this.requeue(ref));
+    this.#usage = options.usage(ref =>
+      this.#keptByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
+    );
+    this.#repairs = options.repairs;
+    this.#backups = options.backups;
+    this.#clock = options.clock;
+    this.#queue = options.queue;
+    this.#logger = options.logger;
+    this.refresh();
+  }
+
+  get watcher(): ClusterWatcher {
+    return this.#watcher;
+  }
+
+  /** Objects of these StatefulSets changed. */
+  touch(uids: Iterable<string>): void {
+    for (const uid of uids) {
+      const set = this.#watcher.store.get('statefulsets', uid);
+      if (set) this.#track(set);
+      else this.#untrack(uid, this.#goneReason(uid));
+    }
+  }
+
+  /** How current the data are changed: every app says so. */
+  refresh(): void {
+    for (const set of this.#watcher.store.all('statefulsets')) {
+      this.#track(set, app => app.scheduleWithOthers());
+    }
+  }
+
+  /** Something about an app is known that is no object: it is assessed anew. */
+  requeue(ref: AppRef): void {
+    this.#keptByName.get(stringifyAppRef(ref))?.schedule();
+  }
+
+  /** Whether the app is kept but was not assessed yet. */
+  isPending(ref: AppRef): boolean {
+    return this.#keptByName.has(stringifyAppRef(ref)) && !this.#apps.get(ref);
+  }
+
+  /** Whether every StatefulSet that was read has been assessed. */
+  isSettled(): boolean {
+    for (const { uid, name, namespace = '' } of this.#watcher.store.all(
+      'statefulsets',
+    )) {
+      const ref = { cluster: this.#cluster.name, namespace, name };
+      const isAssessed = this.#apps.get(ref)?.statefulSet.uid === uid;
+      // The cluster's status reports namespaces that are loading or failed.
+      if (!isAssessed && this.#hasEssentials(namespace)) return false;
+    }
+    return true;
+  }
+
+  /** All that is known of an app now, with all nodes of the cluster; `undefined` where it is not kept. */
+  inputsOf(ref: AppRef): AppInputs | undefined {
+    const { store } = this.#watcher;
+    const app = this.#keptByName.get(stringifyAppRef(ref));
+    const set = app && store.get('statefulsets', app.uid);
+    if (!set) return undefined;
+    const services = [...store.all('services')].filter(
+      ({ namespace, name }) =>
+        namespace === set.namespace && name !== set.serviceName,
+    );
+    const nodes = [...store.all('nodes')];
+    return { ...this.#gather(app, set), nodes, services };
+  }
+
+  /** The cluster is no longer read, and its apps with it. */
+  remove(reason: string): void {
+    for (const uid of [...this.#kept.keys()]) this.#untrack(uid, reason);
+    this.stop();
+  }
+
+  /** Ends all work. Its apps stay in the store: whoever still looks at them is not told that they are gone. */
+  stop(): void {
+    for (const app of this.#kept.values()) app.end();
+    this.#prober.stop();
+    this.#usage.stop();
+  }
+
+  #track(
+    set: StatefulSetFacts,
+    schedule = (app: AssessmentScheduler) => app.schedule(),
+  ): void {
+    const known = this.#kept.get(set.uid);
+    if (known) {
+      schedule(known);
+      return;
+    }
+    // A view without its pods would say that they are missing.
+    if (!this.#hasEssentials(set.namespace)) return;
+    const ref: AppRef = {
+      cluster: this.#cluster.name,
+      namespace: set.namespace ?? '',
+      name: set.name,
+    };
+    const app = new AssessmentScheduler({
+      ref,
+      uid: set.uid,
+      clock: this.#clock,
+      queue: this.#queue,
+      run: () => this.#assess(app),
+    });
+    this.#kept.set(set.uid, app);
+    this.#keptByName.set(stringifyAppRef(ref), app);
+    this.#history.open(ref, set.uid, () => app.schedule());
+    schedule(app);
+  }
+
+  #hasEssentials(namespace: string | undefined): boolean {
+    return hasEssentials(this.#watcher.freshness({ namespace }));
+  }
+
+  #untrack(uid: string, reason: string): void {
+    const app = this.#kept.get(uid);
+    if (!app) return;
+    app.end();
+    this.#kept.delete(uid);
+    this.#marks.delete(uid);
+    this.#failing.delete(uid);
+    this.#history.close(uid);
+    // A set that was made again under the same name has taken its place.
+    const { ref } = app;
+    const key = stringifyAppRef(ref);
+    if (this.#keptByName.get(key) !== app) return;
+    this.#keptByName.delete(key);
+    this.#prober.forget(ref);
+    this.#usage.forget(ref);
+    this.#timeline.close(ref);
+    this.#apps.remove(ref, reason);
+  }
+
+  #goneReason(uid: string): string {
+    const ref = this.#kept.get(uid)?.ref;
+    const unreadable = this.#watcher
+      .freshness()
+      .find(({ resource }) => resource === 'statefulsets')
+      ?.unreadable?.find(
+        ({ namespace, name }) =>
+          namespace === ref?.namespace && name === ref?.name,
+      );
+    return unreadable
+      ? `The StatefulSet cannot be read any more: ${unreadable.why}.`
+      : 'The StatefulSet was deleted.';
+  }
+
+  #assess(app: AssessmentScheduler): void {
+    const { ref, uid } = app;
+    const { store } = this.#watcher;
+    const set = store.get('statefulsets', uid);
+    if (!set) {
+      this.#untrack(uid, this.#goneReason(uid));
+      return;
+    }
+    let record: AppRecord;
+    try {
+      const view = this.#viewOf(app, set);
+      // Backups go by the kind in the record, so it has to be the observed one.
+      const observed =
+        view.kind === set.app.kind ? set : completedSet(this.#gather(app, set));
+      record = this.#apps.put(view, observed);
+      if (this.#failing.delete(uid)) {
+        this.#logger.info(`${nameOf(ref)} can be assessed again.`);
+      }
+    } catch (error) {
+      record = this.#apps.put(this.#failed(app, set, error as Error), set);
+    }
+    const { state, reason } = record.view.verdict;
+    this.#prober.setHealthy(ref, state === 'healthy');
+    if (state !== 'healthy') app.schedule(UNHEALTHY_MS);
+    if (SETTLING.has(reason)) this.#prober.speedUp(ref);
+  }
+
+  #gather(
+    { ref, uid }: AssessmentScheduler,
+    set: StatefulSetFacts,
+    { ignoreReconnects = false } = {},
+  ): AppInputs {
+    const backups = this.#backups?.of(ref, set);
+    return gatherInputs(set, {
+      ref,
+      store: this.#watcher.store,
+      freshness: this.#watcher.freshness({
+        namespace: ref.namespace,
+        ignoreReconnects,
+      }),
+      clock: this.#clock,
+      probes: this.#prober.probes(ref),
+      probingOff: this.#prober.probingOff(ref),
+      clientsAmong: pods => this.#prober.clientsAmong(pods),
+      usageOf: podUids => this.#usage.usageOf(podUids),
+      usageUnknown: this.#usage.unknown(ref),
+      memory: {
+        ...this.#history.of(uid),
+        ...this.#repairs(ref),
+        ...(backups && { backups }),
+      },
+      previous: this.#apps.get(ref)?.view,
+      entityRefs: entityRefsOf(set),
+    });
+  }
+
+  #viewOf(app: AssessmentScheduler, set: StatefulSetFacts): AppView {
+    const inputs = this.#gather(app, set, { ignoreReconnects: true });
+    // Repairs rely on the history, so it records only what open watches show.
+    const freshness = freshnessFor(
+      this.#watcher.freshness({ namespace: app.ref.namespace }),
+      { set, pods: inputs.pods, claims: inputs.claims },
+    );
+    this.#observe(app, set, inputs.pods);
+    const view = assessApp(
+      { ...inputs, ...this.#history.observe({ ...inputs, freshness }) },
+      this.#apps.revision,
+    );
+    this.#timeline.observe(inputs, view);
+    return {
+      ...view,
+      advice: countAdvice(inputs),
+      timeline: this.#timeline.last(app.ref),
+      ...(inputs.backups?.status && { backup: inputs.backups.status }),
+    };
+  }
+
+  /** The last view must not stay: it may say that all is well. */
+  #failed(
+    app: AssessmentScheduler,
+    set: StatefulSetFacts,
+    error: Error,
+  ): AppView {
+    const { ref, uid } = app;
+    if (!this.#failing.has(uid)) {
+      this.#failing.add(uid);
+      this.#logger.error(`${nameOf(ref)} could not be assessed.`, error);
+    }
+    app.schedule(FAILED_MS);
+    return unassessedView(
+      ref,
+      set,
+      {
+        freshness: this.#watcher.freshness({ namespace: ref.namespace }),
+        clock: this.#clock,
+        entityRefs: entityRefsOf(set),
+      },
+      this.#apps.revision,
+    );
+  }
+
+  /** Tells prober and usage reader which pods there are, and to hurry after an event. */
+  #observe(
+    app: AssessmentScheduler,
+    set: StatefulSetFacts,
+    pods: PodFacts[],
+  ): void {
+    const { ref, uid } = app;
+    const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
+    this.#prober.setTargets(ref, probeTargets(ref, set, pods));
+    this.#usage.setNodes(ref, nodes);
+    const mark = [
+      ...pods.map(markOfPod),
+      ...[...nodes].map(node => {
+        const facts = this.#watcher.store.find('nodes', node);
+        return `${node} ${facts?.ready} ${facts?.taints.length}`;
+      }),
+    ].join('\n');
+    const last = this.#marks.get(uid);
+    this.#marks.set(uid, mark);
+    if (last !== undefined && last !== mark) this.#prober.speedUp(ref);
+  }
+}
+
+function nameOf({ cluster, namespace, name }: AppRef): string {
+  return `StatefulSet ${cluster}/${namespace}/${name}`;
+}
+
+/** What of a pod may change what its server says. */
+function markOfPod(pod: PodFacts): string {
+  const containers = pod.containers.map(
+    ({ containerId, ready }) => `${containerId} ${ready}`,
+  );
+  return [pod.uid, pod.phase, pod.deletionTimestamp, ...containers].join(' ');
+}

@@ -1,0 +1,214 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  AppInputs,
+  AppRef,
+  ClusterStatusView,
+  knownAsOf,
+} from '@stateful-apps/backstage-plugin-common';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../clock/Clock';
+import { isoTime } from '../clock/isoTime';
+import { HistoryRecorder } from '../history/HistoryRecorder';
+import { HistoryStore } from '../history/HistoryStore';
+import { probeMember } from '../probe/askMember';
+import { ViewerTracker } from '../probe/ViewerTracker';
+import { MemberProber } from '../probe/MemberProber';
+import { UsageReader } from '../probe/UsageReader';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
+import { AppStore } from './AppStore';
+import { BackupLookup } from './BackupLookup';
+import { ClusterDirectory } from './sources';
+import { ClusterController } from './ClusterController';
+import { clusterStatus } from './clusterStatus';
+import { InputsSource } from './InputsSource';
+import { RepairLookup } from './RepairLookup';
+import { SlicedQueue } from '../lib/SlicedQueue';
+
+/** Keeps the apps of every watched cluster in the store, and knows how well each cluster is read. */
+export class FleetController implements ClusterDirectory, InputsSource {
+  readonly #fleet: FleetWatcher;
+  readonly #gateway: Gateway;
+  readonly #apps: AppStore;
+  readonly #history: HistoryStore;
+  readonly #timeline: TimelineRecorder;
+  readonly #viewers: ViewerTracker;
+  readonly #repairs: RepairLookup;
+  readonly #backups?: BackupLookup;
+  readonly #clock: Clock;
+  readonly #logger: LoggerService;
+  readonly #queue: SlicedQueue;
+  readonly #controllers = new Map<string, ClusterController>();
+  readonly #listeners = new Set<() => void>();
+  readonly #unsubscribe: Array<() => void>;
+
+  constructor(options: {
+    fleet: FleetWatcher;
+    gateway: Gateway;
+    apps: AppStore;
+    history: HistoryStore;
+    timeline: TimelineRecorder;
+    viewers: ViewerTracker;
+    repairs: RepairLookup;
+    backups?: BackupLookup;
+    clock: Clock;
+    logger: LoggerService;
+  }) {
+    this.#fleet = options.fleet;
+    this.#gateway = options.gateway;
+    this.#apps = options.apps;
+    this.#history = options.history;
+    this.#timeline = options.timeline;
+    this.#viewers = options.viewers;
+    this.#repairs = options.repairs;
+    this.#backups = options.backups;
+    this.#clock = options.clock;
+    this.#logger = options.logger;
+    this.#queue = new SlicedQueue(options.clock);
+    this.#unsubscribe = [
+      this.#fleet.subscribe(it => this.#onChange(it)),
+      // The view says how far its timeline goes.
+      this.#timeline.subscribe(({ ref }) =>
+        this.#controllers.get(ref.cluster)?.requeue(ref),
+      ),
+      this.#backups?.subscribe(ref =>
+        this.#controllers.get(ref.cluster)?.requeue(ref),
+      ) ?? (() => {}),
+    ];
+    this.#syncClusters();
+  }
+
+  statuses(): ClusterStatusView[] {
+    return [...this.#fleet.clusters().values()]
+      .map(watched => clusterStatus(watched))
+      .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
+  }
+
+  problems(): string[] {
+    const problem = this.#fleet.problem();
+    return problem ? [problem.message] : [];
+  }
+
+  status(cluster: string, namespace?: string): ClusterStatusView | undefined {
+    const watched = this.#fleet.clusters().get(cluster);
+    return watched && clusterStatus(watched, namespace);
+  }
+
+  isPending(ref: AppRef): boolean {
+    return this.#controllers.get(ref.cluster)?.isPending(ref) ?? false;
+  }
+
+  isLoading(cluster?: string): boolean {
+    if (!this.#fleet.listed()) return this.#fleet.problem() === undefined;
+    return [...this.#fleet.clusters()].some(([name, watched]) => {
+      if (cluster !== undefined && cluster !== name) return false;
+      const { state } = clusterStatus(watched);
+      // Of a cluster that cannot be read nothing more comes.
+      if (state === 'failed') return false;
+      return state === 'loading' || !this.#controllers.get(name)?.isSettled();
+    });
+  }
+
+  inputsOf(ref: AppRef): AppInputs | undefined {
+    return this.#controllers.get(ref.cluster)?.inputsOf(ref);
+  }
+
+  asOf(cluster?: string, namespace?: string): string {
+    const now = isoTime(this.#clock);
+    const watched =
+      cluster === undefined
+        ? [...this.#fleet.clusters().values()]
+        : [this.#fleet.clusters().get(cluster)];
+    return watched
+      .map(it => {
+        const watcher = it?.watcher;
+        return watcher
+          ? knownAsOf(
+              watcher.freshness({ namespace }),
+              now,
+              watcher.answeredAt(),
+            )
+          : now;
+      })
+      .reduce((a, b) => (a < b ? a : b), now);
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  stop(): void {
+    for (const end of this.#unsubscribe) end();
+    for (const controller of this.#controllers.values()) controller.stop();
+    this.#controllers.clear();
+  }
+
+  #onChange(change: ClusterChange): void {
+    switch (change.type) {
+      case 'objects':
+        this.#controllers.get(change.cluster)?.touch(change.touched);
+        break;
+      case 'freshness':
+        this.#controllers.get(change.cluster)?.refresh();
+        this.#emit();
+        break;
+      case 'clusters':
+        this.#syncClusters();
+        this.#emit();
+        break;
+      default:
+        throw new Error(`Unknown change ${JSON.stringify(change)}`);
+    }
+  }
+
+  #syncClusters(): void {
+    const watched = this.#fleet.clusters();
+    for (const [name, controller] of this.#controllers) {
+      if (watched.get(name)?.watcher === controller.watcher) continue;
+      controller.remove(`Cluster ${name} is no longer read.`);
+      this.#controllers.delete(name);
+    }
+    for (const [name, it] of watched) {
+      const controller = !this.#controllers.has(name) && this.#controllerOf(it);
+      if (controller) this.#controllers.set(name, controller);
+    }
+  }
+
+  #controllerOf({
+    cluster,
+    watcher,
+  }: WatchedCluster): ClusterController | undefined {
+    if (!watcher) return undefined;
+    const gateway = this.#gateway;
+    const clock = this.#clock;
+    const viewers = this.#viewers;
+    const logger = this.#logger.child({ cluster: cluster.name });
+    return new ClusterController({
+      cluster,
+      watcher,
+      apps: this.#apps,
+      history: new HistoryRecorder({ store: this.#history, logger }),
+      timeline: this.#timeline,
+      prober: onProbe =>
+        new MemberProber({
+          clock,
+          viewers,
+          ask: (target, signal) => probeMember(gateway, clock, target, signal),
+          onProbe,
+          onError: error => logger.error('A probe failed', error),
+        }),
+      usage: onUsage =>
+        new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
+      repairs: this.#repairs,
+      backups: this.#backups,
+      clock,
+      queue: this.#queue,
+      logger,
+    });
+  }
+
+  #emit(): void {
+    for (const listener of [...this.#listeners]) listener();
+  }
+}

@@ -1,0 +1,193 @@
+import {
+  AppInputs,
+  ClaimFacts,
+  EventFacts,
+  matchesLabels,
+  NodeFacts,
+  PersistentVolumeFacts,
+  PodFacts,
+  resolveNodeAffinity,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common';
+import { isoTime } from '../clock/isoTime';
+import { ClusterStore } from '../watch/types';
+import { AppSources } from '../gather/AppSources';
+import { freshnessFor } from './freshnessFor';
+
+const MAX_EVENTS = 200;
+
+/** Kubernetes names as many pods a namespace as its limit; nothing keeps a set from asking for more. */
+const MAX_NAMES = 3000;
+
+/**
+ * The one place that reads store, clock and probes for an assessment. Decides
+ * nothing.
+ */
+export function gatherInputs(
+  statefulSet: StatefulSetFacts,
+  sources: AppSources,
+): AppInputs {
+  const { store } = sources;
+  const namespace = statefulSet.namespace ?? '';
+  const pods = podsOf(statefulSet, store);
+  const namesakes = namesakesOf(statefulSet, pods, store);
+  const claims = claimsOf(statefulSet, pods, store);
+  const persistentVolumes = volumesOf(statefulSet, claims, store);
+  const service = store.find('services', statefulSet.serviceName, namespace);
+  const clientPods = clientPodsOf(statefulSet, pods, sources);
+  return {
+    ref: sources.ref,
+    now: isoTime(sources.clock),
+    statefulSet,
+    pods,
+    ...(namesakes.length > 0 && { namesakes }),
+    claims,
+    persistentVolumes,
+    nodes: nodesOf(pods, persistentVolumes, store),
+    storageClasses: [...store.all('storageclasses')],
+    volumeAttachments: persistentVolumes.flatMap(volume =>
+      store.attachmentsOf(volume.name),
+    ),
+    controllerRevisions: store.revisionsOf(statefulSet.uid),
+    disruptionBudgets: store.budgetsIn(namespace),
+    ...(service && { service }),
+    endpointSlices: store.slicesOf(namespace, statefulSet.serviceName),
+    events: eventsOf(statefulSet, pods, claims, store),
+    freshness: freshnessFor(sources.freshness, {
+      set: statefulSet,
+      pods,
+      claims,
+    }),
+    probes: sources.probes,
+    ...(clientPods.length > 0 && { clientPods }),
+    ...(sources.probingOff && { probingOff: sources.probingOff }),
+    usage: sources.usageOf(new Set(pods.map(pod => pod.uid))),
+    ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
+    ...sources.memory,
+    ...(sources.previous && { previous: sources.previous }),
+    entityRefs: sources.entityRefs,
+  };
+}
+
+/** Searches the gossip of other apps only for agents whose role is open and who have not answered. */
+function clientPodsOf(
+  { app }: StatefulSetFacts,
+  pods: PodFacts[],
+  { probes, memory, clientsAmong }: AppSources,
+): string[] {
+  if (!clientsAmong || !(app.candidate ?? app).consul?.mayBeClient) return [];
+  const silent = pods.filter(({ uid, ordinal = -1 }) => {
+    const probe = probes.get(uid);
+    const isKnown = memory.incarnations?.[ordinal]?.agent?.role === 'client';
+    return !isKnown && probe?.kind === 'consul' && !probe.nodeId;
+  });
+  return silent.length > 0 ? clientsAmong(silent) : [];
+}
+
+/** Also those that would be adopted: a selector that asks for nothing adopts nothing. */
+function podsOf(set: StatefulSetFacts, store: ClusterStore): PodFacts[] {
+  const { matchLabels, matchExpressions } = set;
+  const selects =
+    Object.keys(matchLabels).length + (matchExpressions?.length ?? 0);
+  const orphans = store
+    .podsWithoutOwner(set.namespace ?? '')
+    .filter(pod => selects > 0 && matchesLabels(set, pod.labels));
+  return [...store.podsOf(set.uid), ...orphans];
+}
+
+/** Pods of others that keep the controller from making its own. */
+function namesakesOf(
+  { name, namespace, startOrdinal, replicas }: StatefulSetFacts,
+  pods: PodFacts[],
+  store: ClusterStore,
+): PodFacts[] {
+  if (pods.length >= replicas) return [];
+  const own = new Set(pods.map(pod => pod.name));
+  const length = Math.min(replicas, MAX_NAMES);
+  return Array.from({ length }, (_, index) => index + startOrdinal)
+    .map(ordinal => `${name}-${ordinal}`)
+    .filter(each => !own.has(each))
+    .flatMap(each => store.find('pods', each, namespace) ?? []);
+}
+
+function claimsOf(
+  set: StatefulSetFacts,
+  pods: PodFacts[],
+  store: ClusterStore,
+): ClaimFacts[] {
+  const claims = new Map<string, ClaimFacts>();
+  for (const claim of store.claimsNamedAfter(set)) claims.set(claim.uid, claim);
+  // A claim template takes the place of a volume of its name.
+  const shared = set.templateVolumes.filter(({ name }) =>
+    set.claimTemplates.every(template => template.name !== name),
+  );
+  const mounted = [...pods.flatMap(pod => pod.volumes), ...shared];
+  for (const { claimName } of mounted) {
+    const claim =
+      claimName &&
+      store.find('persistentvolumeclaims', claimName, set.namespace);
+    if (claim) claims.set(claim.uid, claim);
+  }
+  return [...claims.values()];
+}
+
+/** Also those that claims of before have left: their data can be bound again. */
+function volumesOf(
+  set: StatefulSetFacts,
+  claims: ClaimFacts[],
+  store: ClusterStore,
+): PersistentVolumeFacts[] {
+  const bound = claims.flatMap(
+    ({ volumeName }) =>
+      (volumeName && store.find('persistentvolumes', volumeName)) || [],
+  );
+  return [...new Set([...bound, ...store.volumesNamedAfter(set)])].map(volume =>
+    volume.nodeSelectorTerms
+      ? resolveNodeAffinity(volume, store.all('nodes'))
+      : volume,
+  );
+}
+
+/** The nodes that pods are on, or that volumes are pinned to. */
+function nodesOf(
+  pods: PodFacts[],
+  volumes: PersistentVolumeFacts[],
+  store: ClusterStore,
+): NodeFacts[] {
+  const nodes = new Map<string, NodeFacts>();
+  const add = (node: NodeFacts | undefined) => {
+    if (node) nodes.set(node.uid, node);
+    return node !== undefined;
+  };
+  for (const { nodeName } of pods) {
+    if (nodeName) add(store.find('nodes', nodeName));
+  }
+  for (const host of new Set(volumes.flatMap(it => it.pinnedToNodes ?? []))) {
+    // A node is nearly always named as its host name; only else all are searched.
+    if (add(store.find('nodes', host))) continue;
+    for (const node of store.all('nodes')) {
+      if (node.hostname === host) add(node);
+    }
+  }
+  return [...nodes.values()];
+}
+
+/** Newest last. Events of earlier pods of the same name count: they tell why the pod was replaced. */
+function eventsOf(
+  set: StatefulSetFacts,
+  pods: PodFacts[],
+  claims: ClaimFacts[],
+  store: ClusterStore,
+): EventFacts[] {
+  const namespace = set.namespace ?? '';
+  const events = [
+    ...store.eventsOf(set.uid),
+    ...pods.flatMap(pod => store.eventsAbout('Pod', namespace, pod.name)),
+    ...claims.flatMap(claim => store.eventsOf(claim.uid)),
+  ];
+  return events
+    .map(event => ({ event, at: event.lastTimestamp ?? '' }))
+    .sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
+    .slice(-MAX_EVENTS)
+    .map(({ event }) => event);
+}

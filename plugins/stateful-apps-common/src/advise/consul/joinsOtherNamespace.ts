@@ -1,0 +1,60 @@
+import { evidence } from '../../assess/checks/check';
+import { ArgumentFacts, ConsulTraits } from '../../model';
+import { AdviceCheck } from '../AdviceCheck';
+import { describeRolloutEffect } from '../replicaHelpers';
+import { changeArgument } from '../patch';
+import { patchFields } from '../patch/patchSet';
+
+/** The same words, looking in the set's own namespace. */
+function corrected({ value }: ArgumentFacts, namespace: string): string {
+  const words = value.replace(
+    /(\s)namespace=(?:"[^"]*"|'[^']*'|\S*)/,
+    `$1namespace="${namespace}"`,
+  );
+  return words === value ? `${value} namespace="${namespace}"` : words;
+}
+
+function joinPatch(
+  consul: ConsulTraits,
+  joins: ConsulTraits['joins'],
+  namespace: string,
+): object[] {
+  if (joins.some(({ argument }) => !argument)) return [];
+  return joins.flatMap(({ argument }) =>
+    changeArgument(consul, argument!, corrected(argument!, namespace)),
+  );
+}
+
+/** Servers that look for others outside of their own namespace. @internal */
+export const joinsOtherNamespace: AdviceCheck = {
+  reason: 'JoinsOtherNamespace',
+  check(subject) {
+    const { consul, set, name } = subject;
+    const { namespace = '' } = set;
+    const joins =
+      consul?.joins.filter(join => join.namespace !== namespace) ?? [];
+    if (!consul || joins.length === 0) return undefined;
+    const others = [...new Set(joins.map(join => join.namespace))].join(', ');
+    const changes = joinPatch(consul, joins, namespace);
+    return {
+      severity: 'high',
+      sentence: `The servers look for each other in namespace ${others}, and run in ${namespace}. Without namespace= Consul looks in default.`,
+      risk: `Where they may list pods there, they join the servers of that namespace, and two clusters become one; else none of them finds another, and no cluster forms after a restart.`,
+      remedy: `Have them look in namespace ${namespace}. ${describeRolloutEffect(
+        set,
+      )}`,
+      evidence: joins.map(({ argument, namespace: found }) =>
+        evidence(
+          name,
+          argument
+            ? `spec.template.spec.containers[${
+                consul.container
+              }].${argument.path.replace('/', '.')}`
+            : 'retry-join',
+          argument?.value ?? `namespace ${found}`,
+        ),
+      ),
+      ...(changes.length > 0 && { patch: patchFields(subject, changes) }),
+    };
+  },
+};

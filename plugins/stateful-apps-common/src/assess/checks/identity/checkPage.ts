@@ -1,0 +1,144 @@
+import { ANNOTATION_SAME_PAGE } from '../../../annotations';
+import { PageView } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../check';
+import { operatorStep } from '../personStep';
+import { seenSince } from '../../contextQueries';
+import { expectsIndex } from '../../web';
+import { emptyVolumeReason } from '../../web/whyEmpty';
+import { answerStep } from '../../identityChecks/answerStep';
+import { IdentityCase } from './IdentityCheck';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { isStarting } from '../../identityChecks/isStarting';
+import { returnMode } from '../../consul/checks/memberFailureModes';
+import { silenceMode } from '../../identityChecks/silenceMode';
+import { silenceStep } from '../../identityChecks/silenceStep';
+
+/** What web servers answer for a directory without an index, and for a page that is not there. */
+const NO_PAGE = new Set([403, 404]);
+
+/** A server that wants a login first is well. */
+const WANTS_LOGIN = 401;
+
+const UNKNOWN = 'PageUnknown';
+
+function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
+  const { name } = item.slot;
+  const facts = [
+    evidence(
+      `Pod/${name}`,
+      `GET ${page.path ?? '/'}`,
+      'no answer',
+      page.probedAt,
+    ),
+  ];
+  if (isStarting(item)) {
+    return {
+      state: 'healing',
+      mode: returnMode(item),
+      reason: 'Starting',
+      sentence: 'Its server has just started and has not been asked yet.',
+      next: answerStep(item),
+      evidence: facts,
+    };
+  }
+  const since = seenSince(item.context, [UNKNOWN], item.slot.ordinal);
+  const mode = silenceMode(item, since);
+  return {
+    state: 'unknown',
+    mode,
+    reason: UNKNOWN,
+    sentence: `Not known what it serves: ${page.error ?? 'it gave no answer.'}`,
+    next: silenceStep(item, mode, since),
+    evidence: facts,
+  };
+}
+
+function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
+  const { name } = item.slot;
+  const directory = item.context.set.app.data?.path ?? 'its document root';
+  const empty = emptyVolumeReason(item);
+  return {
+    state: 'needs-person',
+    mode: empty ? 'EmptyVolume' : 'MissingIndex',
+    reason: empty ? 'EmptyVolume' : 'MissingIndex',
+    sentence: empty
+      ? `It has nothing to serve and answers / with ${page.status}: ${empty.why}`
+      : `It answers / with ${page.status}: there is no page that it may read.`,
+    next: operatorStep(`Put an index.html into ${directory} of ${name}.`),
+    evidence: [
+      evidence(`Pod/${name}`, 'GET /', page.status, page.probedAt),
+      ...(empty ? [empty.evidence] : []),
+    ],
+  };
+}
+
+/** Only where a template gives each a claim of its own are identities surely meant to have pages of their own. */
+function isMistakenlySame({ context, view }: IdentityCase): boolean {
+  return (
+    view.page?.sibling === 'same' &&
+    context.set.annotations[ANNOTATION_SAME_PAGE]?.trim().toLowerCase() !==
+      'intended' &&
+    view.volumes.some(
+      ({ holdsData, claim, name }) =>
+        holdsData &&
+        claim &&
+        context.set.claimTemplates.some(template => template.name === name),
+    )
+  );
+}
+
+function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
+  const { set } = item.context;
+  const others = page.sameAs?.map(ordinal => `${set.name}-${ordinal}`) ?? [];
+  return {
+    state: 'needs-person',
+    mode: 'SamePage',
+    reason: 'SamePage',
+    sentence: `It serves the same page as ${others.join(
+      ', ',
+    )}, though each has a volume of its own.`,
+    next: operatorStep(
+      'Give each its own page. If one page is meant, say so.',
+      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
+    ),
+    evidence: [
+      evidence(
+        `Pod/${item.slot.name}`,
+        'GET / (sha256)',
+        page.sha256,
+        page.probedAt,
+      ),
+    ],
+  };
+}
+
+/** What a web server serves. @internal */
+export const checkPage: IdentityCheck = item => {
+  const { page } = item.view;
+  if (!page) return undefined;
+  const { status, path = '/' } = page;
+  const { app } = item.context.set;
+  if (status === undefined) return noAnswer(item, page);
+  if (NO_PAGE.has(status)) {
+    if (expectsIndex(app)) return noPage(item, page);
+    // Nobody said that this path has a page: a proxy, for one, may have none.
+    if (!app.settings.some(({ name }) => name === 'web-path')) return undefined;
+  }
+  if (status < 400 || status === WANTS_LOGIN) {
+    return isMistakenlySame(item) ? samePage(item, page) : undefined;
+  }
+  return {
+    state: 'needs-person',
+    mode: 'PageFails',
+    reason: 'PageFails',
+    sentence: `It answers ${path} with status ${status}.`,
+    next: operatorStep(
+      'Read its log.',
+      shellCommand`kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
+    ),
+    evidence: [
+      evidence(`Pod/${item.slot.name}`, `GET ${path}`, status, page.probedAt),
+    ],
+  };
+};

@@ -1,0 +1,128 @@
+import { ContainerFacts, FailureMode, NextStep, PodFacts } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../check';
+import { operatorStep } from '../personStep';
+import { timeSince } from '../../context/timeSince';
+import { THRESHOLDS } from '../../thresholds';
+import { IdentityCase } from './IdentityCheck';
+import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+
+/** Reasons that a container waits for and that time does not end. */
+const FAILURES = new Map<string, [FailureMode, string]>([
+  ['CrashLoopBackOff', ['CrashLoopBackOff', 'ends again and again']],
+  [
+    'ImagePullBackOff',
+    ['ImagePullBackOff', 'has an image that cannot be pulled'],
+  ],
+  ['ErrImagePull', ['ImagePullBackOff', 'has an image that cannot be pulled']],
+  [
+    'ErrImageNeverPull',
+    ['ImagePullBackOff', 'has an image that may not be pulled'],
+  ],
+  [
+    'InvalidImageName',
+    ['ImagePullBackOff', 'has an image name that is not valid'],
+  ],
+  [
+    'CreateContainerConfigError',
+    ['ContainerFails', 'has a configuration that is not there'],
+  ],
+  ['CreateContainerError', ['ContainerFails', 'cannot be made']],
+  ['RunContainerError', ['ContainerFails', 'cannot be started']],
+]);
+
+function remedyOf(
+  mode: FailureMode,
+  { name, image }: ContainerFacts,
+  pod: PodFacts,
+): NextStep {
+  switch (mode) {
+    case 'CrashLoopBackOff':
+      return operatorStep(
+        'Read why it ended.',
+        shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
+      );
+    case 'ImagePullBackOff':
+      return operatorStep(
+        `Correct the image ${image}, or see to it that the node can pull it.`,
+      );
+    default:
+      return operatorStep(
+        'Put right what the message names; it is tried again by itself.',
+      );
+  }
+}
+
+const LOOP = 'CrashLoopBackOff';
+
+/** What a person looks for first; the runtime's own words are among the facts. */
+function detailsOf(
+  mode: FailureMode,
+  { image, message, exitCode, lastTermination, reason }: ContainerFacts,
+): string {
+  const code = exitCode ?? lastTermination?.exitCode;
+  switch (mode) {
+    case LOOP:
+      if ([reason, lastTermination?.reason].includes('OOMKilled'))
+        return ', the last time because it ran out of memory (OOMKilled)';
+      return code === undefined ? '' : `, the last time with exit code ${code}`;
+    case 'ImagePullBackOff':
+      return `: ${image}`;
+    default:
+      return message ? `: ${message}` : '';
+  }
+}
+
+/**
+ * Why a container does not come up. Between two back-offs it runs for a moment,
+ * or has just ended: that is the same loop until it has run for a while.
+ */
+function troubleOf(
+  { context, slot }: IdentityCase,
+  container: ContainerFacts,
+): string | undefined {
+  const { state, reason, startedAt } = container;
+  if (state === 'waiting') return reason;
+  const last = context.inputs.previous?.identities.find(
+    ({ ordinal }) => ordinal === slot.ordinal,
+  );
+  const wasLooping =
+    last?.reason === LOOP || last?.reason === 'RejoinAgeExceeded';
+  if (!wasLooping || container.restartCount === 0) return undefined;
+  const runs = timeSince(context, startedAt) ?? 0;
+  return state === 'terminated' || runs < THRESHOLDS.stable ? LOOP : undefined;
+}
+
+/** A container that does not come up by itself. @internal */
+export const checkContainers: IdentityCheck = item => {
+  const { slot } = item;
+  for (const container of slot.pod?.containers ?? []) {
+    const reason = troubleOf(item, container);
+    const failure = FAILURES.get(reason ?? '');
+    if (!failure) continue;
+    const [mode, words] = failure;
+    return {
+      state: 'needs-person',
+      mode,
+      reason: reason!,
+      sentence: `Container ${container.name} ${words}${detailsOf(
+        mode,
+        container,
+      )}.`,
+      next: remedyOf(mode, container, slot.pod!),
+      evidence: [
+        evidence(
+          `Pod/${slot.name}`,
+          `status.containerStatuses[${container.name}].state`,
+          container.message ?? container.reason ?? container.state,
+        ),
+        evidence(
+          `Pod/${slot.name}`,
+          `status.containerStatuses[${container.name}].restartCount`,
+          container.restartCount,
+        ),
+      ],
+    };
+  }
+  return undefined;
+};

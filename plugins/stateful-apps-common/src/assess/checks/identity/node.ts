@@ -1,0 +1,85 @@
+import { NodeFacts, PodFacts } from '../../../model';
+import { evidence } from '../check';
+import { nextStep } from '../nextStep.part';
+import { operatorStep } from '../personStep';
+import { AssessContext } from '../../context/AssessContext';
+import { isLive } from '../../context/isLive';
+import { EXPECTED_DURATIONS } from '../../expectedTimes';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+
+/**
+ * A pod on a machine that does not answer may still run there. Kubernetes
+ * makes no other while it cannot tell.
+ *
+ * @internal
+ */
+export const checkNode: IdentityCheck = ({ context, slot }) => {
+  const { pod } = slot;
+  const node = pod?.nodeName ? context.nodes.get(pod.nodeName) : undefined;
+  if (!pod || !node || !isLive(context, 'nodes')) return undefined;
+  if (node.ready === 'True') return undefined;
+  const facts = [
+    evidence(
+      `Node/${node.name}`,
+      'status.conditions[Ready]',
+      node.ready,
+      node.readySince,
+    ),
+  ];
+  return isOverdue(context, pod)
+    ? stuck(pod, node, facts)
+    : lost(pod, node, facts);
+};
+
+function isOverdue({ now }: AssessContext, pod: PodFacts): boolean {
+  return (
+    pod.deletionTimestamp !== undefined &&
+    Date.parse(pod.deletionTimestamp) < now
+  );
+}
+
+function stuck(
+  pod: PodFacts,
+  node: NodeFacts,
+  facts: IdentityVerdict['evidence'],
+): IdentityVerdict {
+  return {
+    state: 'needs-person',
+    mode: 'TerminatingStuck',
+    reason: 'StuckOnLostNode',
+    sentence: `It cannot be replaced: node ${node.name} does not answer, and Kubernetes waits for it to end the old pod.`,
+    next: operatorStep(
+      `Start node ${node.name} again. If it is gone for good, delete its Node object; the pod is replaced then.`,
+    ),
+    evidence: [
+      ...facts,
+      evidence(
+        `Pod/${pod.name}`,
+        'metadata.deletionTimestamp',
+        pod.deletionTimestamp,
+      ),
+    ],
+  };
+}
+
+function lost(
+  pod: PodFacts,
+  node: NodeFacts,
+  facts: IdentityVerdict['evidence'],
+): IdentityVerdict {
+  const seconds = pod.toleratesUnreachableSeconds;
+  const forMs =
+    seconds === undefined ? EXPECTED_DURATIONS.eviction : seconds * 1000;
+  return {
+    state: 'unknown',
+    mode: 'NodeLost',
+    reason: 'NodeLost',
+    sentence: `Node ${node.name} does not answer; the pod may still run there.`,
+    next: nextStep(
+      `Kubernetes gives the pod up unless ${node.name} comes back.`,
+      node.readySince,
+      forMs,
+    ),
+    evidence: facts,
+  };
+}

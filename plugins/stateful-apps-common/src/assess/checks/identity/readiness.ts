@@ -1,0 +1,127 @@
+import { PodFacts } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../check';
+import { nextStep } from '../nextStep.part';
+import { operatorStep } from '../personStep';
+import { seenSince } from '../../contextQueries';
+import { timeSince } from '../../context/timeSince';
+import { EXPECTED_DURATIONS } from '../../expectedTimes';
+import { isAvailable } from '../../identities/isAvailable';
+import { isReady } from '../../identities/isReady';
+import { podReason } from '../../identityState';
+import { THRESHOLDS } from '../../thresholds';
+import { IdentityCase } from './IdentityCheck';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { returnMode } from '../../consul/checks/memberFailureModes';
+
+function ended(item: IdentityCase, pod: PodFacts): IdentityVerdict {
+  const reason = pod.reason ?? `Pod${pod.phase}`;
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason,
+    sentence: `Its pod ended (${
+      pod.reason ?? pod.phase
+    }) and will be replaced.`,
+    next: nextStep(
+      'Its new pod starts.',
+      seenSince(item.context, [reason], item.slot.ordinal),
+      EXPECTED_DURATIONS.podStart,
+    ),
+    evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
+  };
+}
+
+function starting(item: IdentityCase, pod: PodFacts): IdentityVerdict {
+  const { reason } = podReason(pod);
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason: 'Starting',
+    sentence: `Its pod is starting${reason ? ` (${reason})` : ''}.`,
+    next: nextStep(
+      'Its containers start.',
+      pod.creationTimestamp,
+      EXPECTED_DURATIONS.podStart,
+    ),
+    evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
+  };
+}
+
+function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
+  const condition = pod.conditions.find(each => each.type === 'Ready');
+  const since = timeSince(item.context, condition?.lastTransitionTime) ?? 0;
+  const { reason } = podReason(pod);
+  const stuck = since > THRESHOLDS.notReady;
+  return {
+    state: stuck ? 'needs-person' : 'healing',
+    mode: stuck ? 'NotReady' : returnMode(item),
+    reason: 'NotReady',
+    sentence: `Its pod runs and is not ready${
+      stuck ? ` for ${Math.round(since / 60_000)} minutes` : ''
+    }${reason ? ` (${reason})` : ''}.`,
+    next: stuck
+      ? operatorStep(
+          'Look why its readiness probe fails.',
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+        )
+      : nextStep(
+          'Its readiness probe has to succeed.',
+          condition?.lastTransitionTime,
+        ),
+    evidence: [
+      evidence(
+        `Pod/${pod.name}`,
+        'status.conditions[Ready]',
+        condition?.status ?? 'not set',
+        condition?.lastTransitionTime,
+      ),
+    ],
+  };
+}
+
+/** A pod that has not come so far that the set counts it. @internal */
+export const checkPodReady: IdentityCheck = item => {
+  const { context, slot } = item;
+  const { pod } = slot;
+  if (!pod) return undefined;
+  switch (pod.phase) {
+    case 'Succeeded':
+    case 'Failed':
+      return ended(item, pod);
+    case 'Pending':
+      return starting(item, pod);
+    case 'Running':
+      break;
+    default:
+      return {
+        state: 'unknown',
+        mode: 'NodeLost',
+        reason: 'PhaseUnknown',
+        sentence: 'Kubernetes does not know what its pod is doing.',
+        next: operatorStep(
+          'Look at its events and at its node.',
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+        ),
+        evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
+      };
+  }
+  if (!isReady(pod)) return notReady(item, pod);
+  if (isAvailable(context, pod)) return undefined;
+  const { minReadySeconds, name } = context.set;
+  const ready = pod.conditions.find(each => each.type === 'Ready');
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason: 'NotAvailable',
+    sentence: `Its pod is ready, but not yet for ${minReadySeconds} s.`,
+    next: nextStep(
+      'It counts once it was ready for that long.',
+      ready?.lastTransitionTime,
+      minReadySeconds * 1000,
+    ),
+    evidence: [
+      evidence(`StatefulSet/${name}`, 'spec.minReadySeconds', minReadySeconds),
+    ],
+  };
+};

@@ -1,0 +1,58 @@
+import { loadFixture } from '../../../__fixtures__';
+import { assessApp } from '../../assessApp';
+
+const NODE_GONE =
+  "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node affinity.";
+const BINDING_FAILED =
+  'running Reserve plugin "VolumeBinding": the claim is out of sync';
+
+/** What is to be done where the scheduler says this of a pod. */
+function adviceAfter(leftOut: string[], message = NODE_GONE): string {
+  const inputs = loadFixture('pending-no-node-fits');
+  const [pod] = inputs.pods;
+  pod.conditions[0].message = message;
+  const { ordinal = 0, uid: podUid } = pod;
+  const seen = (nodeId: string) => ({ podUid: nodeId, claimUids: {}, nodeId });
+  const at = inputs.now;
+  inputs.history = [
+    { ordinal, at, from: seen('first'), to: seen('last') },
+    { ordinal, at, from: seen('last'), to: { podUid, claimUids: {} } },
+  ];
+  const [{ next }] = assessApp({ ...inputs, leftOut }, 1).identities;
+  return next!.sentence;
+}
+
+describe('a pod whose volume lies on a node that is gone', () => {
+  it('has the node brought back, unless a repair has left out the server that ran there', () => {
+    expect(adviceAfter([])).toMatch(/^Bring back the node/);
+    expect(adviceAfter(['first'])).toMatch(/^Bring back the node/);
+    expect(adviceAfter(['last'])).toMatch(/^Delete the claim.* Do not bring/);
+  });
+});
+
+describe('a pod whose volume the scheduler fails to bind', () => {
+  it('is not said to lack a node', () => {
+    const inputs = loadFixture('pending-no-node-fits');
+    inputs.pods[0].conditions[0].message = BINDING_FAILED;
+    const { verdict } = assessApp(inputs, 1);
+    expect(verdict.reason).toBe('VolumeUnavailable');
+    expect(JSON.stringify(verdict)).not.toMatch(/no node takes/i);
+  });
+
+  it('waits for the scheduler at first, and not for a node', () => {
+    const inputs = loadFixture('pending-no-node-fits');
+    Object.assign(inputs.pods[0].conditions[0], {
+      message: BINDING_FAILED,
+      lastTransitionTime: inputs.now,
+    });
+    const { state, next } = assessApp(inputs, 1).verdict;
+    expect(state).toBe('healing');
+    expect(next?.sentence).toBe('The scheduler tries again.');
+  });
+
+  it('keeps its claim, also where a repair has left out the server before', () => {
+    expect(adviceAfter(['last'], BINDING_FAILED)).toBe(
+      'Look at what provides the volumes.',
+    );
+  });
+});

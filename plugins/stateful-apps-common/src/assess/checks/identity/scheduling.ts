@@ -1,0 +1,102 @@
+import { FailureMode } from '../../../model';
+import { evidence } from '../check';
+import { nextStep } from '../nextStep.part';
+import { operatorStep } from '../personStep';
+import { AssessContext } from '../../context/AssessContext';
+import { IdentitySlot } from '../../context/IdentitySlot';
+import { timeSince } from '../../context/timeSince';
+import { THRESHOLDS } from '../../thresholds';
+import { namedClaims } from '../../volumes/sharedVolumes';
+import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { returnMode } from '../../consul/checks/memberFailureModes';
+
+const BRING_BACK =
+  'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';
+
+/** These steps of the scheduler come after it has found a node. */
+const BINDING_FAILED = /running (Reserve|PreBind) plugin "VolumeBinding"/;
+
+/** The scheduler's words for what keeps a pod from every node, the one that a person does most about first. */
+const CAUSES: Array<[RegExp, FailureMode, string]> = [
+  [
+    /volume node affinity|PersistentVolume's node affinity|unbound immediate PersistentVolumeClaims|persistentvolumeclaim "[^"]*" (not found|is being deleted)/i,
+    'VolumeUnavailable',
+    BRING_BACK,
+  ],
+  [BINDING_FAILED, 'VolumeUnavailable', 'Look at what provides the volumes.'],
+  [
+    /pod anti-affinity/i,
+    'PendingByAntiAffinity',
+    'Add a node, or bring back one that is missing. To let two of them share a node costs both when it fails.',
+  ],
+];
+const LEFT_OUT =
+  'Delete the claim, and the next pod starts empty. Do not bring back the node that its volume lies on: a repair has left out the server that has its data there.';
+const OTHER: [FailureMode, string] = [
+  'Unschedulable',
+  'Give the cluster a node that fits, or ask for less in the pod template.',
+];
+
+/** What the scheduler says of preemption and claims after it interests nobody here. */
+function firstSentence(message: string): string {
+  const end = message.indexOf('. ');
+  return end < 0 ? message : message.slice(0, end + 1);
+}
+
+/** Whether a repair has left out the last server that ran here: it may never start on its data again. */
+function isLeftOut(
+  { inputs: { history, leftOut } }: AssessContext,
+  { ordinal }: IdentitySlot,
+): boolean {
+  const last = history.findLast(it => it.ordinal === ordinal && it.from.nodeId);
+  return leftOut?.includes(last?.from.nodeId ?? '') ?? false;
+}
+
+/** Deleting a PVC helps only if the StatefulSet recreates it, and is safe only if no other pod uses it. */
+function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
+  const { set } = context;
+  const remedy = isLeftOut(context, slot) ? LEFT_OUT : BRING_BACK;
+  const named = namedClaims(set).join(', ');
+  if (!named) return remedy;
+  const keep = `Do not delete PVC ${named}: the pod template names it, so other pods may use it and nothing recreates it.`;
+  if (set.claimTemplates.length > 0) return `${remedy} ${keep}`;
+  return remedy === LEFT_OUT
+    ? `Do not bring back the node of its volume: a repair has excluded the server that has its data there. Give the pod an empty volume. ${keep}`
+    : `Check that PVC ${named} exists and is bound, and that the node of its volume takes pods. ${keep}`;
+}
+
+/** A pod for which there is no node. @internal */
+export const checkScheduled: IdentityCheck = item => {
+  const { context, slot } = item;
+  const condition = slot.pod?.conditions.find(
+    each => each.type === 'PodScheduled' && each.status === 'False',
+  );
+  if (!condition) return undefined;
+  const since = timeSince(context, condition.lastTransitionTime) ?? 0;
+  const message = condition.message ?? condition.reason ?? 'no reason is given';
+  const cause = CAUSES.find(([words]) => words.test(message));
+  const [mode, remedy] = cause ? [cause[1], cause[2]] : OTHER;
+  const isStuck = since > THRESHOLDS.unschedulable;
+  const [trouble, hope] = BINDING_FAILED.test(message)
+    ? ['Its volume could not be bound', 'The scheduler tries again.']
+    : ['No node takes its pod', 'A node may become free, or be added.'];
+  return {
+    state: isStuck ? 'needs-person' : 'healing',
+    mode: isStuck ? mode : returnMode(item),
+    reason: condition.reason ?? 'Unschedulable',
+    sentence: `${trouble}: ${firstSentence(message)}`,
+    next: isStuck
+      ? operatorStep(
+          remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,
+        )
+      : nextStep(hope, condition.lastTransitionTime, THRESHOLDS.unschedulable),
+    evidence: [
+      evidence(
+        `Pod/${slot.name}`,
+        'status.conditions[PodScheduled]',
+        message,
+        condition.lastTransitionTime,
+      ),
+    ],
+  };
+};

@@ -1,0 +1,87 @@
+import { EventFacts, PodFacts } from '../../../model';
+import { asSentence } from '../../../raw/asSentence';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../check';
+import { operatorStep } from '../personStep';
+import { podReason } from '../../identityState';
+import { THRESHOLDS } from '../../thresholds';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { stalledReason } from '../../identityChecks/standstillOf';
+
+/** The kubelet's word that a pod does not get what its containers share, which is its network above all. */
+const NO_SANDBOX = 'FailedCreatePodSandBox';
+
+function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
+  return {
+    state: 'needs-person',
+    mode: 'ContainerFails',
+    reason: NO_SANDBOX,
+    sentence: `Its pod cannot be set up on node ${pod.nodeName}: ${failure.message}`,
+    next: operatorStep(
+      'Put right what the message names, mostly the pod network of that node; it is tried again by itself.',
+    ),
+    evidence: [
+      evidence(
+        `Event/${failure.name}`,
+        'message',
+        failure.message,
+        failure.lastTimestamp,
+      ),
+    ],
+  };
+}
+
+function notStarted(
+  pod: PodFacts,
+  forMs: number,
+  last: EventFacts | undefined,
+): IdentityVerdict {
+  const running = pod.containers.findLast(
+    ({ init, state, ready }) => init && state === 'running' && !ready,
+  );
+  const why = running
+    ? `init container ${running.name} still runs`
+    : last?.message ?? podReason(pod).reason ?? 'no reason is given';
+  return {
+    state: 'needs-person',
+    mode: 'NotReady',
+    reason: 'NotStarted',
+    sentence: `Its pod has got no further for ${Math.round(
+      forMs / 60_000,
+    )} minutes: ${asSentence(why)}`,
+    next: running
+      ? operatorStep(
+          'Read what it waits for.',
+          shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
+        )
+      : operatorStep(
+          'Look at its events for what it waits for.',
+          shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+        ),
+    evidence: [
+      running
+        ? evidence(
+            `Pod/${pod.name}`,
+            `status.initContainerStatuses[${running.name}].state`,
+            running.state,
+            running.startedAt,
+          )
+        : evidence(`Pod/${pod.name}`, 'status.phase', pod.phase),
+    ],
+  };
+}
+
+/** A pod whose containers do not come to run. @internal */
+export const checkStart: IdentityCheck = ({ context, slot }) => {
+  const { pod } = slot;
+  if (pod?.phase !== 'Pending') return undefined;
+  const { forMs, events } = stalledReason(context, pod);
+  const failure = events.findLast(({ reason }) => reason === NO_SANDBOX);
+  if (failure && forMs > THRESHOLDS.pending)
+    return withoutSandbox(pod, failure);
+  // The kubelet itself gives up a pull that gets no further, and says so.
+  const isPulling = events.at(-1)?.reason === 'Pulling';
+  return forMs > THRESHOLDS.notReady && !isPulling
+    ? notStarted(pod, forMs, events.at(-1))
+    : undefined;
+};

@@ -1,0 +1,331 @@
+import {
+  AppVerdict,
+  Evidence,
+  FailureMode,
+  isWorse,
+  NextStep,
+  worstOf,
+} from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../../checks/check';
+import { operatorStep } from '../../checks/personStep';
+import { advertisedHost } from '../advertisedHost';
+import { ConsulFinding } from '../assessConsul';
+import { formerIdentity } from '../formerServers';
+import { leaderFacts } from '../leaderFacts';
+import { RosterEntry } from '../RosterEntry';
+import { ServerView } from '../ServerView.part';
+import { voterFacts } from '../voterFacts';
+import { AssessContext } from '../../context/AssessContext';
+import { findFormerServers } from '../../history/formerAmong';
+import { mostUpToDate } from '../../history/furthest';
+import { hasDivergedLog } from '../history/raftMarks';
+import { listNames } from '../../listNames';
+import { AppCase } from '../../checks/app/AppCheck';
+import { AppCheck } from '../../appChecks/AppCheck';
+import { describeBackups } from './describeBackups';
+import { isVoterSetConfirmed } from '../../appChecks/isConfirmed';
+import { latestStep } from '../../appChecks/latestStep';
+import { unreachableServers } from '../../appChecks/unreachedServers';
+
+/** What keeps the quorum: who is lost, and whether they come back. */
+function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
+  return [
+    ...voterFacts(context, consul, consul.deadVoters),
+    ...leaderFacts(
+      consul.views.filter(({ probe }) => probe.leader !== undefined),
+    ),
+  ];
+}
+
+function votersWith(
+  { voters, serverStatuses }: ConsulFinding,
+  fate: string,
+): RosterEntry[] {
+  return [...voters.keys()]
+    .filter(entry => serverStatuses.get(entry) === fate)
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** The last entry of a server's log, 0 where it has none. */
+function logEndOf({ probe: { raft } }: ServerView) {
+  return {
+    lastTerm: raft?.lastLogTerm ?? 0,
+    lastIndex: raft?.lastLogIndex ?? 0,
+  };
+}
+
+/**
+ * Whether a server that has no vote has data of before: it was in raft once, or
+ * has all of its log, as one that voted in place of another.
+ */
+function hasOldData({ context }: AppCase, view: ServerView): boolean {
+  const { raft } = context.inputs;
+  const end = logEndOf(view);
+  if (!raft || end.lastIndex === 0) return false;
+  const { nodeId } = view.probe;
+  // Itself only: a new cluster may name the dead of before in its configuration.
+  const self = nodeId ? [{ nodeId }] : [];
+  return (
+    findFormerServers(raft, self) !== undefined ||
+    !hasDivergedLog(raft, self, end)
+  );
+}
+
+/** Of the survivors the one whose log is furthest ahead. */
+function bestSurvivor(
+  item: AppCase,
+  { views, voters }: ConsulFinding,
+): ServerView | undefined {
+  const inRaft = new Set([...voters.keys()].map(({ slot }) => slot));
+  const survivors = views.filter(
+    view => inRaft.has(view.slot) || hasOldData(item, view),
+  );
+  return mostUpToDate(survivors.map(view => ({ view, mark: logEndOf(view) })))
+    ?.view;
+}
+
+/** Whether a machine that does not answer still has the data, and how they are saved from it. */
+function lastHope(context: AssessContext): { words: string; step: string } {
+  const servers = unreachableServers(context);
+  if (servers.length === 0) {
+    return { words: ', and none can come back with them.', step: '' };
+  }
+  const names = listNames(servers.map(({ name }) => name));
+  const nodes = listNames([...new Set(servers.map(({ node }) => node))]);
+  return {
+    words: `, unless ${names} still ${
+      servers.length === 1 ? 'runs' : 'run'
+    } on ${nodes}, out of reach.`,
+    step: `Copy the data directory from the disk of ${nodes} before it is connected again: Kubernetes deletes it then. `,
+  };
+}
+
+function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
+  const highest = item.context.inputs.raft?.highest;
+  const { words, step } = lastHope(item.context);
+  return {
+    state: 'needs-person',
+    reason: 'AllLost',
+    sentence: `All servers with data are lost${words}${
+      highest ? ` They had come to index ${highest.lastIndex}.` : ''
+    }`,
+    next: operatorStep(
+      `${step}New servers form an empty cluster by themselves. Restore a backup then. ${describeBackups(
+        item.context,
+      )}`,
+    ),
+    evidence: [
+      ...(highest
+        ? [
+            evidence(
+              `Consul/${item.context.set.name}-${highest.ordinal}`,
+              '/v1/agent/self Stats.raft',
+              `term ${highest.lastTerm}, index ${highest.lastIndex}`,
+              highest.at,
+            ),
+          ]
+        : []),
+      ...factsOf(item, consul),
+    ],
+  };
+}
+
+/** Whether the data of an identity go with its pod. */
+function isFragile({ identities }: AppCase, name: string): boolean {
+  const identity = identities.find(({ view }) => view.name === name);
+  return (
+    identity?.view.volumes.some(
+      ({ holdsData, survival }) =>
+        holdsData &&
+        (survival === 'dies-with-container' || survival === 'dies-with-pod'),
+    ) ?? false
+  );
+}
+
+/** What to mind about the last copies of the data, and what the loss is at least. */
+function describeSurvivors(item: AppCase, survivor: ServerView): string {
+  const index = survivor.probe.raft?.lastLogIndex;
+  const { name } = survivor.slot;
+  const warning = isFragile(item, name)
+    ? ` Do not delete or restart ${name}: its data would be gone.`
+    : '';
+  if (index === undefined) return `${name} has the data.${warning}`;
+  const highest = item.context.inputs.raft?.highest.lastIndex ?? 0;
+  const lost =
+    highest > index
+      ? ` At least ${highest - index} later entries are lost.`
+      : '';
+  return `${name} has the data up to index ${index}.${lost}${warning}`;
+}
+
+/** Raft sends to addresses, so a new server at a lost voter's address may vote in its place. */
+function outlook(survivor: ServerView): string {
+  return advertisedHost(survivor) === survivor.slot.pod?.podIP
+    ? 'This does not heal by itself.'
+    : 'The servers advertise addresses that outlive their pods, so new servers may restore the quorum. Wait two minutes for a leader before you repair.';
+}
+
+function quorumLost(
+  item: AppCase,
+  consul: ConsulFinding,
+  survivor: ServerView | undefined,
+): AppVerdict {
+  return {
+    state: 'needs-person',
+    reason: 'QuorumLost',
+    sentence: `Quorum is lost. ${consul.quorum.sentence}${
+      survivor ? ` ${describeSurvivors(item, survivor)}` : ''
+    }`,
+    next: operatorStep(
+      survivor
+        ? `${outlook(survivor)} Save the data of ${
+            survivor.slot.name
+          }, have it act alone, and let the others join it anew.`
+        : 'This does not heal by itself. Bring back the servers that still have their data first.',
+    ),
+    evidence: factsOf(item, consul),
+  };
+}
+
+/** What is not known of a server in its first moments, and nobody is called for. */
+const PASSING: ReadonlySet<FailureMode> = new Set<FailureMode>([
+  'Changing',
+  'StillLoading',
+]);
+
+/** Servers that the StatefulSet does not bring back: it has fewer replicas by now, or they were never of it. */
+function bringBack(
+  { set, inputs }: AssessContext,
+  names: readonly string[],
+): NextStep {
+  const ordinals = Object.keys(inputs.incarnations ?? {})
+    .map(Number)
+    .filter(ordinal => names.includes(`${set.name}-${ordinal}`));
+  if (ordinals.length < names.length) {
+    return operatorStep(`Bring ${listNames(names)} back.`);
+  }
+  const replicas = Math.max(...ordinals) - set.startOrdinal + 1;
+  return operatorStep(
+    `Have ${replicas} replicas again, until ${listNames(names)} can leave.`,
+    shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
+  );
+}
+
+function describeReturn(away: number, missing: number): string {
+  if (away === 1) return 'it comes back';
+  if (missing >= away) return 'they come back';
+  return missing === 1 ? 'one of them is back' : `${missing} of them are back`;
+}
+
+/** Writes do not wait for all that are away, only for the first that are enough. */
+function enoughBack(
+  steps: ReadonlyArray<NextStep | undefined>,
+  missing: number,
+): NextStep {
+  const endOf = (step?: NextStep) => Date.parse(step?.by ?? '9999-12-31');
+  const inOrder = [...steps].sort((a, b) => endOf(a) - endOf(b));
+  return {
+    ...latestStep(inOrder.slice(0, missing)),
+    sentence: `Writes go on once ${describeReturn(steps.length, missing)}.`,
+  };
+}
+
+/**
+ * What the missing servers wait for: a person, where one of them does.
+ *
+ * @param missing - how many more voters writes need.
+ */
+function recoveryStep(
+  { identities, context }: AppCase,
+  names: readonly string[],
+  missing: number,
+): Pick<AppVerdict, 'state' | 'next'> & { why?: string } {
+  const waiting = identities.filter(({ view }) => names.includes(view.name));
+  const others = names.filter(
+    name => !waiting.some(({ view }) => view.name === name),
+  );
+  if (others.length > 0) {
+    return { state: 'needs-person', next: bringBack(context, others) };
+  }
+  const stuck = waiting.find(
+    ({ verdict }) =>
+      !PASSING.has(verdict.mode) && isWorse(verdict.state, 'healing'),
+  );
+  if (stuck) {
+    const { view, verdict } = stuck;
+    return {
+      state: 'needs-person',
+      why: `${view.name}: ${verdict.sentence}`,
+      next: verdict.next ?? operatorStep(`Bring ${view.name} back.`),
+    };
+  }
+  return {
+    state: worstOf(['healing', ...waiting.map(({ verdict }) => verdict.state)]),
+    next: enoughBack(
+      waiting.map(({ verdict }) => verdict.next),
+      missing,
+    ),
+  };
+}
+
+function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
+  const away = votersWith(consul, 'away');
+  const names = away.map(({ name }) => name);
+  const identities = away.map(
+    entry =>
+      (entry.slot ?? formerIdentity(item.context, entry))?.name ?? entry.name,
+  );
+  const { needed = 0, aliveVoters = 0 } = consul.quorum;
+  const { state, next, why } = recoveryStep(
+    item,
+    identities,
+    needed - aliveVoters,
+  );
+  const their = away.length === 1 ? 'its' : 'their';
+  const have = away.length === 1 ? 'has' : 'have';
+  const data = identities.some(name => isFragile(item, name))
+    ? `may still have ${their} data, if ${their} containers run on`
+    : `still ${have} ${their} data and can come back`;
+  return {
+    state,
+    reason: 'QuorumAway',
+    sentence: `${consul.quorum.sentence} ${listNames(names)} ${data}.${
+      why ? ` ${why}` : ''
+    }`,
+    next,
+    evidence: factsOf(item, consul),
+  };
+}
+
+/** New servers have begun a log of their own, and wait for their first leader. */
+function haveRebootstrapped(
+  { context }: AppCase,
+  { countedBy, leader }: ConsulFinding,
+): boolean {
+  const { raft } = context.inputs;
+  if (!raft || leader.entry || !countedBy?.probe.raft) return false;
+  const { raftServers = [] } = countedBy.probe;
+  // One that had left raft has its data still, if old ones.
+  if (findFormerServers(raft, raftServers)) return false;
+  return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
+}
+
+/** More voters are gone than writes allow. @internal */
+export const checkQuorum: AppCheck = {
+  modes: ['AllLost', 'QuorumLost', 'QuorumAway'],
+  check(item) {
+    const { consul } = item;
+    if (!consul) return undefined;
+    if (haveRebootstrapped(item, consul)) return allLost(item, consul);
+    if (!consul.quorumLost || !isVoterSetConfirmed(item)) return undefined;
+    if (consul.canReturn) return quorumAway(item, consul);
+    const areAllGone = [...consul.voters.keys()].every(
+      entry => consul.serverStatuses.get(entry) === 'gone',
+    );
+    const survivor = bestSurvivor(item, consul);
+    return areAllGone && !survivor
+      ? allLost(item, consul)
+      : quorumLost(item, consul, survivor);
+  },
+};

@@ -1,0 +1,48 @@
+import { ANNOTATION_SNAPSHOTS } from '../../../annotations';
+import { AssessContext } from '../../context/AssessContext';
+import { timeSince } from '../../context/timeSince';
+import { wholeSeconds } from '../../wholeSeconds';
+
+const HOUR_MS = 3_600_000;
+
+/** Coarse, so that the sentence does not change all the time. */
+function ageOf(ms: number): string {
+  const hours = Math.floor(ms / HOUR_MS);
+  if (hours < 1) return 'less than an hour';
+  if (hours === 1) return 'an hour';
+  return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
+}
+
+/** What is known of backups of the app's data, in a sentence or two. @internal */
+export function describeBackups(context: AssessContext): string {
+  const { set, inputs } = context;
+  const { savedAt } = inputs;
+  const agent = set.app.consul?.snapshotAgent;
+  const named = set.annotations[ANNOTATION_SNAPSHOTS];
+  const sentences = agent
+    ? [`Container ${agent} saves snapshots; look where it puts them.`]
+    : [];
+  if (named) {
+    sentences.push(`${named} takes snapshots; look where it puts them.`);
+  }
+  const oldestAt = inputs.backups?.oldestAt;
+  if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
+    sentences.unshift(
+      'The Backups section of the Stateful tab has a backup from before the loss.',
+    );
+  }
+  if (savedAt && savedAt !== 'never') {
+    const age = ageOf(timeSince(context, savedAt) ?? 0);
+    const at = wholeSeconds(savedAt);
+    sentences.push(
+      `A repair saved the data ${age} ago, at ${at}: its report names the files.`,
+    );
+  }
+  if (sentences.length > 0) return sentences.join(' ');
+  if (inputs.backups?.status) {
+    return 'This StatefulSet has no backup from before the loss. The Backups section of the Stateful tab lists earlier backups and accepts uploads.';
+  }
+  return savedAt === 'never'
+    ? 'None is known here: no repair has saved the data within the last week.'
+    : 'Whether there is one is not known here.';
+}

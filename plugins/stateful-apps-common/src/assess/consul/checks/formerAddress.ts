@@ -1,0 +1,89 @@
+import { execCommand } from '../../../shell/execIn';
+import { quote } from '../../../lib/shell';
+import { operatorStep } from '../../checks/personStep';
+import {
+  canTransferLeadership,
+  transferUnsupportedReason,
+} from '../leadershipTransfer';
+import { gossipFacts } from '../evidence';
+import { hostOf } from '../addresses';
+import { RosterEntry } from '../RosterEntry';
+import { voterFacts } from '../voterFacts';
+import { AssessContext } from '../../context/AssessContext';
+import { IdentitySlot } from '../../context/IdentitySlot';
+import { serverContainer } from '../../context/serverContainer';
+import { THRESHOLDS } from '../../thresholds';
+import { AppCheck } from '../../appChecks/AppCheck';
+
+/** Whether a leader calls a voter leaving that has been back for a while, and has it in raft where it was before. */
+function isHeldForLeaving(
+  context: AssessContext,
+  leader: IdentitySlot,
+  { slot, words, raft }: RosterEntry,
+): boolean {
+  const word = words.get(leader.ordinal);
+  if (!slot || !raft || word?.status !== 'leaving') return false;
+  const { startedAt = '' } = serverContainer(context, slot) ?? {};
+  return (
+    word.address !== hostOf(raft.address) &&
+    word.at - Date.parse(startedAt) > THRESHOLDS.memberFailed
+  );
+}
+
+/**
+ * A server that was killed and came back at once, at another address, may be
+ * leaving to the leader for good. It votes and gets the log, and a leader takes
+ * in only whom it calls alive. It is looked for last: what is under way
+ * otherwise, a roll-out above all, mostly ends with another leader.
+ *
+ * @internal
+ */
+export const checkFormerAddress: AppCheck = {
+  modes: ['MemberFailed'],
+  check({ context, consul }) {
+    const leader = consul?.leader.entry?.slot;
+    if (!consul || !leader) return undefined;
+    const voters = [...consul.voters.keys()];
+    const held = voters.find(it => isHeldForLeaving(context, leader, it));
+    const next = voters.find(
+      ({ slot }) =>
+        slot &&
+        slot !== leader &&
+        slot !== held?.slot &&
+        held?.words.get(slot.ordinal)?.status === 'alive',
+    );
+    if (!held || !next) return undefined;
+    const version = consul.leader.entry?.build;
+    return {
+      state: 'needs-person',
+      reason: 'MemberFailed',
+      sentence: `${leader.name} leads and goes on to call ${held.name} leaving, though it is back and votes: raft keeps its former address. ${consul.quorum.sentence}`,
+      next: canTransferLeadership(version)
+        ? operatorStep(
+            `Have ${next.name} lead: it knows ${held.name} at its present address. Writes go on within a second.`,
+            execCommand(
+              context.set,
+              leader.name,
+              `consul operator raft transfer-leader -id=${quote(
+                next.nodeId ?? '',
+              )}`,
+            ),
+          )
+        : operatorStep(
+            `Restart ${
+              leader.name
+            } from its menu, so that another server becomes the leader. ${transferUnsupportedReason(
+              version,
+            )}`,
+          ),
+      evidence: [
+        ...gossipFacts(
+          consul.views,
+          held,
+          (_, teller) => teller === leader || teller === next.slot,
+        ),
+        ...voterFacts(context, consul, [held]),
+      ],
+    };
+  },
+};

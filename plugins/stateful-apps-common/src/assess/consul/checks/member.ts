@@ -1,0 +1,125 @@
+import { MemberView } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../../checks/check';
+import { nextStep } from '../../checks/nextStep.part';
+import { operatorStep } from '../../checks/personStep';
+import { seenSince } from '../../contextQueries';
+import { serverContainer } from '../../context/serverContainer';
+import { timeSince } from '../../context/timeSince';
+import { EXPECTED_DURATIONS } from '../../expectedTimes';
+import { THRESHOLDS } from '../../thresholds';
+import { checkLeaderSeen } from './replication';
+import { checkLogBehind } from '../../identityChecks/checkLogBehind';
+import { checkRaftMember } from './raftMember';
+import { checkSilentMember } from '../../identityChecks/checkSilentMember';
+import { gossipOf } from '../../identityChecks/gossipOf';
+import { hasAnswered } from '../../identityChecks/hasAnswered';
+import { IdentityCase } from '../../checks/identity/IdentityCheck';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { returnMode } from './memberFailureModes';
+
+const GONE: ReadonlySet<MemberView['gossip']> = new Set<MemberView['gossip']>([
+  'failed',
+  'left',
+  'leaving',
+]);
+
+/** Milliseconds since the server's container started. */
+function runsFor({ context, slot }: IdentityCase): number {
+  const { startedAt } = serverContainer(context, slot) ?? {};
+  return timeSince(context, startedAt) ?? Infinity;
+}
+
+/** The others see it failed, or leaving, and its pod runs. */
+function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
+  const { context, slot } = item;
+  const { startedAt } = serverContainer(context, slot) ?? {};
+  const facts = gossipOf(item, ({ status }) => status === member.gossip);
+  if (runsFor(item) < THRESHOLDS.memberFailed && !hasAnswered(item)) {
+    return {
+      state: 'healing',
+      mode: returnMode(item),
+      reason: 'Rejoining',
+      sentence: `The other servers still see it as ${member.gossip}; its container has just started.`,
+      next: nextStep(
+        'They notice it within a minute.',
+        startedAt,
+        THRESHOLDS.memberFailed,
+      ),
+      evidence: facts,
+    };
+  }
+  const reason = 'MemberFailed';
+  const since = seenSince(context, [reason, 'MemberUnknown'], slot.ordinal);
+  const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.memberFailed;
+  return {
+    state: isStuck ? 'needs-person' : 'unknown',
+    mode: isStuck ? 'MemberFailed' : 'Changing',
+    reason,
+    since,
+    sentence: `The other servers see it as ${member.gossip} although its pod runs.`,
+    next: isStuck
+      ? operatorStep(
+          'Look at its log and at the network between the servers.',
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        )
+      : nextStep(
+          'It comes back by itself if the network was only cut for a moment.',
+          since,
+          THRESHOLDS.memberFailed,
+        ),
+    evidence: facts,
+  };
+}
+
+/** It answers us at an address that the others do not know yet. */
+function notFound(item: IdentityCase): IdentityVerdict {
+  const { context, slot } = item;
+  const { startedAt } = serverContainer(context, slot) ?? {};
+  const isFresh = runsFor(item) < THRESHOLDS.notInRaft;
+  return {
+    state: isFresh ? 'healing' : 'needs-person',
+    mode: isFresh ? returnMode(item) : 'MemberFailed',
+    reason: 'Rejoining',
+    sentence: isFresh
+      ? 'Its server is back at a new address that the others do not know yet.'
+      : 'The other servers still know it at an earlier address.',
+    next: isFresh
+      ? nextStep(
+          'The others take it in at its new address.',
+          startedAt,
+          EXPECTED_DURATIONS.joinAfterLoss,
+        )
+      : operatorStep(
+          'Look at its log for why it cannot join.',
+          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        ),
+    evidence: [
+      evidence(`Pod/${slot.name}`, 'status.podIP', slot.pod?.podIP),
+      ...gossipOf(item, (_, teller) => teller !== slot),
+    ],
+  };
+}
+
+/** What an identity's Consul server is to the others: in gossip first, then in raft. @internal */
+export const checkMember: IdentityCheck = item => {
+  const { member } = item.view;
+  const { consul, slot } = item;
+  if (!consul || !member) return undefined;
+  const isGone = GONE.has(member.gossip);
+  const answered = consul.views.some(view => view.slot === slot);
+  if (!answered) {
+    return isGone ? notAlive(item, member) : checkSilentMember(item);
+  }
+  // A client agent among the servers has no part in Raft.
+  if (member.role === 'client')
+    return isGone ? notAlive(item, member) : undefined;
+  const raft = checkRaftMember(item);
+  if (raft?.state === 'needs-person') return raft;
+  if (isGone) return notAlive(item, member);
+  if (raft) return raft;
+  if (consul.elsewhere.has(slot.ordinal)) return notFound(item);
+  return member.gossip === 'unknown' || member.raft === 'unknown'
+    ? checkSilentMember(item)
+    : checkLeaderSeen(item) ?? checkLogBehind(item);
+};

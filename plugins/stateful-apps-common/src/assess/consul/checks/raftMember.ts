@@ -1,0 +1,226 @@
+import { Evidence, MemberView } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../../checks/check';
+import { nextStep } from '../../checks/nextStep.part';
+import { operatorStep } from '../../checks/personStep';
+import { configurationFact } from '../configurationFact';
+import { failsToForm } from '../failsToForm';
+import { gossipFacts } from '../evidence';
+import { matchesNodeName } from '../isNamedAs';
+import { lastSeenWith } from '../lastSeenWith';
+import { leaderFacts } from '../leaderFacts';
+import { isReadReplica } from '../outsideServers';
+import { seenSince } from '../../contextQueries';
+import { serverContainer } from '../../context/serverContainer';
+import { timeSince } from '../../context/timeSince';
+import { EXPECTED_DURATIONS } from '../../expectedTimes';
+import { THRESHOLDS } from '../../thresholds';
+import { failedLeave } from '../../identityChecks/failedLeave';
+import { formerServer } from '../../identityChecks/formerServer';
+import { IdentityCase } from '../../checks/identity/IdentityCheck';
+import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { returnMode } from './memberFailureModes';
+
+type Conclusion = Omit<IdentityVerdict, 'evidence'>;
+
+/** Since when it may be on its way into raft: since its start, or since it was seen outside, where it had run and was cut off. */
+function outsideSince({ context, slot }: IdentityCase): string {
+  const { startedAt = '' } = serverContainer(context, slot) ?? {};
+  const seen = seenSince(context, ['NotInRaft', 'NonVoter'], slot.ordinal);
+  const running = timeSince(context, startedAt) ?? Infinity;
+  return running > THRESHOLDS.notInRaft ? seen : startedAt;
+}
+
+/** When it is likely to be a voter: at once, or after the others have let go of the server that it replaces. */
+function joins(item: IdentityCase) {
+  const { slot, consul } = item;
+  // Who said goodbye gives its name up at once. Who did not holds it, also when
+  // the leader has removed it and all call it left.
+  const isHeldUp = consul?.others.some(({ name }) =>
+    matchesNodeName(name, slot.name),
+  );
+  return nextStep(
+    isHeldUp
+      ? 'The others hold on to its name at its last address for up to a minute; then it joins and copies the data.'
+      : 'It joins, copies the data, and becomes a voter once it is stable.',
+    outsideSince(item),
+    isHeldUp
+      ? EXPECTED_DURATIONS.joinAfterLoss
+      : EXPECTED_DURATIONS.joinAfterLeave,
+  );
+}
+
+/** Its earlier server votes in its place, and only the kubelet that ran it ends it. */
+function heldOut({ context, slot }: IdentityCase, nodeId?: string): Conclusion {
+  const { nodeName = 'its node' } = lastSeenWith(context, slot, nodeId) ?? {};
+  return {
+    state: 'needs-person',
+    mode: 'MemberFailed',
+    reason: 'NotInRaft',
+    sentence: `Its earlier server still runs on ${nodeName} without a pod, and the others keep its name for that one.`,
+    next: operatorStep(
+      `Start the kubelet of ${nodeName} again: it ends the earlier server, and this one takes its place. Do so for one server at a time, and remove no voter before.`,
+    ),
+  };
+}
+
+function outsideRaft(item: IdentityCase): Conclusion {
+  const { context, slot, consul } = item;
+  if (consul?.quorumLost) {
+    return {
+      state: consul.canReturn ? 'healing' : 'needs-person',
+      mode: 'Changing',
+      reason: 'CannotJoin',
+      sentence: 'Its server is empty and cannot join while quorum is lost.',
+    };
+  }
+  const { startedAt } = serverContainer(context, slot) ?? {};
+  const running = timeSince(context, startedAt) ?? Infinity;
+  const outside = timeSince(context, outsideSince(item)) ?? 0;
+  const former = formerServer(item);
+  if (former && outside > THRESHOLDS.memberFailed) {
+    return heldOut(item, former.nodeId);
+  }
+  const isStuck =
+    running > THRESHOLDS.notInRaft && outside > THRESHOLDS.memberFailed;
+  if (isStuck && (!consul?.empty || failsToForm(context, consul))) {
+    return {
+      state: 'needs-person',
+      mode: 'MemberFailed',
+      reason: 'NotInRaft',
+      sentence: 'Its server runs and does not get into raft.',
+      next: operatorStep(
+        'Look at its log for why it cannot join.',
+        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+      ),
+    };
+  }
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason: 'NotInRaft',
+    sentence: 'Its server is joining; it is not in raft yet.',
+    next: joins(item),
+  };
+}
+
+/** In raft, and without a vote until it has been stable for a while. */
+function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
+  const { context, slot, consul } = item;
+  const health = consul?.views
+    .flatMap(({ probe }) => probe.autopilot?.servers ?? [])
+    .find(({ nodeId }) => nodeId === member.nodeId);
+  const outside = timeSince(context, outsideSince(item)) ?? 0;
+  // A healthy one gets its vote, however long autopilot is told to wait.
+  if (health?.healthy === false && outside > THRESHOLDS.notInRaft) {
+    return {
+      state: 'needs-person',
+      mode: 'MemberFailed',
+      reason: 'NonVoter',
+      sentence:
+        'Its server has joined and gets no vote: the leader does not find it healthy.',
+      next: operatorStep(
+        'Look at its log and at the network between the servers: raft may be cut off while gossip goes on.',
+        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+      ),
+    };
+  }
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason: 'NonVoter',
+    sentence: 'Its server has joined and becomes a voter once it is stable.',
+    next: health?.stableSince
+      ? nextStep(
+          'It becomes a voter once it is stable.',
+          health.stableSince,
+          EXPECTED_DURATIONS.promotion,
+        )
+      : joins(item),
+  };
+}
+
+function withoutLeader(item: IdentityCase): Conclusion {
+  if (item.consul?.quorumLost) {
+    return {
+      state: item.consul.canReturn ? 'healing' : 'needs-person',
+      mode: 'Changing',
+      reason: 'NoQuorum',
+      sentence: 'Its server is alive and refuses writes: quorum is lost.',
+    };
+  }
+  return {
+    state: 'healing',
+    mode: 'Electing',
+    reason: 'Electing',
+    sentence: 'Its server has no leader; one is being elected.',
+  };
+}
+
+/** What tells that it is not in raft: the configuration or, where nobody has one, its own list of peers. */
+function outsideFact(
+  { context, slot, consul }: IdentityCase,
+  { nodeId, voter, probedAt }: MemberView,
+): Evidence {
+  return voter === undefined
+    ? evidence(`Consul/${slot.name}`, '/v1/status/peers', '[]', probedAt)
+    : configurationFact(
+        context,
+        consul!,
+        `server ${nodeId ?? slot.name} is not in it`,
+      );
+}
+
+function conclude(
+  item: IdentityCase,
+  member: MemberView,
+): IdentityVerdict | undefined {
+  const { context, slot } = item;
+  if (member.raft === 'none') {
+    return { ...outsideRaft(item), evidence: [outsideFact(item, member)] };
+  }
+  const consul = item.consul!;
+  const { quorum, quorumLost, leader } = consul;
+  const leaderless = quorum.canLose !== undefined && !leader.entry;
+  // Only a leader gives votes: nobody is late for one while there is none.
+  if (quorumLost || leaderless) {
+    const own = consul.views.filter(view => view.slot === slot);
+    return { ...withoutLeader(item), evidence: leaderFacts(own) };
+  }
+  if (member.voter !== false || isReadReplica(context, slot.ordinal))
+    return undefined;
+  const fact = configurationFact(context, consul, `${slot.name}, no voter`);
+  return { ...nonVoter(item, member), evidence: [fact] };
+}
+
+/** What an identity's server is in raft. @internal */
+export const checkRaftMember: IdentityCheck = item => {
+  const { consul } = item;
+  const { member } = item.view;
+  if (!member || !consul) return undefined;
+  const verdict = conclude(item, member);
+  const leave = verdict?.mode === 'LeaveCutShort' && failedLeave(item);
+  const former = formerServer(item);
+  const runsOn = former
+    ? gossipFacts(consul.views, former, ({ status }) => status === 'alive')
+    : [];
+  return (
+    verdict && {
+      ...verdict,
+      evidence: [
+        ...verdict.evidence,
+        ...runsOn,
+        ...(leave
+          ? [
+              evidence(
+                `Event/${leave.name}`,
+                leave.reason,
+                leave.message,
+                leave.lastTimestamp,
+              ),
+            ]
+          : []),
+      ],
+    }
+  );
+};

@@ -1,0 +1,64 @@
+import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
+import { AppVerdict, RaftMark } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { evidence } from '../../checks/check';
+import { operatorStep } from '../../checks/personStep';
+import { wholeSeconds } from '../../wholeSeconds';
+import { AppCheck } from '../../appChecks/AppCheck';
+import { describeBackups } from './describeBackups';
+
+/**
+ * New servers that find nobody with data form a cluster of their own within
+ * seconds, and one that is told to go on alone does so with whatever it has.
+ * All checks are green then. Only what was seen before tells it from the log
+ * that was lost.
+ *
+ * @internal
+ */
+export const checkRecreated: AppCheck = {
+  modes: ['RecreatedEmpty', 'OutdatedDataLead'],
+  check({ context, consul }) {
+    const { raft } = context.inputs;
+    if (!consul || !raft?.lost) return undefined;
+    const { at, highest, outdated } = raft.lost;
+    const { namespace, name } = context.set;
+    const markOf = (mark: RaftMark) =>
+      evidence(
+        `Consul/${name}-${mark.ordinal}`,
+        '/v1/agent/self Stats.raft',
+        `node ${mark.nodeId}, term ${mark.lastTerm}, index ${mark.lastIndex}`,
+        mark.at,
+      );
+    // Each replica of the backend has seen the loss at another instant; all were before this is typed.
+    const command = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+    const told: Pick<AppVerdict, 'state' | 'since' | 'evidence'> = {
+      state: 'needs-person',
+      since: wholeSeconds(at),
+      evidence: [markOf(highest), markOf(raft.highest)],
+    };
+    if (outdated) {
+      return {
+        ...told,
+        reason: 'OutdatedDataLead',
+        sentence: `A server that had left raft leads with the data that it had then. What the others wrote without it is missing: they had come to index ${highest.lastIndex}.`,
+        next: operatorStep(
+          `Let none of the others come back with its data while this one leads: raft would take both logs for one, or delete what only the others have, and tell of no error. Look for what is missing in their data, or in a backup. ${describeBackups(
+            context,
+          )} Once nothing more is to be brought back, say so.`,
+          command,
+        ),
+      };
+    }
+    return {
+      ...told,
+      reason: 'RecreatedEmpty',
+      sentence: `All data were lost, and new servers have formed an empty cluster that looks well. The last one had come to index ${highest.lastIndex}.`,
+      next: operatorStep(
+        `Restore a backup. ${describeBackups(
+          context,
+        )} If nothing is to be restored, say so.`,
+        command,
+      ),
+    };
+  },
+};

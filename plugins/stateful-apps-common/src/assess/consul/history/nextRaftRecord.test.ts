@@ -1,0 +1,345 @@
+import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
+import { loadFixture } from '../../../__fixtures__';
+import { AppInputs, ConsulProbe, RaftRecord } from '../../../model';
+import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
+import { assessApp } from '../../assessApp';
+import { nextRaftRecord } from './nextRaftRecord';
+
+const LATER = '2026-11-22T15:00:00.000Z';
+
+/** Three healthy servers whose log has an end of our choice, and node ids that begin with a word. */
+function servers(lastLogIndex: number, word = ''): AppInputs {
+  const inputs = loadFixture('consul-persistent-healthy');
+  for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
+    probe.nodeId = `${word}${probe.nodeId}`;
+    probe.raft!.lastLogIndex = lastLogIndex;
+    for (const server of probe.raftServers!) {
+      server.nodeId = `${word}${server.nodeId}`;
+    }
+  }
+  return { ...inputs, now: LATER };
+}
+
+/** Node ids of the three. */
+const [A, B, C] = [
+  ...(servers(1).probes.values() as Iterable<ConsulProbe>),
+].map(({ nodeId }) => nodeId!);
+
+/** Only some of the three are in raft, and answer. */
+function among(ids: string[], lastLogIndex: number, word = ''): AppInputs {
+  const inputs = servers(lastLogIndex, word);
+  const inRaft = ids.map(id => `${word}${id}`);
+  const probes = inputs.probes as Map<string, ConsulProbe>;
+  for (const [uid, probe] of [...probes]) {
+    probe.raftServers = probe.raftServers!.filter(({ nodeId }) =>
+      inRaft.includes(nodeId),
+    );
+    if (!inRaft.includes(probe.nodeId!)) probes.delete(uid);
+  }
+  return inputs;
+}
+
+/** One of the three answers besides, and has no leader. */
+function beside(inputs: AppInputs, id: string, lastLogIndex: number) {
+  const probes = inputs.probes as Map<string, ConsulProbe>;
+  for (const [uid, probe] of servers(lastLogIndex).probes as typeof probes) {
+    if (probe.nodeId === id) probes.set(uid, { ...probe, leader: '' });
+  }
+  return inputs;
+}
+
+/** Raft's configuration names one of the three that says nothing. */
+function naming(inputs: AppInputs, id: string): AppInputs {
+  const [{ raftServers }] = servers(1).probes.values() as Iterable<ConsulProbe>;
+  const named = raftServers!.find(({ nodeId }) => nodeId === id)!;
+  for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
+    probe.raftServers!.push(named);
+  }
+  return inputs;
+}
+
+/** The leader does not answer. */
+function withoutLeader(inputs: AppInputs): AppInputs {
+  const probes = inputs.probes as Map<string, ConsulProbe>;
+  for (const [uid, { raft }] of [...probes]) {
+    if (raft?.state === 'Leader') probes.delete(uid);
+  }
+  return inputs;
+}
+
+/** The newest snapshot of each ends there. */
+function withSnapshots(inputs: AppInputs, ...ends: number[]): AppInputs {
+  const probes = inputs.probes.values() as Iterable<ConsulProbe>;
+  [...probes].forEach((probe, index) => {
+    probe.raft!.snapshotIndex = ends[index];
+  });
+  return inputs;
+}
+
+function recorded(...observations: AppInputs[]): RaftRecord | undefined {
+  return observations.reduce<RaftRecord | undefined>(
+    (record, inputs) => nextRaftRecord(record, inputs),
+    undefined,
+  );
+}
+
+describe('nextRaftRecord', () => {
+  it('keeps the log that was furthest ahead, whoever had it, and the servers', () => {
+    const record = recorded(servers(812), servers(815), servers(813));
+    expect(record).toMatchObject({
+      highest: { lastIndex: 815, lastTerm: 2, ordinal: expect.any(Number) },
+      servers: [{ voter: true }, { voter: true }, { voter: true }],
+    });
+    expect(record?.lost).toBeUndefined();
+  });
+
+  it('says nothing new where nothing is', () => {
+    const record = recorded(servers(812));
+    const again = servers(812);
+    for (const probe of again.probes.values() as Iterable<ConsulProbe>) {
+      probe.raftServers!.reverse();
+    }
+    expect(nextRaftRecord(record, again)).toBe(record);
+  });
+
+  it('takes servers that were all replaced, one after the other, for the same cluster', () => {
+    expect(recorded(servers(812), servers(900, 'new-'))?.lost).toBeUndefined();
+  });
+
+  it.each([23, 900])(
+    'does not take the word of an empty server that got %d entries from the leader of another cluster',
+    lastLogIndex => {
+      const record = recorded(servers(812));
+      const strayed = withoutLeader(servers(lastLogIndex, 'foreign-'));
+      const probes = strayed.probes as Map<string, ConsulProbe>;
+      const [[uid, probe]] = probes;
+      strayed.probes = new Map([[uid, { ...probe, nodeId: 'empty' }]]);
+      const meanwhile = nextRaftRecord(record, strayed);
+      expect(nextRaftRecord(meanwhile, servers(815))?.lost).toBeUndefined();
+      expect(meanwhile).toBe(record);
+    },
+  );
+
+  it('notices that others have begun from nothing', () => {
+    const record = recorded(servers(812), servers(23, 'new-'));
+    expect(record).toMatchObject({
+      highest: { lastIndex: 23 },
+      lost: { at: LATER, highest: { lastIndex: 812 } },
+    });
+    // It grows, and stays another one.
+    const grown = nextRaftRecord(record, servers(2000, 'new-'));
+    expect(grown?.lost?.highest.lastIndex).toBe(812);
+  });
+
+  it('knows them also where they have taken in a dead server of before, as gossip still named it', () => {
+    const until = [servers(812), among([B, C], 840)];
+    for (const dead of [A, B, C]) {
+      const record = recorded(...until, naming(servers(23, 'new-'), dead));
+      expect(record).toMatchObject({
+        highest: { lastIndex: 23 },
+        lost: { highest: { lastIndex: 840 } },
+      });
+      expect(record?.lost?.outdated).toBeUndefined();
+      // They let go of it in time, or are lost themselves.
+      for (const next of [servers(24, 'new-'), servers(12, 'newer-')]) {
+        const later = nextRaftRecord(record, naming(next, dead));
+        expect(later?.lost?.highest.lastIndex).toBe(840);
+      }
+    }
+  });
+
+  it('waits for the leader where it alone can tell whether they have begun anew', () => {
+    const record = recorded(servers(812), among([B, C], 840));
+    const began = (lastLogIndex: number) => {
+      const inputs = naming(servers(lastLogIndex, 'new-'), C);
+      for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
+        probe.raft!.lastLogTerm = 5;
+      }
+      return inputs;
+    };
+    const first = nextRaftRecord(record, withoutLeader(began(6)));
+    expect(first).toBe(record);
+    expect(nextRaftRecord(first, began(7))?.lost).toBeDefined();
+  });
+
+  it('is not alarmed by one that comes back into raft and is heard before the leader', () => {
+    const [leader] = [
+      ...(servers(1).probes.values() as Iterable<ConsulProbe>),
+    ].filter(({ raft }) => raft?.state === 'Leader');
+    const [back] = [A, B, C].filter(id => id !== leader.nodeId);
+    const alone = among([leader.nodeId!], 840);
+    const first = naming(among([back], 812), leader.nodeId!);
+    const both = among([leader.nodeId!, back], 842);
+    expect(recorded(servers(812), alone, first, both)?.lost).toBeUndefined();
+  });
+
+  it('compares the log of who leads, and not of one that is left over', () => {
+    const record = recorded(
+      servers(812),
+      beside(among([A, B], 23, 'new-'), C, 845),
+    );
+    expect(record).toMatchObject({
+      highest: { lastIndex: 23 },
+      lost: { highest: { lastIndex: 812 } },
+    });
+  });
+
+  it.each([820, 900])(
+    'knows a server that had left raft and leads with the data of then, be it at index %i by now',
+    lastLogIndex => {
+      const record = recorded(
+        servers(812),
+        among([B, C], 840),
+        beside(among([A], lastLogIndex), C, 845),
+      );
+      expect(record).toMatchObject({
+        highest: { nodeId: A, lastIndex: lastLogIndex },
+        lost: { highest: { lastIndex: 840 }, outdated: A },
+      });
+    },
+  );
+
+  it('does not call data old whose server may have come back while nobody looked', () => {
+    const record = recorded(servers(812), among([B, C], 840))!;
+    const resumed = { ...record, isResumed: true };
+    expect(nextRaftRecord(resumed, among([A], 860))?.lost).toBeUndefined();
+    expect(nextRaftRecord(resumed, among([A], 820))?.lost?.outdated).toBe(A);
+    const seen = nextRaftRecord(resumed, among([B, C], 841));
+    expect(nextRaftRecord(seen, among([A], 860))?.lost?.outdated).toBe(A);
+  });
+
+  it('takes one that was in raft to the end for the same cluster', () => {
+    expect(recorded(servers(812), among([A], 820))?.lost).toBeUndefined();
+  });
+
+  it('says that all is gone where old data led and are lost as well', () => {
+    const record = recorded(
+      servers(812),
+      among([B, C], 840),
+      among([A], 820),
+      servers(12, 'new-'),
+    );
+    expect(record?.lost?.highest.lastIndex).toBe(840);
+    expect(record?.lost?.outdated).toBeUndefined();
+  });
+
+  it('is at ease once the lost log leads again, and not where its servers only joined', () => {
+    const outdated = [servers(812), among([B, C], 840), among([A], 820)];
+    const back = among([B, C], 841);
+    expect(recorded(...outdated, back)).toMatchObject({
+      highest: { lastIndex: 841 },
+    });
+    expect(recorded(...outdated, back)?.lost).toBeUndefined();
+    expect(recorded(...outdated, servers(850), back)?.lost).toBeDefined();
+    expect(
+      recorded(servers(812), servers(23, 'new-'), servers(813))?.lost,
+    ).toBeUndefined();
+  });
+
+  it('does not believe one that holds itself for the leader after a halt', () => {
+    const record = recorded(servers(812), among([B, C], 840), among([A], 820));
+    const both = among([A], 821);
+    const probes = both.probes as Map<string, ConsulProbe>;
+    const [[uid, halted]] = among([B, C], 841).probes as typeof probes;
+    probes.set(uid, halted);
+    const next = nextRaftRecord(record, both);
+    expect(next).toMatchObject({ highest: { nodeId: A, lastIndex: 821 } });
+    expect(next?.lost).toBe(record!.lost);
+  });
+
+  it('is at ease where a repair has left the others out, and not where all is gone', () => {
+    const leftOut = [B, C];
+    const until = [servers(812), among([B, C], 840)];
+    const repaired = { ...among([A], 820), leftOut };
+    expect(recorded(...until, repaired)?.lost).toBeUndefined();
+    const empty = { ...servers(12, 'new-'), leftOut };
+    expect(recorded(...until, empty)?.lost).toBeDefined();
+  });
+
+  it('tells of two losses the one that cost more', () => {
+    const record = recorded(
+      servers(812),
+      servers(23, 'new-'),
+      servers(12, 'newer-'),
+    );
+    expect(record?.lost?.highest.lastIndex).toBe(812);
+  });
+
+  it('is at ease once all servers have a restored snapshot', () => {
+    const record = recorded(servers(812), servers(23, 'new-'));
+    const first = withSnapshots(servers(815, 'new-'), 813, 0, 0);
+    const all = withSnapshots(servers(816, 'new-'), 813, 813, 813);
+    const seen = nextRaftRecord(record, first);
+    expect(seen?.lost).toBeDefined();
+    expect(nextRaftRecord(seen, all)?.lost).toBeUndefined();
+  });
+
+  it('takes no ordinary snapshot for a restored one', () => {
+    const record = recorded(servers(812), servers(23, 'new-'));
+    const ordinary = withSnapshots(servers(60, 'new-'), 58, 55, 59);
+    expect(nextRaftRecord(record, ordinary)?.lost).toBeDefined();
+  });
+
+  it('tells them apart by the index where one server is alone', () => {
+    const record = recorded(among([A], 812), among([A], 23, 'new-'));
+    const ordinary = withSnapshots(among([A], 25, 'new-'), 22);
+    expect(nextRaftRecord(record, ordinary)?.lost).toBeDefined();
+    const restored = withSnapshots(among([A], 815, 'new-'), 813);
+    expect(nextRaftRecord(record, restored)?.lost).toBeUndefined();
+    expect(nextRaftRecord(record, restored)?.restoredAt).toBe(restored.now);
+    const leapt = withSnapshots(among([A], 50_002, 'new-'), 50_001);
+    expect(nextRaftRecord(record, leapt)?.lost).toBeUndefined();
+    // It has written enough for one of its own, right after a write.
+    const grown = nextRaftRecord(record, among([A], 16_390, 'new-'));
+    const first = withSnapshots(among([A], 16_395, 'new-'), 16_394);
+    expect(nextRaftRecord(grown, first)?.lost).toBeDefined();
+  });
+
+  it('goes on to tell of old data that lead whatever snapshots there are, until that is accepted', () => {
+    const record = recorded(servers(812), among([B, C], 840), among([A], 820));
+    const later = withSnapshots(among([A], 900), 890);
+    expect(nextRaftRecord(record, later)?.lost).toBeDefined();
+    later.statefulSet.annotations = { [ANNOTATION_ACCEPTED_LOSS]: LATER };
+    expect(nextRaftRecord(record, later)?.lost).toBeUndefined();
+  });
+
+  it('is at ease once the loss is accepted, and not one before it', () => {
+    const record = recorded(servers(812), servers(23, 'new-'));
+    const accepted = servers(24, 'new-');
+    accepted.statefulSet.annotations = { [ANNOTATION_ACCEPTED_LOSS]: LATER };
+    expect(nextRaftRecord(record, accepted)?.lost).toBeUndefined();
+    accepted.statefulSet.annotations = {
+      [ANNOTATION_ACCEPTED_LOSS]: '2026-11-22T14:00:00Z',
+    };
+    expect(nextRaftRecord(record, accepted)?.lost).toBeDefined();
+  });
+
+  it('takes the command below the headline for it, whenever this replica saw the loss', () => {
+    const inputs = loadFixture('consul-recreated-empty');
+    const lost = { ...inputs.raft!.lost!, at: '2026-12-17T06:45:10.500Z' };
+    const record = { ...inputs.raft!, lost };
+    expect(nextRaftRecord(record, inputs)?.lost).toBeDefined();
+    const { command } = assessApp(inputs, 1).verdict.next!;
+    inputs.statefulSet.annotations = annotatedBy(
+      command!,
+      'ada',
+      '2026-12-17T06:45:10Z',
+    );
+    expect(nextRaftRecord(record, inputs)?.lost).toBeUndefined();
+  });
+
+  it('learns nothing from servers that are empty, or have no leader', () => {
+    const inputs = servers(812);
+    for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
+      probe.leader = '';
+    }
+    expect(nextRaftRecord(undefined, inputs)).toBeUndefined();
+    const record = recorded(servers(812));
+    for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
+      probe.raftServers = [];
+      probe.peers = [];
+      probe.raft = { state: 'Follower', lastLogIndex: 0 };
+    }
+    expect(nextRaftRecord(record, inputs)).toBe(record);
+  });
+});

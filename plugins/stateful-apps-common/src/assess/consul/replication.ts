@@ -1,0 +1,16 @@
+import { ServerView } from './ServerView.part';
+
+/**
+ * Entries by which the log of a server is shorter than that of the leader, who
+ * tells the ends of all logs at one moment.
+ *
+ * @internal
+ */
+export function entriesBehind(
+  nodeId: string | undefined,
+  { probe }: ServerView,
+): number {
+  const endOf = (id: string | undefined) =>
+    probe.raftServers?.find(server => server.nodeId === id)?.lastIndex;
+  return (endOf(probe.nodeId) ?? 0) - (endOf(nodeId) ?? Infinity);
+}

@@ -1,0 +1,144 @@
+import {
+  AppInputs,
+  IdentityChange,
+  IdentityIncarnation,
+  IdentityIncarnations,
+} from '../model';
+import { buildSlots } from './context';
+import { completeSet } from './completeSet';
+import { incarnationOf } from './history/incarnationOf';
+
+/** What one observation adds to the history. @public */
+export interface NextHistory {
+  /** To be given to the next call. The same object as before where nothing differs. */
+  incarnations: IdentityIncarnations;
+  /**
+   * New changes, and earlier ones of which more is known now (a claim, a
+   * Consul node id). Each takes the place of the stored one with the same
+   * ordinal and `to.podUid`.
+   */
+  changes: IdentityChange[];
+}
+
+/** What is seen now, with what was seen before of the same pod and cannot be seen now. */
+function merge(
+  before: IdentityIncarnation | undefined,
+  seen: IdentityIncarnation,
+): IdentityIncarnation {
+  const agent = seen.agent ?? before?.agent;
+  if (before?.podUid !== seen.podUid) return agent ? { ...seen, agent } : seen;
+  const nodeName = seen.nodeName ?? before.nodeName;
+  const nodeId = seen.nodeId ?? before.nodeId;
+  const same = nodeId === before.nodeId ? before : undefined;
+  const hasVoted = seen.hasVoted ?? same?.hasVoted;
+  const data = seen.data ?? same?.data;
+  const wasTerminating = seen.wasTerminating ?? before.wasTerminating;
+  return {
+    podUid: seen.podUid,
+    ...(nodeName && { nodeName }),
+    claimUids: Object.assign(
+      Object.create(null),
+      before.claimUids,
+      seen.claimUids,
+    ),
+    ...(seen.hasClaims && { hasClaims: true }),
+    ...(nodeId && { nodeId }),
+    ...(data && { data }),
+    ...(agent && { agent }),
+    ...(hasVoted && { hasVoted }),
+    ...(wasTerminating && { wasTerminating }),
+  };
+}
+
+function isSame(
+  a: IdentityIncarnation | undefined,
+  b: IdentityIncarnation,
+): boolean {
+  if (!a) return false;
+  const keys = Object.keys(b.claimUids);
+  return (
+    a.podUid === b.podUid &&
+    a.nodeName === b.nodeName &&
+    a.nodeId === b.nodeId &&
+    a.data?.claimUid === b.data?.claimUid &&
+    a.data?.path === b.data?.path &&
+    a.hasClaims === b.hasClaims &&
+    a.hasVoted === b.hasVoted &&
+    !a.wasTerminating === !b.wasTerminating &&
+    a.goneAt === b.goneAt &&
+    JSON.stringify(a.agent) === JSON.stringify(b.agent) &&
+    keys.length === Object.keys(a.claimUids).length &&
+    keys.every(key => a.claimUids[key] === b.claimUids[key])
+  );
+}
+
+/** Changes are kept by the hundred, and only the latest observation of an agent is needed. */
+function withoutAgent({
+  agent: _,
+  ...incarnation
+}: IdentityIncarnation): IdentityIncarnation {
+  return incarnation;
+}
+
+/** Notes of pods that are gone when that was first seen: the next ones may be long in coming. */
+function withEnds(
+  incarnations: IdentityIncarnations,
+  { pods, namesakes = [], now }: AppInputs,
+): IdentityIncarnations {
+  // One that the set has let go of runs on under its name.
+  const uids = new Set([...pods, ...namesakes].map(({ uid }) => uid));
+  const ended = Object.entries(incarnations).filter(
+    ([, { podUid, goneAt }]) => !goneAt && !uids.has(podUid),
+  );
+  if (ended.length === 0) return incarnations;
+  const noted = ended.map(
+    ([ordinal, last]) => [ordinal, { ...last, goneAt: now }] as const,
+  );
+  return { ...incarnations, ...Object.fromEntries(noted) };
+}
+
+/**
+ * Derives from one observation after another how identities passed from pod to
+ * pod. An observation in which pods are not known changes nothing; an identity
+ * without a pod keeps what it had last, with when that went.
+ *
+ * @param previous - what the previous call returned; `{}` at first.
+ * @param inputs - the observation, with the history so far.
+ * @public
+ */
+export function nextHistory(
+  previous: IdentityIncarnations,
+  inputs: AppInputs,
+): NextHistory {
+  const pods = inputs.freshness.find(item => item.resource === 'pods');
+  if (pods?.state !== 'live') return { incarnations: previous, changes: [] };
+
+  const { app } = completeSet(inputs, buildSlots(inputs));
+  const changes: IdentityChange[] = [];
+  let incarnations = previous;
+  for (const pod of inputs.pods) {
+    const { ordinal } = pod;
+    if (ordinal === undefined || pod.owner?.uid !== inputs.statefulSet.uid) {
+      continue;
+    }
+    const before = incarnations[ordinal];
+    const to = merge(before, incarnationOf(inputs, pod, app));
+    if (isSame(before, to)) continue;
+    incarnations = { ...incarnations, [ordinal]: to };
+    if (!before) continue;
+    if (before.podUid !== to.podUid) {
+      changes.push({
+        ordinal,
+        at: inputs.now,
+        from: withoutAgent(before),
+        to: withoutAgent(to),
+      });
+      continue;
+    }
+    const known = inputs.history.find(
+      change => change.ordinal === ordinal && change.to.podUid === to.podUid,
+    );
+    if (known) changes.push({ ...known, to: withoutAgent(to) });
+  }
+  return { incarnations: withEnds(incarnations, inputs), changes };
+}

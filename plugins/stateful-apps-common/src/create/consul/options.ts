@@ -1,0 +1,79 @@
+import { ConsulOptions } from '../../model';
+import { ConsulInput } from '../input/types';
+import { resolvePodSecurity } from '../podSecurity';
+import { resolveClaim } from '../resolveClaim';
+import { COURSE_GRACE_SECONDS } from './COURSE_GRACE_SECONDS';
+
+const IMAGE = 'hashicorp/consul:1.22';
+const TOPOLOGY_KEY = 'kubernetes.io/hostname';
+
+/** The action's input, but for the place. @public */
+export type ConsulChoices = Omit<ConsulInput, 'cluster' | 'namespace' | 'name'>;
+
+/** The course's cluster, as its manifest has it. */
+function course() {
+  return {
+    persistence: { type: 'none' },
+    gracePeriodSeconds: COURSE_GRACE_SECONDS,
+    gossipEncryption: false,
+    readinessProbe: false,
+    podManagementPolicy: 'OrderedReady',
+    publishNotReadyAddresses: false,
+    minQuorum: 0,
+  } as const;
+}
+
+function recommended(servers: number) {
+  return {
+    persistence: { type: 'claim' },
+    gracePeriodSeconds: 30,
+    gossipEncryption: true,
+    readinessProbe: true,
+    podManagementPolicy: 'Parallel',
+    publishNotReadyAddresses: true,
+    minQuorum: Math.floor(servers / 2) + 1,
+  } as const;
+}
+
+/**
+ * Makes every choice that the input leaves open, as its preset has it. Checks
+ * nothing: see `parseConsulInput`.
+ *
+ * @public
+ */
+export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
+  const { preset = 'recommended', servers = 3 } = choices;
+  const usual = preset === 'course' ? course() : recommended(servers);
+  const persistence = choices.persistence ?? usual.persistence;
+  // Forms send an empty string for a field that was left empty.
+  const backupSchedule = choices.backupSchedule?.trim().replace(/\s+/g, ' ');
+  return {
+    kind: 'consul',
+    preset,
+    servers,
+    image: choices.image ?? IMAGE,
+    persistence:
+      persistence.type === 'claim' ? resolveClaim(persistence) : persistence,
+    antiAffinity: {
+      type: choices.antiAffinity?.type ?? 'required',
+      topologyKey: choices.antiAffinity?.topologyKey ?? TOPOLOGY_KEY,
+    },
+    leave: {
+      enabled: choices.leave?.enabled ?? true,
+      gracePeriodSeconds:
+        choices.leave?.gracePeriodSeconds ?? usual.gracePeriodSeconds,
+    },
+    gossipEncryption: choices.gossipEncryption ?? usual.gossipEncryption,
+    tls: choices.tls ?? false,
+    acls: choices.acls ?? false,
+    resources: choices.resources ?? {},
+    readinessProbe: choices.readinessProbe ?? usual.readinessProbe,
+    podManagementPolicy:
+      choices.podManagementPolicy ?? usual.podManagementPolicy,
+    publishNotReadyAddresses:
+      choices.publishNotReadyAddresses ?? usual.publishNotReadyAddresses,
+    minQuorum: choices.minQuorum ?? usual.minQuorum,
+    ...(backupSchedule && { backupSchedule }),
+    ...resolvePodSecurity(choices.podSecurity),
+  };
+}

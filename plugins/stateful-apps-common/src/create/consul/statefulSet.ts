@@ -1,0 +1,194 @@
+import type { StatefulSet } from 'kubernetes-types/apps/v1';
+import type { Affinity, Container, PodSpec } from 'kubernetes-types/core/v1';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  LABEL_GOSSIP_KEY,
+} from '../../annotations';
+import { ConsulOptions } from '../../model';
+import { BuildContext } from '../buildContext';
+import { buildVolume } from '../buildObjects';
+import { KubernetesObject } from '../manifests';
+import { RESTRICTED_CONTAINER, restrictedPod } from '../podSecurity';
+import { CONSUL_PATHS } from './CONSUL_PATHS';
+import { consulArgs } from './consulArgs';
+import { apiPort, containerPorts } from './layout';
+import { consulSecretVolumes, gossipSecret } from './secrets';
+import { isUnprivileged } from './isUnprivileged';
+
+/** User and group `consul` of the official image. */
+const IMAGE_IDS = { user: 100, group: 1000 };
+
+/** The image's data directory belongs to its own user, so an arbitrary UID needs a volume. */
+function dataVolume({
+  persistence,
+  podSecurity,
+}: ConsulOptions): ConsulOptions['persistence'] {
+  return persistence.type === 'none' && podSecurity === 'arbitrary-uid'
+    ? { type: 'emptyDir' }
+    : persistence;
+}
+
+function affinity(
+  { selector }: BuildContext,
+  { type, topologyKey }: ConsulOptions['antiAffinity'],
+): Affinity | undefined {
+  const term = { labelSelector: { matchLabels: selector }, topologyKey };
+  switch (type) {
+    case 'required':
+      return {
+        podAntiAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: [term],
+        },
+      };
+    case 'preferred':
+      return {
+        podAntiAffinity: {
+          preferredDuringSchedulingIgnoredDuringExecution: [
+            { weight: 100, podAffinityTerm: term },
+          ],
+        },
+      };
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * A server that comes back becomes a voter 16 to 20 s after it has joined: until
+ * then the next one must not be replaced.
+ */
+const VOTER_SECONDS = 30;
+
+/** `consul members` and `consul leave` in the container read these. */
+function environment(options: ConsulOptions): Container['env'] {
+  const env = [
+    {
+      name: 'NAMESPACE',
+      valueFrom: {
+        fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' },
+      },
+    },
+  ];
+  const plain = [
+    ...(options.tls
+      ? [
+          { name: 'CONSUL_HTTP_ADDR', value: 'https://127.0.0.1:8501' },
+          { name: 'CONSUL_CACERT', value: `${CONSUL_PATHS.tls}/ca.crt` },
+        ]
+      : []),
+    ...(options.acls
+      ? [
+          {
+            name: 'CONSUL_HTTP_TOKEN_FILE',
+            value: `${CONSUL_PATHS.acl}/token`,
+          },
+        ]
+      : []),
+    // The entry point then leaves owners as they are, which only root can change.
+    ...(isUnprivileged(options)
+      ? [{ name: 'CONSUL_DISABLE_PERM_MGMT', value: 'true' }]
+      : []),
+  ];
+  return [...env, ...plain];
+}
+
+function buildContainer(
+  context: BuildContext,
+  options: ConsulOptions,
+): Container {
+  const api = apiPort(options.tls);
+  const { mounts } = consulSecretVolumes(context.name, options);
+  const data =
+    dataVolume(options).type === 'none'
+      ? []
+      : [{ name: 'data', mountPath: CONSUL_PATHS.data }];
+  const volumeMounts = [...data, ...mounts];
+  return {
+    name: 'consul',
+    image: options.image,
+    args: consulArgs(context.name, options),
+    env: environment(options),
+    ports: containerPorts(options.tls),
+    ...(Object.keys(options.resources).length > 0 && {
+      resources: options.resources,
+    }),
+    ...(options.readinessProbe && {
+      readinessProbe: {
+        // Answered by the server itself, and 200 without a leader, too.
+        httpGet: {
+          path: '/v1/status/leader',
+          port: api.name,
+          scheme: api.name.toUpperCase(),
+        },
+        periodSeconds: 5,
+        timeoutSeconds: 5,
+        failureThreshold: 3,
+      },
+    }),
+    ...(options.leave.enabled && {
+      lifecycle: {
+        preStop: { exec: { command: ['sh', '-c', 'consul leave'] } },
+      },
+    }),
+    ...(isUnprivileged(options) && {
+      securityContext: RESTRICTED_CONTAINER,
+    }),
+    ...(volumeMounts.length > 0 && { volumeMounts }),
+  };
+}
+
+/** The StatefulSet of a Consul cluster. @internal */
+export function buildConsulSet(
+  context: BuildContext,
+  options: ConsulOptions,
+): KubernetesObject {
+  const apart = affinity(context, options.antiAffinity);
+  const data = buildVolume(
+    context,
+    'data',
+    dataVolume(options),
+    options.gossipEncryption
+      ? { [LABEL_GOSSIP_KEY]: gossipSecret(context.name) }
+      : {},
+  );
+  const secrets = consulSecretVolumes(context.name, options);
+  const volumes = [...data.volumes, ...secrets.volumes];
+  const pod: PodSpec = {
+    serviceAccountName: context.name,
+    ...(apart && { affinity: apart }),
+    terminationGracePeriodSeconds: options.leave.gracePeriodSeconds,
+    ...(isUnprivileged(options) && {
+      securityContext: restrictedPod(options.podSecurity, IMAGE_IDS),
+    }),
+    containers: [buildContainer(context, options)],
+    ...(volumes.length > 0 && { volumes }),
+  };
+  const spec: StatefulSet['spec'] = {
+    serviceName: context.name,
+    replicas: options.servers,
+    podManagementPolicy: options.podManagementPolicy,
+    // The course has none.
+    ...(options.preset === 'recommended' && { minReadySeconds: VOTER_SECONDS }),
+    selector: { matchLabels: context.selector },
+    template: { metadata: { labels: context.labels }, spec: pod },
+    ...(data.claimTemplates.length > 0 && {
+      volumeClaimTemplates: data.claimTemplates,
+    }),
+  };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: {
+      ...context.meta(context.name),
+      ...context.setMarks,
+      // Not on the pod template, where a new schedule would restart the servers.
+      ...(options.backupSchedule && {
+        annotations: {
+          ...context.setMarks.annotations,
+          [ANNOTATION_BACKUP_SCHEDULE]: options.backupSchedule,
+        },
+      }),
+    },
+    spec,
+  };
+}

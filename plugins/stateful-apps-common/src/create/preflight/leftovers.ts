@@ -1,0 +1,95 @@
+import { projectObject } from '../../kubernetes/projectObject';
+import { PreflightFinding } from '../../model';
+import { Ownership, readOwnership } from '../ownership';
+import { isOurs } from './isOurs';
+import { nameObject } from './nameObject';
+import { PreflightFacts } from './PreflightFacts';
+import { statefulSetExists } from './standsAlready';
+import { isNotTerminating } from './stays';
+
+/** Whether the app that is asked for will belong to whom the object belongs. */
+function isTheirs(
+  { entityRef, owner }: Ownership,
+  { request, catalog }: PreflightFacts,
+): boolean {
+  if (entityRef !== request.entityRef?.toLowerCase()) return false;
+  if (owner === undefined) return true;
+  if (request.entity) return owner === request.entity.owner.toLowerCase();
+  return catalog?.state === 'present' && catalog.owners.includes(owner);
+}
+
+function describe({ entityRef, owner }: Ownership): string {
+  return owner === undefined ? entityRef : `${entityRef} of ${owner}`;
+}
+
+/** An added replica mounts any PVC that has its name, whoever created that PVC. */
+function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { request, objects, claims } = facts;
+  const { ref, options } = request;
+  const found = objects.find(({ object }) => object.kind === 'StatefulSet');
+  const set =
+    found?.state === 'present' && projectObject('statefulsets', found.found);
+  if (!set || !claims?.known) return [];
+  const replicas =
+    options.kind === 'consul' ? options.servers : options.replicas;
+  const added = new Set<string>();
+  for (let ordinal = set.replicas; ordinal < replicas; ordinal += 1) {
+    for (const { name } of set.claimTemplates) {
+      added.add(`${name}-${ref.name}-${ordinal}`);
+    }
+  }
+  return claims.items
+    .filter(isNotTerminating)
+    .filter(it => added.has(it.name) && !isOurs({ metadata: it }, ref.name))
+    .map(({ name }) => ({
+      check: 'names',
+      level: 'refusal',
+      sentence: `A new replica would mount the PVC ${name}, which was not created for this app.`,
+      next: 'Keep the number of replicas, or have the owner of the PVC remove it.',
+    }));
+}
+
+/**
+ * Keys and data that an earlier app of this name has left would be those of the
+ * new one: they are given to nobody else.
+ *
+ * @internal
+ */
+export function leftoverFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { request, objects, claims } = facts;
+  if (statefulSetExists(facts)) return scaleUpFindings(facts);
+  const { name: app, namespace } = request.ref;
+  const left = [
+    ...objects.flatMap(each =>
+      each.state === 'present'
+        ? { name: nameObject(each.object), found: each.found }
+        : [],
+    ),
+    ...(claims?.known ? claims.items.filter(isNotTerminating) : []).map(
+      metadata => ({
+        name: nameObject({
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
+          namespace,
+          name: metadata.name,
+        }),
+        found: { metadata },
+      }),
+    ),
+  ].filter(({ found }) => isOurs(found, app));
+  const owners = new Map<string, string[]>();
+  for (const { name, found } of left) {
+    const ownership = readOwnership(found);
+    if (!ownership || isTheirs(ownership, facts)) continue;
+    const owner = describe(ownership);
+    owners.set(owner, [...(owners.get(owner) ?? []), name]);
+  }
+  return [...owners].map(([owner, names]) => ({
+    check: 'names',
+    level: 'refusal',
+    sentence: `An earlier app ${app} belonged to ${owner}, and what is left of it is given to nobody else: ${names
+      .sort()
+      .join(', ')}.`,
+    next: 'Choose another name for the app, or have its owner delete what is left: `stateful-apps:delete` with `deleteClaims` and `deleteSecrets`.',
+  }));
+}

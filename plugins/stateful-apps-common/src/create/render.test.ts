@@ -1,0 +1,99 @@
+import { parseAllDocuments } from 'yaml';
+import { createCases } from './__testUtils__';
+import { buildApp } from './buildApp';
+import { parseConsulInput } from './input/parseConsulInput';
+import { renderYaml } from './render/renderYaml';
+
+const place = { cluster: 'one', namespace: 'course', name: 'web' };
+
+function render(choices: object) {
+  const [yaml, readme] = renderYaml(
+    buildApp(parseConsulInput({ ...place, ...choices })),
+  );
+  return { yaml, readme };
+}
+
+describe('renderYaml', () => {
+  it('says the same as the objects, whatever the options', () => {
+    for (const request of createCases(place)) {
+      const manifests = buildApp(request);
+      const [{ path, content }] = renderYaml(manifests);
+      expect(path).toBe(`${request.ref.name}.yaml`);
+      const documents = parseAllDocuments(content);
+      expect(documents.flatMap(({ errors }) => errors)).toEqual([]);
+      expect(documents.map(document => document.toJSON())).toEqual(
+        JSON.parse(JSON.stringify(manifests.objects)),
+      );
+    }
+  });
+
+  it('is always the same text, as a person would write it', () => {
+    const { yaml } = render({ tls: true });
+    expect(render({ tls: true }).yaml).toEqual(yaml);
+    expect(yaml.content).toMatch(
+      /^apiVersion: v1\nkind: ServiceAccount\nmetadata:\n {2}name: web\n/,
+    );
+    // Neither anchors nor folded texts.
+    expect(yaml.content).not.toMatch(/^\s*\S+: [&*>]/m);
+    expect(yaml.content).toMatch(/defaultMode: 288 # 0440$/m);
+    expect(yaml.content).toMatch(
+      /- -hcl=tls \{.*verify_incoming = false \} \}$/m,
+    );
+  });
+
+  it('quotes what kubectl would read as something else than text', () => {
+    const [{ content }] = renderYaml(
+      buildApp(parseConsulInput({ ...place, name: 'no' })),
+    );
+    expect(content).toMatch(/app: "no"$/m);
+    expect(content).not.toMatch(/: no$/m);
+  });
+
+  it('has a command for each Secret, and no Secret', () => {
+    const { yaml, readme } = render({ tls: true, acls: true });
+    expect(yaml.content).not.toMatch(/kind: Secret/);
+    const commands = readme.content.match(
+      /```sh\nkubectl -n course get secret (\S+) 2>\/dev\/null \|\| \{\n/g,
+    );
+    expect(commands).toHaveLength(4);
+    expect(readme.content.match(/"immutable": true/g)).toHaveLength(3);
+    expect(readme.content).toMatch(/Remove `ca\.key` and `tls\.key`/);
+    expect(readme.content).toContain('DNS:server.dc1.consul,');
+    expect(readme.content).toContain(
+      'app.kubernetes.io/managed-by=stateful-apps',
+    );
+    expect(readme.content).toContain(
+      'kubectl apply --server-side --field-manager=stateful-apps -f web.yaml',
+    );
+  });
+
+  it('tells when the certificate ends, and how servers get another one', () => {
+    const { content } = render({ tls: true }).readme;
+    expect(content).toMatch(/ends 365 days after it was made/);
+    expect(content).toContain('kubectl -n course delete secret web-tls');
+    expect(content).toContain('kill -HUP $(pidof consul)');
+    // All blocks together are a script that makes the app.
+    expect(content.match(/```sh/g)).toHaveLength(4);
+    expect(render({}).readme.content).not.toMatch(/certificate/);
+  });
+
+  it('says what to leave out where the StatefulSet stands without it', () => {
+    const label = 'stateful-apps.io/gossip-key';
+    const { yaml, readme } = render({});
+    expect(yaml.content).toContain(`${label}: web-gossip`);
+    expect(readme.content).toContain(
+      `lack the label \`${label}\`, take it out of \`web.yaml\``,
+    );
+    for (const choices of [
+      { gossipEncryption: false },
+      { persistence: { type: 'emptyDir' } },
+    ]) {
+      expect(render(choices).readme.content).not.toContain(label);
+    }
+  });
+
+  it('speaks of no Secrets where there are none', () => {
+    const { readme } = render({ preset: 'course' });
+    expect(readme.content).not.toMatch(/secret/i);
+  });
+});

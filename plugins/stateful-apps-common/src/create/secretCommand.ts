@@ -1,0 +1,96 @@
+import { SecretNeed } from './manifests';
+
+const NEW_KEY =
+  'openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes';
+
+type Need<P extends SecretNeed['purpose']> = Extract<
+  SecretNeed,
+  { purpose: P }
+>;
+
+function gossipKey() {
+  return {
+    first: 'key=$(openssl rand -base64 32)',
+    from: ['--from-literal=gossip.json="{\\"encrypt\\": \\"$key\\"}"'],
+  };
+}
+
+function authority({ commonName }: Need<'certificate-authority'>) {
+  return {
+    first: `${NEW_KEY} -x509 -days 3650 -subj '/CN=${commonName}' -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt`,
+    from: ['--from-file=tls.crt=ca.crt', '--from-file=tls.key=ca.key'],
+  };
+}
+
+function certificate(need: Need<'server-certificate'>) {
+  const names = [
+    ...need.dnsNames.map(name => `DNS:${name}`),
+    ...need.ipAddresses.map(address => `IP:${address}`),
+  ];
+  return {
+    first: `${NEW_KEY} -subj '/CN=${
+      need.commonName
+    }' -addext 'keyUsage=critical,digitalSignature' -addext 'extendedKeyUsage=serverAuth,clientAuth' -addext 'subjectAltName=${names.join(
+      ',',
+    )}' -keyout tls.key | openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days 365 -copy_extensions copy -out tls.crt`,
+    from: ['--from-file=ca.crt', '--from-file=tls.crt', '--from-file=tls.key'],
+  };
+}
+
+/** A UUID, as Consul wants it. */
+function token() {
+  const digits = '[0-9a-f]';
+  const parts = [8, 4, 4, 4].map(length => `(${digits}{${length}})`).join('');
+  return {
+    first: `hex=$(openssl rand -hex 16) && token=$(echo "$hex" | sed -E 's/${parts}/\\1-\\2-\\3-\\4-/')`,
+    from: [
+      '--from-literal=token="$token"',
+      '--from-literal=acl.json="{\\"acl\\": {\\"tokens\\": {\\"initial_management\\": \\"$token\\", \\"agent\\": \\"$token\\"}}}"',
+    ],
+  };
+}
+
+function contentOf(need: SecretNeed): { first: string; from: string[] } {
+  switch (need.purpose) {
+    case 'gossip-key':
+      return gossipKey();
+    case 'certificate-authority':
+      return authority(need);
+    case 'server-certificate':
+      return certificate(need);
+    default:
+      return token();
+  }
+}
+
+/**
+ * The one shell command that makes a Secret, unless there already is one, and
+ * marks it as the app's.
+ *
+ * @internal
+ */
+export function secretCommand(need: SecretNeed): string {
+  const { first, from } = contentOf(need);
+  const kubectl = `kubectl -n ${need.namespace}`;
+  const mark = (verb: string, marks: Record<string, string>) =>
+    `  | kubectl ${verb} --local -f - -o yaml ${Object.entries(marks)
+      .map(([key, value]) => `${key}=${value}`)
+      .join(' ')} \\`;
+  const lines = [
+    `${kubectl} get secret ${need.name} 2>/dev/null || {`,
+    `  ${first} &&`,
+    `  ${kubectl} create secret generic ${need.name} --dry-run=client -o yaml \\`,
+    ...from.map(each => `    ${each} \\`),
+    mark('label', need.labels),
+    ...(need.annotations ? [mark('annotate', need.annotations)] : []),
+    // As the backend writes them: whoever comes second cannot replace what is in use.
+    ...(need.purpose === 'server-certificate'
+      ? []
+      : [
+          `  | kubectl patch --local -f - -o yaml --type=merge -p '{"immutable": true}' \\`,
+        ]),
+    `  | ${kubectl} apply --server-side --field-manager=stateful-apps -f -`,
+    '}',
+  ];
+  return lines.join('\n');
+}

@@ -1,0 +1,47 @@
+import { FixtureName, loadFixture } from './__fixtures__';
+import { advise } from './advise/advise';
+import { assessApp } from './assess/assessApp';
+import { nextTimeline } from './timeline/nextTimeline';
+import { explainApp } from './explainApp';
+
+function explain(name: FixtureName): string[] {
+  const inputs = loadFixture(name);
+  const view = assessApp(inputs, 1);
+  const { changes } = nextTimeline(new Map(), inputs, view);
+  return explainApp({
+    view,
+    advice: { ...advise(inputs), asOf: view.asOf },
+    timeline: changes.map(({ entry }) => entry),
+  }).split('\n');
+}
+
+describe('explainApp', () => {
+  it('says how it is and what comes next before anything else', () => {
+    const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
+    const { ref, verdict, asOf } = assessApp(inputs, 1);
+    const lines = explain('consul-quorum-lost-survivor-has-data');
+    expect(lines[0]).toBe(
+      `${ref.namespace}/${ref.name} on ${ref.cluster} needs a person, as of ${asOf}.`,
+    );
+    expect(lines[1]).toBe(verdict.sentence);
+    expect(lines[2]).toContain(verdict.next?.sentence ?? '');
+    const headings = lines.filter(line => /^[A-Z].*:$/.test(line));
+    expect(headings.slice(0, 4)).toEqual([
+      'How that is known:',
+      'Identities:',
+      'What happened lately:',
+      'Advice:',
+    ]);
+    for (const { object, field, value, at } of verdict.evidence) {
+      expect(lines).toContain(`- ${object} ${field}: ${value} (${at})`);
+    }
+  });
+
+  it('names what could not be looked at', () => {
+    const lines = explain('rbac-no-claims');
+    const from = lines.indexOf('What could not be looked at:');
+    expect(lines.slice(from).join('\n')).toMatch(
+      /- persistentvolumeclaims: .*read role/,
+    );
+  });
+});

@@ -1,0 +1,64 @@
+import { AdviceView, AppView, HealthState, TimelineEntry } from './model';
+
+/** What an explanation is made of. @public */
+export interface ExplainedApp {
+  view: AppView;
+  advice: AdviceView;
+  /** The newest entries of its timeline, newest first. */
+  timeline: readonly TimelineEntry[];
+}
+
+const STATES: Record<HealthState, string> = {
+  healthy: 'is healthy',
+  healing: 'is healing by itself',
+  unknown: 'cannot be judged',
+  'needs-person': 'needs a person',
+};
+
+/**
+ * How an app is, how that is known, what is expected next, what happened lately
+ * and what would make it bear more, as text for somebody who has no board to
+ * look at.
+ *
+ * @public
+ */
+export function explainApp({ view, advice, timeline }: ExplainedApp): string {
+  const { ref, verdict, identities, notLive, asOf } = view;
+  const { state, sentence, next, evidence } = verdict;
+  const by = next?.by ? ` (by ${next.by})` : '';
+  return [
+    `${ref.namespace}/${ref.name} on ${ref.cluster} ${STATES[state]}, as of ${asOf}.`,
+    sentence,
+    ...(next ? [`Next: ${next.sentence}${by}`] : []),
+    ...section(
+      'How that is known',
+      evidence.map(
+        ({ object, field, value, at = asOf }) =>
+          `${object} ${field}: ${value} (${at})`,
+      ),
+    ),
+    ...section(
+      'Identities',
+      identities.map(it => `${it.name} (${it.state}): ${it.sentence}`),
+    ),
+    ...section(
+      'What happened lately',
+      timeline.map(it => `${it.at} ${it.sentence}`),
+    ),
+    ...section(
+      'Advice',
+      advice.items.map(
+        it => `${it.severity}: ${it.sentence} ${it.risk} ${it.remedy}`,
+      ),
+    ),
+    ...section('What could not be looked at', [
+      ...notLive.map(it => `${it.resource}: ${it.message ?? it.state}`),
+      ...advice.notChecked.map(({ why }) => why),
+    ]),
+  ].join('\n');
+}
+
+function section(title: string, lines: string[]): string[] {
+  if (lines.length === 0) return [];
+  return ['', `${title}:`, ...lines.map(line => `- ${line}`)];
+}

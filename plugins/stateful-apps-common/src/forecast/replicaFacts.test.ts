@@ -1,0 +1,20 @@
+import { askedInputs } from '../advise/__testUtils__/askedInputs';
+import { createContext } from '../assess/context/createContext';
+import { ConsulConfigFacts } from '../model';
+import { leavesGracefully } from './facts/leavesInOrder';
+
+const OFF = { acl: false, minQuorum: 0, leavesOnTerminate: false };
+
+describe('leavesGracefully', () => {
+  it.each<[string, string, ConsulConfigFacts]>([
+    ['unknown', 'consul-k8s', {}],
+    ['yes', 'consul-k8s', { leavesOnTerminate: true }],
+    ['no', 'consul-k8s', OFF],
+    ['unknown', 'kelseyhightower', {}],
+    ['yes', 'kelseyhightower', OFF],
+    ['no', 'kelseyhightower', { ...OFF, acl: true }],
+  ])('is %s of %s whose servers tell %j', (answer, manifest, config) => {
+    const { set } = createContext(askedInputs(manifest, config));
+    expect(leavesGracefully(set)).toBe(answer);
+  });
+});

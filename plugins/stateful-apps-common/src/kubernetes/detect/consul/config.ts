@@ -1,0 +1,83 @@
+import { asFlag } from '../../../raw/asFlag';
+import { asInteger } from '../../../raw/asInteger';
+import { asList } from '../../../raw/asList';
+import { asRecord } from '../../../raw/asRecord';
+import { TemplateContainer } from '../templateContainer';
+
+/** Settings of Consul that stand in the template as configuration text. @internal */
+export interface ConsulConfig {
+  server?: boolean;
+  dataDir?: string;
+  httpPort?: number;
+  httpsPort?: number;
+  caFile?: string;
+  datacenter?: string;
+  domain?: string;
+  nodeName?: string;
+  bootstrapExpect?: number;
+  client?: string;
+  encrypt?: boolean;
+  acl?: boolean;
+  /** Whether the agent is given a token. */
+  token?: boolean;
+  ui?: boolean;
+  retryJoin?: string[];
+  minQuorum?: number;
+  leaveOnTerminate?: boolean;
+  /** Whether there is configuration in env that cannot be read: it comes from elsewhere or is no JSON. */
+  unreadable?: true;
+}
+
+function text(value: unknown): string | undefined {
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+/**
+ * Consul's configuration as far as the pod template holds it: JSON in
+ * `CONSUL_LOCAL_CONFIG`, which the images write to a file. Config maps are not
+ * read.
+ *
+ * @internal
+ */
+export function readConsulConfig(container: TemplateContainer): ConsulConfig {
+  const json = container.env.get('CONSUL_LOCAL_CONFIG');
+  if (json === undefined) {
+    return container.env.has('CONSUL_LOCAL_CONFIG') ? { unreadable: true } : {};
+  }
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(json);
+  } catch {
+    // HCL or half a template: then it tells nothing, as a config map does.
+    return { unreadable: true };
+  }
+  const config = asRecord(parsed);
+  const ports = asRecord(config?.ports);
+  const tls = asRecord(config?.tls);
+  const acl = asRecord(config?.acl);
+  return {
+    server: asFlag(config?.server),
+    dataDir: text(config?.data_dir),
+    httpPort: asInteger(ports?.http),
+    httpsPort: asInteger(ports?.https),
+    caFile:
+      text(asRecord(tls?.https)?.ca_file) ??
+      text(asRecord(tls?.defaults)?.ca_file) ??
+      text(config?.ca_file),
+    datacenter: text(config?.datacenter),
+    domain: text(config?.domain),
+    nodeName: text(config?.node_name),
+    bootstrapExpect: asInteger(config?.bootstrap_expect),
+    client: text(config?.client_addr),
+    encrypt: text(config?.encrypt) !== undefined || undefined,
+    acl:
+      asFlag(acl?.enabled) ?? (text(config?.acl_datacenter) ? true : undefined),
+    token: Object.values(asRecord(acl?.tokens) ?? {}).some(text),
+    ui: asFlag(asRecord(config?.ui_config)?.enabled) ?? asFlag(config?.ui),
+    minQuorum: asInteger(asRecord(config?.autopilot)?.min_quorum),
+    leaveOnTerminate: asFlag(config?.leave_on_terminate),
+    retryJoin: asList(config?.retry_join, 16).filter(
+      (item): item is string => typeof item === 'string',
+    ),
+  };
+}

@@ -1,0 +1,85 @@
+import { baseName } from '../baseName';
+import { TemplateContainer } from '../templateContainer';
+
+const ENTRY_POINT = 'docker-entrypoint.sh';
+const IMAGE_NAMES = new Set(['consul', 'consul-enterprise']);
+const OFFICIAL_IMAGE =
+  /^(?:docker\.io\/)?consul(?:[:@]|$)|(?:^|\/)(?:hashicorp|library)\/consul(?:-enterprise)?(?:[:@]|$)/;
+
+/** The `CMD` of the official image. */
+const DEFAULT_ARGUMENTS = ['agent', '-dev', '-client', '0.0.0.0'];
+
+/** Flags of `consul agent`, each with its values; a flag without a value has `true`. @internal */
+export interface ConsulFlags {
+  flags: ReadonlyMap<string, readonly string[]>;
+  /** What Consul's own entry point is told, where it starts the agent; to `agent` alone it adds flags of its own. */
+  entryPoint?: 'agent' | 'consul agent';
+}
+
+/** Whether the image is a build of Consul by its name. @internal */
+export function isConsulImage(container: TemplateContainer): boolean {
+  return IMAGE_NAMES.has(container.imageName);
+}
+
+/** Whether the image is HashiCorp's own, or a mirror of it. @internal */
+export function isOfficialImage({ image }: TemplateContainer): boolean {
+  return OFFICIAL_IMAGE.test(image);
+}
+
+function parseFlags(words: readonly string[]): Map<string, string[]> {
+  const flags = new Map<string, string[]>();
+  for (const [index, word] of words.entries()) {
+    if (word === ';') break;
+    if (!word.startsWith('-')) continue;
+    const equals = word.indexOf('=');
+    const name = word
+      .slice(0, equals < 0 ? undefined : equals)
+      .replace(/^--?/, '');
+    const next = words[index + 1];
+    let value = 'true';
+    if (equals >= 0) value = word.slice(equals + 1);
+    else if (next !== undefined && next !== ';' && !/^[-$]/.test(next)) {
+      value = next;
+    }
+    const values = flags.get(name) ?? [];
+    values.push(value);
+    flags.set(name, values);
+  }
+  return flags;
+}
+
+/** @param before - the words before `agent`; none where the image's entry point is left to begin. */
+function entryPointFlags(before: readonly string[]): ConsulFlags['entryPoint'] {
+  const names = before.map(baseName);
+  if (names.length === 0 || names.at(-1) === ENTRY_POINT) return 'agent';
+  return names.includes(ENTRY_POINT) ? 'consul agent' : undefined;
+}
+
+/**
+ * The flags of the `consul agent` that a container starts.
+ *
+ * @returns `undefined` where it starts something else.
+ * @internal
+ */
+export function readConsulFlags(
+  container: TemplateContainer,
+): ConsulFlags | undefined {
+  const words =
+    container.words.length === 0 && isOfficialImage(container)
+      ? DEFAULT_ARGUMENTS
+      : container.words;
+  for (const [index, word] of words.entries()) {
+    if (word !== 'agent') continue;
+    const before = index > 0 ? baseName(words[index - 1]) : undefined;
+    const starts =
+      before === undefined
+        ? isConsulImage(container)
+        : before === 'consul' || before === ENTRY_POINT;
+    if (!starts) continue;
+    return {
+      flags: parseFlags(words.slice(index + 1)),
+      entryPoint: entryPointFlags(words.slice(0, index)),
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,80 @@
+import { baseName } from '../baseName';
+import { ProbeQuestion } from '../templateContainer';
+
+/** Commands of Consul that a server answers only through the leader. */
+const LEADER_COMMANDS = new Set([
+  'acl',
+  'catalog',
+  'config',
+  'intention',
+  'kv',
+  'operator',
+  'session',
+  'snapshot',
+]);
+
+/** Those of their words that are told; others may be keys and tokens. */
+const SUBCOMMANDS = new Set([
+  'autopilot',
+  'get',
+  'list',
+  'list-peers',
+  'nodes',
+  'raft',
+  'services',
+  'state',
+]);
+
+/** Paths of its HTTP API of the same kind; `/v1/status`, `/v1/agent` and `?stale` are answered by the server itself. */
+const LEADER_PATHS =
+  /\/v1\/(?:acl|catalog|config|coordinate|health|kv|operator|query|session|snapshot)(?:[/?"']|$)/;
+
+function leaderCommand(words: readonly string[]): string | undefined {
+  // Whether `-stale` follows in the same command. One backward pass keeps this linear.
+  const isStale = new Array<boolean>(words.length + 1).fill(false);
+  for (let index = words.length - 1; index >= 0; index -= 1) {
+    isStale[index] =
+      words[index] !== ';' &&
+      (isStale[index + 1] || /^--?stale(?:=true)?$/.test(words[index]));
+  }
+  for (const [index, word] of words.entries()) {
+    const command = words[index + 1];
+    if (baseName(word) !== 'consul' || !LEADER_COMMANDS.has(command)) continue;
+    if (isStale[index]) continue;
+    const named = words
+      .slice(index + 2, index + 4)
+      .filter(each => SUBCOMMANDS.has(each));
+    return ['consul', command, ...named].join(' ');
+  }
+  return undefined;
+}
+
+function leaderPath(path: string): string | undefined {
+  const found = LEADER_PATHS.exec(path)?.[0].replace(/[/?"']$/, '');
+  return found && !/[?&]stale\b/.test(path) ? `GET ${found}` : undefined;
+}
+
+/**
+ * What a probe asks that is answered only while there is a leader.
+ *
+ * `/v1/status/leader` is answered without one, with `""`: a script that looks
+ * for a name in it fails.
+ *
+ * @returns the command or path, without its values; `undefined` where it asks
+ * for nothing of the kind.
+ * @internal
+ */
+export function leaderDependentRequest(
+  probe: ProbeQuestion,
+): string | undefined {
+  if (probe.httpPath !== undefined) return leaderPath(probe.httpPath);
+  const { words } = probe;
+  const command = leaderCommand(words);
+  if (command) return command;
+  const address = words.find(word => word.includes('/v1/'));
+  if (address === undefined) return undefined;
+  const looksAtAnswer = words.some(word => baseName(word) === 'grep');
+  return looksAtAnswer && address.includes('/v1/status/leader')
+    ? 'GET /v1/status/leader, and looks for a name in the answer'
+    : leaderPath(address);
+}

@@ -1,0 +1,149 @@
+import { ArgumentFacts, ConsulCommandAccess, ConsulTraits } from '../../../model';
+import { cleanText } from '../../../lib/text';
+import { leaderDependentRequest } from './probes';
+import { baseName } from '../baseName';
+import { hasToken } from '../hasToken';
+import { ConsulConfig } from './config';
+import { aclInHcl, hclFlag, readHcl } from './hcl';
+import { TemplateContainer } from '../templateContainer';
+
+const VALUE_LENGTH = 256;
+
+/** Where Consul looks for pods when it is told no namespace (provider k8s of go-discover). */
+const DEFAULT_NAMESPACE = 'default';
+
+/** Each word that gives a flag its value, with that value. */
+function flagWords(
+  { words, wordPointers }: TemplateContainer,
+  name: string,
+): Array<{ value: string; argument?: ArgumentFacts }> {
+  return words.flatMap((word, index) => {
+    const given = /^--?([\w-]+)(?:=([^]*))?$/.exec(word);
+    if (given?.[1] !== name) return [];
+    const at = given[2] === undefined ? index + 1 : index;
+    const value = given[2] ?? words[at];
+    if (value === undefined) return [];
+    const whole = words[at];
+    const path = wordPointers?.[at];
+    const isWhole = cleanText(whole, VALUE_LENGTH) === whole;
+    return [
+      { value, ...(path && isWhole && { argument: { path, value: whole } }) },
+    ];
+  });
+}
+
+function joins(
+  container: TemplateContainer,
+  config: ConsulConfig,
+): ConsulTraits['joins'] {
+  const all: ReturnType<typeof flagWords> = [
+    ...flagWords(container, 'retry-join'),
+    ...(config.retryJoin ?? []).map(value => ({ value })),
+  ];
+  return all.flatMap(({ value, argument }) => {
+    if (!/(?:^|\s)provider=["']?k8s\b/.test(value)) return [];
+    const namespace = /(?:^|\s)namespace=(?:"([^"]*)"|'([^']*)'|(\S*))/.exec(
+      value,
+    );
+    const name =
+      namespace?.[1] || namespace?.[2] || namespace?.[3] || DEFAULT_NAMESPACE;
+    if (name.includes('$')) return [];
+    return [
+      {
+        namespace: cleanText(name, VALUE_LENGTH),
+        ...(argument && { argument }),
+      },
+    ];
+  });
+}
+
+/** What env and its own words give to a command; values of env are not looked at but for the scheme. */
+function accessOf(
+  container: TemplateContainer,
+  words: readonly string[],
+): ConsulCommandAccess {
+  const { env, envIsOpen } = container;
+  const otherwise = envIsOpen ? 'unknown' : 'no';
+  const token =
+    hasToken(container) ||
+    words.some(word =>
+      /^(?:--?token(?:-file)?\b|CONSUL_HTTP_TOKEN)/.test(word),
+    );
+  const address =
+    words.find(word => /^(?:--?http-addr=|CONSUL_HTTP_ADDR=)/.test(word)) ??
+    env.get('CONSUL_HTTP_ADDR');
+  const given = env.has('CONSUL_HTTP_ADDR') || address !== undefined;
+  const isHttps =
+    given && (address === undefined || /(?:^|=)https:/.test(address));
+  return {
+    token: token ? 'yes' : otherwise,
+    httpsAddress: isHttps ? 'yes' : otherwise,
+  };
+}
+
+function leaves(words: readonly string[]): boolean {
+  return words.some(
+    (word, index) =>
+      baseName(word) === 'consul' && words[index + 1] === 'leave',
+  );
+}
+
+function appendTo({
+  words,
+  wordPointers,
+}: TemplateContainer): ConsulTraits['append'] {
+  const last = wordPointers?.[words.length - 1];
+  if (!last) return undefined;
+  return last.startsWith('args/') ? 'args' : 'command';
+}
+
+/**
+ * What advice on Consul's servers rests on. Reads what the agent is started
+ * with, and the hooks and probes beside it.
+ *
+ * @internal
+ */
+export function consulTraits(options: {
+  container: TemplateContainer;
+  containers: readonly TemplateContainer[];
+  flags: ReadonlyMap<string, readonly string[]>;
+  config: ConsulConfig;
+  unread: string[];
+}): ConsulTraits {
+  const { container, containers, flags, config, unread } = options;
+  const hcl = readHcl(flags.get('hcl') ?? []);
+  const acl =
+    aclInHcl(hcl) ?? config.acl ?? (unread.length > 0 ? undefined : false);
+  const quorum = hcl.get('autopilot.min_quorum') ?? '';
+  const minQuorum = /^\d{1,4}$/.test(quorum)
+    ? Number(quorum)
+    : config.minQuorum;
+  const append = appendTo(container);
+  const expect = flagWords(container, 'bootstrap-expect').at(-1)?.argument;
+  const { readinessProbe, preStop } = container;
+  const readyBy = readinessProbe && leaderDependentRequest(readinessProbe);
+  const snapshotAgent = containers.find(({ words }) =>
+    words.some((word, i) => word === 'snapshot' && words[i + 1] === 'agent'),
+  );
+  return {
+    unread,
+    container: container.index,
+    ...(append && { append }),
+    ...(acl !== undefined && { acl }),
+    ...(minQuorum !== undefined && { minQuorum }),
+    leavesOnTerminate:
+      hclFlag(hcl, 'leave_on_terminate') ?? config.leaveOnTerminate === true,
+    env: accessOf(container, []),
+    ...(leaves(preStop) && { preStop: accessOf(container, preStop) }),
+    ...(expect && { bootstrapExpect: expect }),
+    joins: joins(container, config),
+    leaderProbes: containers.flatMap(({ name, killingProbes }) =>
+      killingProbes.flatMap(each => {
+        const asks = leaderDependentRequest(each);
+        return asks ? [{ container: name, probe: each.probe, asks }] : [];
+      }),
+    ),
+    ...(readyBy && { readyBy }),
+    ...(snapshotAgent && { snapshotAgent: snapshotAgent.name }),
+  };
+}

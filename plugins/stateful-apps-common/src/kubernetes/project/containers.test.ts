@@ -1,0 +1,15 @@
+import { projectContainers } from './containers';
+
+describe('projectContainers', () => {
+  it('tells a sidecar from an init container that ends', () => {
+    const spec = {
+      initContainers: [
+        { name: 'fill' },
+        { name: 'proxy', restartPolicy: 'Always' },
+      ],
+      containers: [{ name: 'main', restartPolicy: 'Always' }],
+    };
+    const sidecars = projectContainers(spec, {}).filter(it => it.sidecar);
+    expect(sidecars).toMatchObject([{ name: 'proxy', init: true }]);
+  });
+});

@@ -1,0 +1,78 @@
+import { LabelRequirement } from '../../model';
+import { asList } from '../../raw/asList';
+import { asName } from '../../raw/asName';
+import { asRecord } from '../../raw/asRecord';
+import { projectSelector } from '../projectors/projectSelector';
+
+/**
+ * Node labels that name one machine. Besides Kubernetes' own, drivers of local
+ * volumes bring labels such as `topology.topolvm.io/node`.
+ */
+const HOST_LABEL = /^kubernetes\.io\/hostname$|\/node(?:name)?$/;
+/** Likewise `topology.kubernetes.io/zone` and `topology.ebs.csi.aws.com/zone`. */
+const ZONE_LABEL = /\/zone$/;
+/** Labels that many nodes share, even if only one node has them at the moment. */
+const GROUP_LABEL = /(?:^|[/.-])(?:zone|region|os|arch|instance-type)$/;
+
+function allowedValues(term: unknown, label: RegExp): string[] | undefined {
+  for (const item of asList(asRecord(term)?.matchExpressions, 32)) {
+    const expression = asRecord(item);
+    const key = asName(expression?.key, 317);
+    if (!key || !label.test(key) || expression?.operator !== 'In') continue;
+    const values: string[] = [];
+    for (const value of asList(expression.values, 64)) {
+      const name = asName(value, 253);
+      if (name) values.push(name);
+    }
+    return values;
+  }
+  return undefined;
+}
+
+/** Terms are alternatives: a volume is restricted only if every term restricts it. */
+function allowedByAll(terms: unknown[], label: RegExp): string[] | undefined {
+  if (terms.length === 0) return undefined;
+  const allowed = new Set<string>();
+  for (const term of terms) {
+    const values = allowedValues(term, label);
+    if (!values) return undefined;
+    for (const value of values) allowed.add(value);
+  }
+  return [...allowed];
+}
+
+/** `matchFields` can only name `metadata.name`, which is treated as one more label. */
+function requirementsOf(term: unknown): LabelRequirement[] {
+  const { matchExpressions, matchFields } = asRecord(term) ?? {};
+  const all = [...asList(matchExpressions, 32), ...asList(matchFields, 32)];
+  // `Gt` and `Lt` are dropped; they do not single out a node.
+  return all.flatMap(
+    item =>
+      projectSelector({ matchExpressions: [item] })?.matchExpressions ?? [],
+  );
+}
+
+/** The terms, if each may single out nodes and host names alone do not say which. */
+function termsToResolve(terms: unknown[]): LabelRequirement[][] | undefined {
+  const all = terms.map(requirementsOf);
+  const selectors = all.map(term =>
+    term.filter(it => it.operator === 'In' && !GROUP_LABEL.test(it.key)),
+  );
+  const needsLabels =
+    selectors.every(term => term.length > 0) &&
+    selectors.flat().some(({ key }) => key !== 'kubernetes.io/hostname');
+  return needsLabels ? all : undefined;
+}
+
+/** Where the node affinity of a persistent volume lets it be used. @internal */
+export function projectVolumeAffinity(
+  spec: Record<string, unknown> | undefined,
+): { nodes?: string[]; zones?: string[]; terms?: LabelRequirement[][] } {
+  const required = asRecord(asRecord(spec?.nodeAffinity)?.required);
+  const terms = asList(required?.nodeSelectorTerms, 32);
+  return {
+    nodes: allowedByAll(terms, HOST_LABEL),
+    zones: allowedByAll(terms, ZONE_LABEL),
+    terms: termsToResolve(terms),
+  };
+}

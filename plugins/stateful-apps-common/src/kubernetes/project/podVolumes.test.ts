@@ -1,0 +1,12 @@
+import { projectMounts } from './podVolumes';
+
+it('tells where on its volume a mount begins, be it by an expression', () => {
+  const mountOf = (more: object) => {
+    const mount = { name: 'data', mountPath: '/data', ...more };
+    const containers = [{ name: 'consul', volumeMounts: [mount] }];
+    return projectMounts({ containers })[0].subPath;
+  };
+  expect(mountOf({})).toBeUndefined();
+  expect(mountOf({ subPath: 'raft' })).toBe('raft');
+  expect(mountOf({ subPathExpr: '$(POD_NAME)' })).toBe('$(POD_NAME)');
+});

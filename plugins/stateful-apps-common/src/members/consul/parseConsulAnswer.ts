@@ -1,0 +1,104 @@
+import { ConsulProbe, ProbeError } from '../../model';
+import { bodyText } from '../../proxy/bodyText';
+import { aclError } from './aclError';
+import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
+import { ConsulOperation } from './ConsulOperation';
+import { parseAutopilotConfiguration } from '../../consul/parseAutopilotConfiguration';
+import { parseAutopilotHealth } from './parseAutopilot';
+import { parseLeader } from '../../consul/parseLeader';
+import { parseMembers } from './parseMembers';
+import { parsePeers } from '../../consul/parsePeers';
+import { parseRaftConfiguration } from './parseRaft';
+import { parseSelf } from './parseSelf';
+import { readConsulFailure } from '../../consul/readConsulFailure';
+
+const MIB = 1024 * 1024;
+
+/**
+ * The part of a {@link ConsulProbe} that one answer fills.
+ *
+ * @public
+ */
+export type ConsulAnswerFacts = Partial<
+  Omit<ConsulProbe, 'kind' | 'podUid' | 'at' | 'errors'>
+>;
+
+/** Facts, or why there are none. @public */
+export type ConsulAnswer =
+  | { facts: ConsulAnswerFacts; error?: undefined }
+  | { facts?: undefined; error: ProbeError };
+
+const PARSERS: Readonly<
+  Record<ConsulOperation, (value: unknown) => ConsulAnswerFacts | undefined>
+> = {
+  'consul-status-leader': parseLeader,
+  'consul-status-peers': parsePeers,
+  'consul-agent-members': parseMembers,
+  'consul-agent-self': parseSelf,
+  'consul-raft-configuration': parseRaftConfiguration,
+  'consul-autopilot-health': parseAutopilotHealth,
+  'consul-autopilot-configuration': parseAutopilotConfiguration,
+};
+
+/** Autopilot answers 429 with its whole body when it is not healthy. */
+function isAnswer(operation: ConsulOperation, status: number): boolean {
+  return (
+    (status >= 200 && status < 300) ||
+    (operation === 'consul-autopilot-health' && status === 429)
+  );
+}
+
+/**
+ * Reads what a Consul server answered. Does not throw: an answer that is no
+ * answer is a {@link ProbeError}, and every text is cleaned and cut.
+ *
+ * @param operation - what was asked.
+ * @param status - HTTP status of the answer.
+ * @param body - the body, whole.
+ * @param maxBytes - a larger body is refused. Default: 1 MiB.
+ * @public
+ */
+export function parseConsulAnswer(
+  operation: ConsulOperation,
+  status: number,
+  body: Uint8Array | string,
+  maxBytes: number = MIB,
+): ConsulAnswer {
+  const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
+  if (body.length > maxBytes) {
+    return {
+      error: {
+        kind: 'too-large',
+        endpoint,
+        message: `The answer to ${endpoint} is larger than ${
+          maxBytes / MIB
+        } MiB and was not read.`,
+      },
+    };
+  }
+  const text = bodyText(body);
+  let facts: ConsulAnswerFacts | undefined;
+  if (isAnswer(operation, status)) {
+    try {
+      facts = PARSERS[operation](JSON.parse(text));
+    } catch {
+      // No JSON: told below, as an answer of the wrong shape is.
+      facts = undefined;
+    }
+    // A server knows itself at least: where it names nobody, it may not.
+    if (facts?.members?.length === 0) {
+      return { error: aclError(operation) };
+    }
+    if (facts) return { facts };
+    if (status !== 429) {
+      return {
+        error: {
+          kind: 'malformed',
+          endpoint,
+          message: `The answer to ${endpoint} is not what Consul answers. Check that the port is Consul's HTTP API.`,
+        },
+      };
+    }
+  }
+  return { error: readConsulFailure(operation, status, text) };
+}

@@ -1,0 +1,99 @@
+import { findSource } from '../../../advise/source';
+import { advertisedHost } from '../../../assess/consul/advertisedHost';
+import { assessConsul } from '../../../assess/consul/assessConsul';
+import { keepsRaftData } from '../../../assess/consul/keepsData';
+import { ServerView } from '../../../assess/consul/ServerView.part';
+import { AssessContext } from '../../../assess/context/AssessContext';
+import { createContext } from '../../../assess/context/createContext';
+import { serverContainer } from '../../../assess/context/serverContainer';
+import { isAhead } from '../../../assess/history/isAhead';
+import { planRollout } from '../../../assess/rollout';
+import { locateData } from '../../../assess/volumes/dataLocation';
+import { AppInputs } from '../../../model';
+import { fenceOf } from '../fencing/fenceOf';
+import { isEmptyServer } from '../../facts/isNewcomer';
+import { knownServers } from '../../facts/knownServers';
+import { RepairFacts } from '../../facts/RepairFacts';
+import { Survivor } from './RepairFacts';
+import { withDeletedNodes } from '../../facts/withEveryMachine';
+
+const RAFT_PORT = '8300';
+
+function withPort(host: string, port: string): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+/** What a server has of the log; `undefined` where it does not tell, or has no part in raft. */
+function survivorOf(
+  context: AssessContext,
+  { slot, probe }: ServerView,
+): Survivor | undefined {
+  const { raft, nodeId, leader, at, raftServers = [] } = probe;
+  const own = raftServers.find(server => server.nodeId === nodeId);
+  const hasPart = raftServers.length > 0 || (probe.peers?.length ?? 0) > 0;
+  if (!nodeId || !hasPart || !raft?.lastLogIndex || !raft.lastLogTerm) {
+    return undefined;
+  }
+  const container = serverContainer(context, slot);
+  if (!slot.pod || !container?.containerId) return undefined;
+  const port = own?.address.split(':').pop() ?? RAFT_PORT;
+  const { protocolVersion } = raft;
+  const { data, isCertain } = locateData(context, slot);
+  return {
+    ordinal: slot.ordinal,
+    name: slot.name,
+    nodeId,
+    nodeName: probe.nodeName ?? slot.name,
+    address: withPort(advertisedHost({ slot, probe }) ?? '', port),
+    lastTerm: raft.lastLogTerm,
+    lastIndex: raft.lastLogIndex,
+    ...(protocolVersion !== undefined && { protocolVersion }),
+    ...(leader !== undefined && { leader }),
+    isLeader: raft.state === 'Leader',
+    pin: {
+      pod: slot.name,
+      podUid: slot.pod.uid,
+      container: container.name,
+      containerId: container.containerId,
+      nodeId,
+      dataPath: data?.path ?? '/consul/data',
+    },
+    image: container.image,
+    // A restart in place is safe only if the data is certain to survive it.
+    keepsData: isCertain && keepsRaftData(context, slot, nodeId, 'container'),
+    askedAt: at,
+  };
+}
+
+/** @returns `undefined` for an app that is not Consul. @internal */
+export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
+  const context = createContext(withDeletedNodes(inputs));
+  if (context.set.app.kind !== 'consul') return undefined;
+  const consul = assessConsul(context);
+  const source = findSource(context.set)?.source;
+  const survivors = consul.views
+    .flatMap(view => survivorOf(context, view) ?? [])
+    .sort((a, b) => Number(isAhead(b, a)) - Number(isAhead(a, b)));
+  const newcomers = consul.views
+    .filter(isEmptyServer)
+    .map(({ slot }) => slot.name);
+  const told = new Set([...survivors.map(({ name }) => name), ...newcomers]);
+  const alive = new Set(consul.views.map(({ probe }) => probe.nodeId));
+  return {
+    context,
+    consul,
+    rollout: planRollout(context),
+    ...(source && { source }),
+    survivors,
+    newcomers,
+    silent: context.slots
+      .filter(({ pod, name }) => pod?.phase === 'Running' && !told.has(name))
+      .map(({ name }) => name),
+    lost: knownServers(context, consul)
+      .filter(({ nodeId }) => !nodeId || !alive.has(nodeId))
+      .map(server => ({
+        ...server,
+        fence: fenceOf(context, consul.views, server),
+      })),
+  };
+}

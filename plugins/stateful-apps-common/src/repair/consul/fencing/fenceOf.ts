@@ -1,0 +1,146 @@
+import { evidence } from '../../../assess/checks/check';
+import { matchesNodeName } from '../../../assess/consul/isNamedAs';
+import { ServerView } from '../../../assess/consul/ServerView.part';
+import { wasSeenIn } from '../../../assess/consul/wasSeenIn';
+import { AssessContext } from '../../../assess/context/AssessContext';
+import { identityAt } from '../../../assess/context/identityAt';
+import { IdentitySlot } from '../../../assess/context/IdentitySlot';
+import { PodTermination } from '../../facts/Ending';
+import { podTerminationsOf } from '../../facts/endingsOf';
+import { Fence } from '../../facts/Fence';
+import { fenceInPod } from '../../facts/fenceInPod';
+import { fenceOfData } from './data';
+import { fenceOfNode } from './node';
+import { fenceOfUnknownServer } from './unknownServer';
+import { KnownServer } from '../../facts/KnownServer';
+
+/** The end of the pod that ran it, the latest first. */
+function endingOf(
+  context: AssessContext,
+  { nodeId, name }: KnownServer,
+): PodTermination | undefined {
+  const endings = podTerminationsOf(context);
+  return (
+    endings.find(({ from }) => from.nodeId === nodeId) ??
+    endings.find(
+      ({ from, ordinal }) =>
+        !from.nodeId && matchesNodeName(name, `${context.set.name}-${ordinal}`),
+    )
+  );
+}
+
+/** The identity whose pod of now was seen to run it. */
+function holderOf(
+  context: AssessContext,
+  { nodeId }: KnownServer,
+): IdentitySlot | undefined {
+  return context.slots.find(slot => wasSeenIn(context, slot, nodeId));
+}
+
+/** Its pod is there no more: its node has to have ended it, and its data have to be gone. */
+function fenceAfter(
+  context: AssessContext,
+  views: readonly ServerView[],
+  ending: PodTermination,
+  nodeId: string | undefined,
+): Fence {
+  const slot = identityAt(context, ending.ordinal);
+  const now = views.find(view => view.slot === slot);
+  const ended = fenceOfNode(context, ending);
+  if (ended.state !== 'fenced') return ended;
+  const left = fenceOfData(context, slot, nodeId, ending, now);
+  const { from, at } = ending;
+  return (
+    left ?? {
+      ...ended,
+      why: `${ended.why}, and its data with it`,
+      evidence: [
+        ...ended.evidence,
+        evidence(`Pod/${from.podUid}`, 'replaced', at, at),
+      ],
+    }
+  );
+}
+
+/** Without a survivor's member list, nothing shows that the server is not alive in gossip. */
+function withoutMemberList(views: readonly ServerView[]): Fence | undefined {
+  const survivors = views.filter(({ probe }) => probe.raft?.lastLogIndex);
+  if (survivors.some(({ probe }) => probe.members)) return undefined;
+  for (const { slot, probe } of survivors) {
+    const error = probe.errors.find(it => it.endpoint.endsWith('/members'));
+    if (!error) continue;
+    return {
+      state: 'waiting',
+      why: `may be alive: the member list of ${slot.name} could not be read`,
+      evidence: [
+        evidence(
+          `Consul/${slot.name}`,
+          error.endpoint,
+          error.message,
+          probe.at,
+        ),
+      ],
+    };
+  }
+  return undefined;
+}
+
+/**
+ * Proves that a server that is left out cannot start again with its old raft
+ * directory. If it could, raft would take it for one of its own, and two
+ * histories would grow under the same numbers without an error. That its node
+ * does not answer, or that its pod is being deleted, is no proof.
+ *
+ * @internal
+ */
+export function fenceOf(
+  context: AssessContext,
+  views: readonly ServerView[],
+  server: KnownServer,
+): Fence {
+  const { slots } = context;
+  const { nodeId, host } = server;
+  const witness = views.find(({ probe }) =>
+    probe.members?.some(
+      it => nodeId && it.nodeId === nodeId && it.status === 'alive',
+    ),
+  );
+  if (witness) {
+    const found = evidence(
+      `Consul/${witness.slot.name}`,
+      '/v1/agent/members',
+      `${nodeId} alive`,
+      witness.probe.at,
+    );
+    const why = `is alive to ${witness.slot.name}`;
+    const isSilent = slots.some(
+      slot =>
+        slot.pod?.phase === 'Running' &&
+        slot.pod.podIP === host &&
+        views.every(view => view.slot !== slot || !view.probe.nodeId),
+    );
+    // A server that is busy may answer the next question.
+    return isSilent
+      ? {
+          state: 'waiting',
+          why: `${why}, and does not answer at the moment`,
+          evidence: [found],
+        }
+      : {
+          state: 'open',
+          why: `${why}, and may be further ahead. Save its data, and compare last_log_term and last_log_index of “consul info” there with those of ${witness.slot.name}. If it is ahead, go on with it by Consul’s guide on outage recovery. Only if it is behind, end it and delete its data`,
+          evidence: [found],
+        };
+  }
+  const unlisted = withoutMemberList(views);
+  if (unlisted) return unlisted;
+  const holder = holderOf(context, server);
+  const ending =
+    server.ending ?? (holder ? undefined : endingOf(context, server));
+  if (ending) return fenceAfter(context, views, ending, nodeId);
+  const present =
+    holder ?? slots.find(({ pod }) => pod?.podIP && pod.podIP === host);
+  if (!present) return fenceOfUnknownServer(context, views, server);
+  const view = views.find(({ slot }) => slot === present);
+  return fenceInPod(context, present, view, server);
+}

@@ -1,0 +1,123 @@
+import { evidence } from '../../../assess/checks/check';
+import { AssessContext } from '../../../assess/context/AssessContext';
+import { isLive } from '../../../assess/context/isLive';
+import { timeSince } from '../../../assess/context/timeSince';
+import { unknownReason } from '../../../assess/context/whyUnknown';
+import { NodeFacts } from '../../../model';
+import { shellCommand } from '../../../lib/shell';
+import { PodTermination } from '../../facts/Ending';
+import { Fence } from '../../facts/Fence';
+import { findLostHost } from './lostHosts';
+
+/**
+ * By default a node stays ready that is cut off for less than 50 s, and its
+ * kubelet hears of a deletion only afterwards. One that renews its Lease later
+ * than this has heard of it.
+ */
+const HEARD_MS = 70_000;
+
+/** A kubelet renews every ten seconds. */
+const SILENT_MS = 60_000;
+
+/**
+ * A node may be called Ready for minutes after it was cut off. That its kubelet
+ * has ended the pod is proven only by a renewal which came late enough. Since when
+ * it is ready, a node tells by its own clock, and all else is told by the API
+ * server's.
+ */
+function fenceOfReady(
+  context: AssessContext,
+  node: NodeFacts,
+  { at, ordinal }: PodTermination,
+): Fence {
+  const { inputs, set, slots } = context;
+  const { name, readySince } = node;
+  const lease = inputs.nodeLeases?.find(it => it.node === name);
+  const ready = evidence(
+    `Node/${name}`,
+    'status.conditions[Ready]',
+    node.ready,
+    readySince,
+  );
+  const shown = {
+    lease: name,
+    command: shellCommand`kubectl -n kube-node-lease get lease ${name} -o yaml`,
+  };
+  if (!lease?.renewedAt) {
+    return {
+      ...shown,
+      state: 'waiting',
+      why: `ran on ${name}, and whether it has ended there cannot be told: ${
+        lease?.unknown ?? `the Lease of ${name} has not been read yet`
+      }`,
+      evidence: [ready],
+    };
+  }
+  const { renewedAt, resumedAt, aheadMs = 0 } = lease;
+  // A pod gets the name of another only once that one is deleted.
+  const successor = slots.find(slot => slot.ordinal === ordinal)?.pod;
+  const since = Math.max(
+    Date.parse(successor?.creationTimestamp ?? at),
+    Date.parse(resumedAt ?? at),
+    Date.parse(readySince ?? at) - aheadMs,
+  );
+  const found = {
+    ...shown,
+    evidence: [
+      ready,
+      evidence(`Lease/${name}`, 'metadata.managedFields', renewedAt, renewedAt),
+    ],
+  };
+  const needed = since + HEARD_MS + set.terminationGracePeriodSeconds * 1000;
+  const left = needed - Date.parse(renewedAt);
+  if (left <= 0) {
+    return { ...found, state: 'fenced', why: `ended on ${name}` };
+  }
+  if (timeSince(context, renewedAt)! > SILENT_MS) {
+    return {
+      ...found,
+      state: 'open',
+      why: `may still run on ${name}, whose kubelet has not been heard of since ${renewedAt}, though Kubernetes still calls the node ready. Bring it back, or wait until Kubernetes finds it lost`,
+    };
+  }
+  return {
+    ...found,
+    state: 'waiting',
+    why: `ran on ${name} until a moment ago; in ${Math.ceil(
+      left / 1000,
+    )} s it is certain that it has ended`,
+  };
+}
+
+/** Whether a node has ended a pod that Kubernetes has no more. @internal */
+export function fenceOfNode(
+  context: AssessContext,
+  ending: PodTermination,
+): Fence {
+  const { podUid, nodeName = '' } = ending.from;
+  const node = context.nodes.get(nodeName);
+  if (!isLive(context, 'nodes')) {
+    return {
+      state: 'waiting',
+      why: `ran on ${nodeName}, and ${unknownReason(context, 'nodes')}`,
+      evidence: [],
+    };
+  }
+  if (node?.ready === 'True') return fenceOfReady(context, node, ending);
+  const { saidBy, advice, ...machine } = findLostHost(
+    context,
+    nodeName,
+    podUid,
+  );
+  return saidBy
+    ? {
+        state: 'fenced',
+        why: `ended on ${nodeName}, which is off for good by the word of ${saidBy}`,
+        evidence: machine.evidence,
+      }
+    : {
+        ...machine,
+        state: 'open',
+        why: `may still run on ${nodeName}, which ${advice}`,
+      };
+}

@@ -1,0 +1,83 @@
+import { ServerView } from '../../../assess/consul/ServerView.part';
+import { AssessContext } from '../../../assess/context/AssessContext';
+import { Fence } from '../../facts/Fence';
+import { isEmptyServer } from '../../facts/isNewcomer';
+import { isOnLostNode } from '../../facts/isOnLostNode';
+import { KnownServer } from '../../facts/KnownServer';
+import { leaveCommand } from '../../facts/leaveCommand';
+import { hostOffCommand } from '../../facts/machineOffCommand';
+import { hostOffEvidence } from '../../facts/offEvidence';
+import { hostOffConfirmations } from '../../facts/offWords';
+
+/** Without a leader nothing is written: the end of the log tells this outage from any other. */
+function outageOf(views: readonly ServerView[]): string {
+  const ends = views.map(({ probe }) => probe.raft?.lastLogIndex ?? 0);
+  return String(Math.max(0, ...ends));
+}
+
+/** The name of a server that runs and does not tell its log at the moment: it may end later than all others. */
+function silentServer(
+  context: AssessContext,
+  views: readonly ServerView[],
+): string | undefined {
+  const telling = views.filter(
+    view => view.probe.raft?.lastLogIndex !== undefined || isEmptyServer(view),
+  );
+  return context.slots.find(
+    slot =>
+      slot.pod?.phase === 'Running' &&
+      !isOnLostNode(context, slot.pod) &&
+      telling.every(view => view.slot !== slot),
+  )?.name;
+}
+
+/**
+ * Of a server whose pod nobody has seen, so that only a person can know. Where
+ * raft does not have it, they say by gossip that it is gone: it has left then,
+ * and holds up nothing.
+ *
+ * @internal
+ */
+export function fenceOfUnknownServer(
+  context: AssessContext,
+  views: readonly ServerView[],
+  { name, nodeId = name, isGossip }: KnownServer,
+): Fence {
+  const why =
+    'ran where nobody has seen it. Make sure that it is off and that its data are deleted';
+  const teller = views.find(({ probe }) =>
+    probe.members?.some(member => member.nodeId === nodeId),
+  );
+  if (isGossip && teller) {
+    return {
+      state: 'open',
+      why: `${why}, and then have it leave by the command`,
+      evidence: [],
+      command: leaveCommand(context.set, teller.slot.name, name),
+    };
+  }
+  const silent = silentServer(context, views);
+  if (silent) {
+    return {
+      state: 'waiting',
+      why: `${why}. Whether somebody has said so shows once ${silent} tells its log, by which this outage is known`,
+      evidence: [],
+    };
+  }
+  const server = { node: nodeId, outage: outageOf(views) };
+  const word = hostOffConfirmations(context).find(
+    ({ node, outage }) => node === server.node && outage === server.outage,
+  );
+  return word
+    ? {
+        state: 'fenced',
+        why: `is off, and its data are deleted, by the word of ${word.who}`,
+        evidence: [hostOffEvidence(context, word)],
+      }
+    : {
+        state: 'open',
+        why: `${why}, and then say so by the command`,
+        evidence: [],
+        command: hostOffCommand(context, server),
+      };
+}

@@ -1,0 +1,70 @@
+import { evidence } from '../../../assess/checks/check';
+import { timeSince } from '../../../assess/context/timeSince';
+import { serverRequestCommand } from '../../../shell/askServer';
+import { lossSeenSince } from '../../facts/lossSeenSince';
+import { Guard } from './Guard';
+
+/** How long the loss has to be seen: an election, or a server that is slow to answer, looks the same at first. */
+const SEEN_MS = 30_000;
+/** Answers that are older are not of now; servers without a leader are asked every 10 s. */
+const FRESH_MS = 30_000;
+
+/** @internal */
+export const quorumLostGuard: Guard = {
+  name: 'QuorumLost',
+  check({ context, consul, survivors }) {
+    const facts = survivors.map(({ name, leader, askedAt }) =>
+      evidence(
+        `Consul/${name}`,
+        '/v1/status/leader',
+        leader === undefined ? 'no answer' : leader || '""',
+        askedAt,
+      ),
+    );
+    const [first] = survivors;
+    const command =
+      first && serverRequestCommand(context.set, first.name, 'status/leader');
+    const found = { evidence: facts, ...(command && { command }) };
+    const leading = survivors.find(
+      ({ leader, isLeader }) => leader || isLeader,
+    );
+    if (leading) {
+      return {
+        outcome: 'fail',
+        sentence: `${leading.name} has a leader: the quorum is not lost. Remove single servers with consul force-leave, or wait.`,
+        ...found,
+      };
+    }
+    const old = survivors.find(
+      ({ askedAt }) => (timeSince(context, askedAt) ?? Infinity) > FRESH_MS,
+    );
+    if (old || !consul.quorum.needed) {
+      return {
+        outcome: 'unknown',
+        sentence: old
+          ? `${old.name} has not answered lately; look again in a moment.`
+          : `${consul.quorum.sentence} Look again once a server tells the raft configuration.`,
+        ...found,
+      };
+    }
+    if (!consul.quorumLost) {
+      return { outcome: 'fail', sentence: consul.quorum.sentence, ...found };
+    }
+    const since = lossSeenSince(context);
+    const seen = timeSince(context, since) ?? 0;
+    if (seen < SEEN_MS) {
+      return {
+        outcome: 'unknown',
+        sentence: `The quorum is seen lost for ${Math.round(
+          seen / 1000,
+        )} s. After 30 s it is certain.`,
+        ...found,
+      };
+    }
+    return {
+      outcome: 'pass',
+      sentence: `${consul.quorum.sentence} It has been so since ${since}.`,
+      ...found,
+    };
+  },
+};

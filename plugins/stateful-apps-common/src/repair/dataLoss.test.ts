@@ -1,0 +1,89 @@
+import {
+  LOST_AT,
+  LOST_IDS,
+  onEmptyDir,
+  quorumLostInputs,
+} from './__testUtils__';
+import { planRepair } from './planRepair.part';
+
+const inputs = quorumLostInputs();
+
+describe('what a plan says is lost', () => {
+  it('counts what is lost against the highest entry ever seen', () => {
+    const raft = {
+      highest: {
+        lastTerm: 2,
+        lastIndex: 43,
+        nodeId: LOST_IDS[1],
+        ordinal: 1,
+        at: LOST_AT,
+      },
+      servers: [],
+    };
+    const { loss } = planRepair(onEmptyDir({ ...inputs, raft }))!;
+    expect(loss).toMatchObject({ atLeast: 3 });
+    expect(loss!.sentence).toContain(
+      `The highest entry ever seen was 43 of term 2, on consul-1 at ${LOST_AT}: at least 3 entries are lost.`,
+    );
+  });
+
+  it.each([
+    [3, 40, 1, 'at least 1 entry is lost, and nobody knows how many more'],
+    [3, 42, 2, 'at least 2 entries are lost, and nobody knows how many more'],
+    [2, 42, 2, 'at least 2 entries are lost.'],
+    [1, 50, 0, 'No later entry was ever seen'],
+  ])(
+    'counts an entry %i/%i that was seen as it is ahead or not',
+    (lastTerm, lastIndex, atLeast, words) => {
+      const highest = { lastTerm, lastIndex, nodeId: 'lost', ordinal: 1 };
+      const raft = { highest: { ...highest, at: LOST_AT }, servers: [] };
+      const { loss } = planRepair(onEmptyDir({ ...inputs, raft }))!;
+      expect(loss!.atLeast).toBe(atLeast);
+      expect(loss!.sentence).toContain(words);
+      // Only a later term makes the survivor stale, not a longer log.
+      expect(loss!.isSurvivorStale).toBe(lastTerm > 2 ? true : undefined);
+    },
+  );
+
+  it('does not count again what an earlier repair has given up', () => {
+    const mark = { lastTerm: 3, lastIndex: 43, nodeId: 'lost', ordinal: 1 };
+    const raft = { highest: { ...mark, at: LOST_AT }, servers: [] };
+    const leftOut = ['lost'];
+    const { loss } = planRepair(onEmptyDir({ ...inputs, raft, leftOut }))!;
+    expect(loss).toEqual({
+      sentence: expect.stringContaining('How far the lost servers were'),
+      atLeast: 0,
+    });
+  });
+
+  it('keeps clients away at each Service that selects the pods', () => {
+    const { service } = inputs;
+    const services = [
+      { ...service!, name: 'consul-client' },
+      { ...service!, name: 'consul-dns', headless: true },
+      { ...service!, name: 'web', selector: { app: 'web' } },
+    ];
+    const { steps, loss } = planRepair({ ...inputs, services })!;
+    expect(steps.map(({ action }) => action)).toContainEqual({
+      type: 'hold-clients',
+      services: ['consul', 'consul-client'],
+    });
+    // The servers have their names by it.
+    expect(loss!.sentence).toContain(
+      'Clients cannot be kept away from Service consul-dns: what they write',
+    );
+  });
+
+  it('keeps clients away only where the servers find each other without the Service', () => {
+    const { app } = inputs.statefulSet;
+    const settings = app.settings.map(it =>
+      it.name === 'retry-join' ? { ...it, value: 'consul.course.svc' } : it,
+    );
+    const statefulSet = { ...inputs.statefulSet, app: { ...app, settings } };
+    const types = planRepair({ ...inputs, statefulSet })!.steps.map(
+      ({ action }) => action?.type,
+    );
+    expect(types).not.toContain('hold-clients');
+    expect(types).not.toContain('release-clients');
+  });
+});

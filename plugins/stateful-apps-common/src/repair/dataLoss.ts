@@ -1,0 +1,84 @@
+import { isAhead } from '../assess/history/isAhead';
+import { listNames } from '../assess/listNames';
+import { LossStatement, RepairStep } from '../model';
+import { RepairFacts } from './facts/RepairFacts';
+import { blockableServices, openServices } from './consul/steps/clients';
+
+/** Nobody can tell any more whether a majority had the end of the log; by the repair it has. */
+function tailOf({ consul, survivors: [best] }: RepairFacts): string {
+  const view = consul.views.find(({ slot }) => slot.ordinal === best.ordinal);
+  const { commitIndex = best.lastIndex } = view?.probe.raft ?? {};
+  const tail = best.lastIndex - commitIndex;
+  if (tail <= 0) return '';
+  return tail === 1
+    ? ' Whether the last of them was ever acknowledged is not known: it counts as written from now on.'
+    : ` Whether the last ${tail} of them were ever acknowledged is not known: they count as written from now on.`;
+}
+
+/** A snapshot replaces all that was written before it is restored. */
+function openNames(
+  facts: RepairFacts,
+  steps: readonly RepairStep[],
+): string[] | undefined {
+  const open = openServices(facts).map(({ name }) => name);
+  const isKeptAway = open.length === 0 && blockableServices(facts).length > 0;
+  const restores = steps.some(it => it.action?.type === 'restore-snapshot');
+  return restores && !isKeptAway ? open : undefined;
+}
+
+function writesOf(open: string[] | undefined): string {
+  if (!open) return '';
+  const way =
+    open.length > 0
+      ? `Clients cannot be kept away from Service ${listNames(open)}`
+      : 'No Service is known from which clients could be kept away';
+  return ` ${way}: what they write between the start of the new cluster and the restore is lost. Stop them first.`;
+}
+
+/**
+ * What the repair cannot bring back, in numbers: what the best survivor has
+ * against the log that was furthest ahead of all ever seen. Since nobody
+ * watches each entry, it is a lower bound, and it says so.
+ *
+ * @internal
+ */
+export function estimateDataLoss(
+  facts: RepairFacts,
+  steps: readonly RepairStep[],
+): LossStatement {
+  const [best] = facts.survivors;
+  const { raft, leftOut = [] } = facts.context.inputs;
+  const has = `${best.name} has everything up to entry ${
+    best.lastIndex
+  } of term ${best.lastTerm}.${tailOf(facts)}`;
+  const open = openNames(facts, steps);
+  const writes = writesOf(open);
+  const highest = raft?.highest;
+  // What only a server had that a repair left out was accepted as lost then.
+  if (!highest || leftOut.includes(highest.nodeId)) {
+    return {
+      sentence: `${has} How far the lost servers were is not known.${writes}`,
+      atLeast: 0,
+      ...(open && { openServices: open }),
+    };
+  }
+  // The last entry of a later term is in no log that ends in an earlier one.
+  const atLeast = isAhead(highest, best)
+    ? Math.max(1, highest.lastIndex - best.lastIndex)
+    : 0;
+  const lost =
+    atLeast === 1 ? '1 entry is lost' : `${atLeast} entries are lost`;
+  const isStale = highest.lastTerm > best.lastTerm;
+  const more = isStale ? ', and nobody knows how many more of that term' : '';
+  const others =
+    atLeast > 0
+      ? ` The highest entry ever seen was ${highest.lastIndex} of term ${highest.lastTerm}, on ${facts.context.set.name}-${highest.ordinal} at ${highest.at}: at least ${lost}${more}.`
+      : ' No later entry was ever seen.';
+  return {
+    sentence: `${has}${others} What only the lost servers wrote after ${highest.at} is lost too, and nobody knows how much that is.${writes}`,
+    atLeast,
+    highest,
+    ...(isStale && { isSurvivorStale: true }),
+    ...(open && { openServices: open }),
+  };
+}

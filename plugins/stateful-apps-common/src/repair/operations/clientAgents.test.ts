@@ -1,0 +1,12 @@
+import { possibleClients } from '../../assess/__testUtils__/possibleClients';
+import { planRepair } from '../planRepair.part';
+
+describe('clients of a cluster that runs elsewhere', () => {
+  it('are no servers to repair', () => {
+    const inputs = possibleClients(() => ({ isClient: true }));
+    expect(planRepair(inputs)).toBeUndefined();
+    expect(
+      planRepair(inputs, { repair: 'force-leave', member: 'consul-0' }),
+    ).toBeUndefined();
+  });
+});

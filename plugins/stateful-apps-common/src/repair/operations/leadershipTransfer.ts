@@ -1,0 +1,112 @@
+import {
+  canTransferLeadership,
+  transferUnsupportedReason,
+} from '../../assess/consul/leadershipTransfer';
+import { trailingLogs } from '../../assess/consul/trailingLogs';
+import { RepairStep } from '../../model';
+import { execCommand } from '../../shell/execIn';
+import { quote } from '../../lib/shell';
+import { Survivor } from '../consul/facts/RepairFacts';
+import { awaitLeaderStep } from '../steps/awaitLeader';
+import { OperationCase } from '../small/SmallCase';
+
+/** The first server that stays, votes and is not far behind, by the leader's word. */
+function findSuccessor(
+  { consul }: OperationCase,
+  leader: Survivor,
+  leaving: readonly number[],
+) {
+  const voters = [...(consul?.voters ?? [])].flatMap(
+    ([{ slot, raft }, alive]) =>
+      slot && raft && alive ? [{ ...slot, ...raft }] : [],
+  );
+  const allowed = trailingLogs(
+    consul?.views.find(({ slot }) => slot.ordinal === leader.ordinal),
+  );
+  const own = voters.find(({ nodeId }) => nodeId === leader.nodeId);
+  return voters
+    .filter(
+      ({ ordinal, lastIndex = Infinity }) =>
+        !leaving.includes(ordinal) &&
+        lastIndex + allowed >= (own?.lastIndex ?? 0),
+    )
+    .sort((a, b) => a.ordinal - b.ordinal)[0];
+}
+
+/** The version of Consul that a server reports for itself. @internal */
+export function versionOf(
+  { consul }: OperationCase,
+  { ordinal }: Survivor,
+): string | undefined {
+  return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
+    .build;
+}
+
+function leavingLeader({ servers }: OperationCase, leaving: readonly number[]) {
+  return servers.find(
+    ({ isLeader, ordinal }) => isLeader && leaving.includes(ordinal),
+  );
+}
+
+/**
+ * Adds a warning to a plan's `why` if the leader stops and its version of Consul
+ * cannot transfer leadership first.
+ *
+ * @internal
+ */
+export function warnOfElection(
+  subject: OperationCase,
+  leaving: readonly number[],
+  why: string,
+): string {
+  const leader = leavingLeader(subject, leaving);
+  if (!leader) return why;
+  const version = versionOf(subject, leader);
+  if (canTransferLeadership(version)) return why;
+  return `${why} ${transferUnsupportedReason(
+    version,
+  )} Writes may pause for an election when ${leader.name} stops.`;
+}
+
+/**
+ * Has a leader hand over before its pod goes, so that nobody waits for an
+ * election.
+ *
+ * @param leaving - ordinals of the pods that go.
+ * @returns no steps if none of them is the leader, no server can take over, or the
+ * leader's version lacks the command. The prechecks do not count on a transfer.
+ * @internal
+ */
+export function transferLeadershipSteps(
+  subject: OperationCase,
+  leaving: readonly number[],
+): RepairStep[] {
+  const { context } = subject;
+  const leader = leavingLeader(subject, leaving);
+  if (!leader || !canTransferLeadership(versionOf(subject, leader))) return [];
+  const next = findSuccessor(subject, leader, leaving);
+  if (!next) return [];
+  const { name } = next;
+  const { dataPath } = leader.pin;
+  // Its id of then: it may have been replaced by a step before.
+  const nodeId = execCommand(
+    context.set,
+    name,
+    `cat ${quote(`${dataPath}/node-id`)}`,
+  );
+  const command = `consul operator raft transfer-leader -id="$(${nodeId})"`;
+  return [
+    {
+      sentence: `${leader.name} leads: have it hand over to ${name}.`,
+      commands: [execCommand(context.set, leader.name, command)],
+      expects: 'Success. Writes go on within a second.',
+      action: { type: 'transfer-leader', server: leader.pin, toPod: name },
+    },
+    awaitLeaderStep(
+      subject,
+      name,
+      `${name} leads.`,
+      `Wait until ${name} leads.`,
+    ),
+  ];
+}

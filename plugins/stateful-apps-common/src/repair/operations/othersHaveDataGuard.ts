@@ -1,0 +1,97 @@
+import { evidence } from '../../assess/checks/check';
+import {
+  canTransferLeadership,
+  transferUnsupportedReason,
+} from '../../assess/consul/leadershipTransfer';
+import { GuardResult } from '../../model';
+import { execCommand } from '../../shell/execIn';
+import { OperationCase } from '../small/SmallCase';
+import { versionOf } from './leadershipTransfer';
+import { listServersCommand } from '../small/guards/askServers';
+import { failedGuard } from '../small/guards/refuse';
+
+/**
+ * Autopilot's word of every other server: it is a voter, is reached and has
+ * caught up.
+ *
+ * @param ordinal - of the server whose data are given up.
+ * @internal
+ */
+export function othersHaveDataGuard(
+  subject: OperationCase,
+  ordinal: number,
+): GuardResult {
+  const { servers, view, consul, context, identities } = subject;
+  const leader = servers.find(({ isLeader }) => isLeader);
+  if (leader?.ordinal === ordinal) {
+    const version = versionOf(subject, leader);
+    if (!canTransferLeadership(version)) {
+      return failedGuard(
+        'OthersHaveData',
+        `${leader.name} is the leader. ${transferUnsupportedReason(
+          version,
+        )} Restart ${
+          leader.name
+        } first, so that another server becomes the leader.`,
+        {
+          command: listServersCommand(
+            subject,
+            'consul operator raft list-peers',
+          ),
+        },
+      );
+    }
+    return failedGuard(
+      'OthersHaveData',
+      `${leader.name} leads. Have another server lead first.`,
+      {
+        command: execCommand(
+          context.set,
+          leader.name,
+          'consul operator raft transfer-leader',
+        ),
+      },
+    );
+  }
+  const health = consul?.views.find(
+    ({ slot }) => slot.ordinal === leader?.ordinal,
+  )?.probe.autopilot?.servers;
+  const others = context.slots.filter(
+    slot => slot.role === 'replica' && slot.ordinal !== ordinal,
+  );
+  const behind = others.filter(slot => {
+    const server = servers.find(it => it.ordinal === slot.ordinal);
+    const word = health?.find(it => it.nodeId === server?.nodeId);
+    const isWell = identities.get(slot.ordinal)?.state === 'healthy';
+    return !isWell || !word?.healthy || !word.voter;
+  });
+  const found = {
+    evidence: (health ?? []).map(({ nodeId, healthy, voter, lastIndex }) =>
+      evidence(
+        `Consul/${servers.find(it => it.nodeId === nodeId)?.name ?? nodeId}`,
+        '/v1/operator/autopilot/health',
+        `${healthy ? 'healthy' : 'not healthy'}, ${
+          voter ? 'voter' : 'no voter'
+        }, at entry ${lastIndex}`,
+      ),
+    ),
+    command: listServersCommand(subject, 'consul operator autopilot state'),
+  };
+  if (!health || (view.quorum?.canLose ?? 0) < 1 || behind.length > 0) {
+    const [first] = behind;
+    const why = first
+      ? `${first.name} does not vote, or has not caught up.`
+      : view.quorum?.sentence ?? 'How many servers may be lost is not known.';
+    return failedGuard(
+      'OthersHaveData',
+      health ? why : 'The leader does not tell how the other servers are.',
+      { ...found, ...(!health && { outcome: 'unknown' }) },
+    );
+  }
+  return {
+    guard: 'OthersHaveData',
+    outcome: 'pass',
+    sentence: `All others vote and have caught up. ${view.quorum?.sentence}`,
+    ...found,
+  };
+}

@@ -1,0 +1,108 @@
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { AppInputs, RepairPlan, RepairRequest } from '../../model';
+import { showPodsCommand } from '../guards/showPods';
+import { planWithoutSteps } from '../planWithoutSteps';
+import { createOperationCase } from './OperationCase';
+import { planForceLeave } from './forceLeave';
+import { planFreeRollout } from '../small/freeRollout';
+import { planRecreateClaim } from './recreateClaim';
+import { planRefreshVolume } from './refreshVolume';
+import { planReleasePod } from './releasePod';
+import { planRemovePeer } from './removePeer';
+import { planRestart } from './restart';
+import { planRestartPod } from '../small/restartPod';
+import { planRollBack } from './rollout';
+import { planScale } from './scale';
+import { OperationCase } from '../small/SmallCase';
+import { OperationResult } from '../small/SmallPlan';
+
+/** All that touches one server, one claim or the set itself. @internal */
+export type OperationRequest = Exclude<
+  RepairRequest,
+  { repair: 'quorum' | 'restore' }
+>;
+
+/** What only Consul has, or can give back. */
+const OF_CONSUL: ReadonlySet<OperationRequest['repair']> = new Set([
+  'remove-peer',
+  'force-leave',
+  'refresh-volume',
+]);
+
+function answer(
+  subject: OperationCase,
+  request: OperationRequest,
+): OperationResult {
+  const { context } = subject;
+  const unread = (['statefulsets', 'pods'] as const).find(
+    resource => !isLive(context, resource),
+  );
+  if (unread) {
+    return {
+      guard: 'Applies',
+      outcome: 'unknown',
+      sentence: `Not known how it is now: ${unknownReason(context, unread)}.`,
+      evidence: [],
+    };
+  }
+  switch (request.repair) {
+    case 'remove-peer':
+      return planRemovePeer(subject, request.nodeId);
+    case 'force-leave':
+      return planForceLeave(subject, request.member);
+    case 'restart-pod':
+      return planRestartPod(subject, request.ordinal);
+    case 'refresh-volume':
+      return planRefreshVolume(subject, request.ordinal);
+    case 'release-pod':
+      return planReleasePod(subject, request.ordinal);
+    case 'recreate-claim':
+      return planRecreateClaim(subject, request.ordinal);
+    case 'free-rollout':
+      return planFreeRollout(subject);
+    case 'restart':
+      return planRestart(subject);
+    case 'roll-back':
+      return planRollBack(subject);
+    case 'scale':
+      return planScale(subject, request.replicas);
+    default:
+      throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
+  }
+}
+
+/**
+ * @returns `undefined` where the request makes no sense for this app.
+ * @internal
+ */
+export function planOperation(
+  inputs: AppInputs,
+  request: OperationRequest,
+): RepairPlan | undefined {
+  const { status } = inputs.statefulSet;
+  const subject = createOperationCase(inputs);
+  const isConsul = subject.view.kind === 'consul';
+  if (OF_CONSUL.has(request.repair) && !isConsul) return undefined;
+  const found = answer(subject, request);
+  const guards = ('guard' in found ? [found] : found.guards).map(guard => ({
+    // Where nothing shows more of what a guard is about.
+    command: showPodsCommand(inputs.statefulSet),
+    ...guard,
+  }));
+  const plan: RepairPlan = {
+    ...planWithoutSteps(inputs, guards),
+    ...(status.updateRevision && { revision: status.updateRevision }),
+  };
+  if (plan.refusedBy || 'guard' in found) {
+    return { refusedBy: 'Applies', ...plan };
+  }
+  const { why, loss, untouched } = found;
+  return {
+    ...plan,
+    why,
+    ...(loss && { loss }),
+    steps: found.steps(),
+    untouched,
+  };
+}

@@ -1,0 +1,100 @@
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { isClaimRecreated } from '../consul/facts/serverState';
+import { hasLeaderGuard } from '../small/guards/hasLeader';
+import { noOtherActorGuard } from '../small/guards/nobodyActs';
+import { othersHaveDataGuard } from './othersHaveDataGuard';
+import { failedGuard } from '../small/guards/refuse';
+import { volumeIsGoneGuard } from './volumeIsGoneGuard';
+import { podToReplace } from '../small/podToReplace';
+import { OperationCase } from '../small/SmallCase';
+import { OperationResult } from '../small/SmallPlan';
+import { awaitHealthyStep } from './steps';
+import { deleteClaimStep } from '../small/steps/deleteClaim';
+import { replaceClaimPodSteps } from '../small/steps/giveWay';
+
+/** A claim that is gone, or has lost its volume, is made anew: for the same pod where that has no node yet, else for the next one. @internal */
+export function planRecreateClaim(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
+  const pod = podToReplace(subject, ordinal);
+  if ('guard' in pod) return pod;
+  const { context, view } = subject;
+  if (!isLive(context, 'persistentvolumeclaims')) {
+    const why = unknownReason(context, 'persistentvolumeclaims');
+    return failedGuard('Applies', `Its claims are not known: ${why}.`, {
+      outcome: 'unknown',
+    });
+  }
+  const broken = pod.volumes.flatMap(({ source, claimName }) => {
+    const claim = context.claims.get(claimName ?? '');
+    return claimName && (!claim || claim.phase === 'Lost')
+      ? [{ source, claimName, claim }]
+      : [];
+  });
+  const first =
+    broken.find(volume => isClaimRecreated(context.set, pod.name, volume)) ??
+    broken[0];
+  if (!first) {
+    return failedGuard('Applies', `No claim of ${pod.name} is gone or lost.`);
+  }
+  const { claimName, claim } = first;
+  if (!isClaimRecreated(context.set, pod.name, first)) {
+    return failedGuard(
+      'Applies',
+      `Claim ${claimName} is named by the pod template, and nobody makes it anew: make one of this name yourself.`,
+    );
+  }
+  const isConsul = view.kind === 'consul';
+  const { gossip = 'unknown' } = subject.identities.get(ordinal)?.member ?? {};
+  const isGone =
+    pod.phase !== 'Running' || gossip === 'failed' || gossip === 'left';
+  return {
+    guards: [
+      // An empty server gets the data from a leader, or else from nobody.
+      ...(isConsul ? [hasLeaderGuard(subject)] : []),
+      volumeIsGoneGuard(subject, pod, claimName),
+      // A server that still runs may vote, also one that is just silent, and has what its volume had.
+      ...(isConsul && !isGone ? [othersHaveDataGuard(subject, ordinal)] : []),
+      noOtherActorGuard(subject),
+      ...(claim || pod.nodeName
+        ? []
+        : [
+            failedGuard(
+              'Applies',
+              `Claim ${claimName} is made anew by itself, as ${pod.name} has no node yet.`,
+            ),
+          ]),
+    ],
+    why: pod.nodeName
+      ? `Claim ${claimName} is made anew only for the next ${pod.name}.`
+      : `Claim ${claimName} is made anew once it is deleted, and ${pod.name} starts on it.`,
+    loss: {
+      sentence: isConsul
+        ? `What was on claim ${claimName} is gone already; the other servers have the data.`
+        : `What was on claim ${claimName} is gone already, and comes back from a backup only.`,
+      atLeast: 0,
+      replicas: [pod.name],
+      hasOtherCopy: isConsul,
+    },
+    untouched: ['the StatefulSet', 'all other pods and their claims'],
+    steps: () => [
+      ...(claim
+        ? [
+            deleteClaimStep(
+              claim,
+              `Delete claim ${claimName}, which has no volume.`,
+            ),
+          ]
+        : []),
+      ...replaceClaimPodSteps(
+        pod,
+        `Delete ${pod.name}, so that it is made anew with its claim.`,
+      ),
+      awaitHealthyStep(subject, {
+        pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,
+      }),
+    ],
+  };
+}

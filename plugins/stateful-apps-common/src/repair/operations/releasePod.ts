@@ -1,0 +1,116 @@
+import { isLive } from '../../assess/context/isLive';
+import { unknownReason } from '../../assess/context/whyUnknown';
+import { keepsData } from '../../forecast/replicaFacts';
+import { GuardResult, LossStatement, PodFacts } from '../../model';
+import { shellCommand } from '../../lib/shell';
+import { findLostHost } from '../consul/fencing/lostHosts';
+import { failedGuard } from '../small/guards/refuse';
+import { podOf } from '../small/podOf';
+import { OperationCase } from '../small/SmallCase';
+import { OperationResult } from '../small/SmallPlan';
+import { awaitHealthyStep } from './steps';
+import { deletePodsStep } from '../small/steps/deletePods';
+
+/** A node that does not answer may still run the pod. That its machine is off only a person can know. */
+function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
+  const command = shellCommand`kubectl get node ${nodeName}`;
+  if (!isLive(context, 'nodes')) {
+    return failedGuard(
+      'GoneForGood',
+      `Its pod may still run on ${nodeName}: ${unknownReason(
+        context,
+        'nodes',
+      )}.`,
+      { outcome: 'unknown', command },
+    );
+  }
+  const { saidBy, advice, ...machine } = findLostHost(context, nodeName, uid);
+  return saidBy
+    ? ({
+        guard: 'GoneForGood',
+        outcome: 'pass',
+        sentence: `The machine of ${nodeName} is off for good by the word of ${saidBy}.`,
+        evidence: machine.evidence,
+        command,
+      } satisfies GuardResult)
+    : failedGuard(
+        'GoneForGood',
+        `Its pod may still run on ${nodeName}, which ${advice}.`,
+        machine,
+      );
+}
+
+function estimateDataLoss(
+  subject: OperationCase,
+  { name, nodeName, ordinal }: PodFacts,
+) {
+  const identity = subject.identities.get(ordinal ?? -1);
+  const keeps =
+    identity && keepsData(subject.context.set, identity, 'node') === 'yes';
+  if (keeps) return undefined;
+  const others = subject.consul?.quorum.leader
+    ? ' The other servers have the data.'
+    : '';
+  return {
+    sentence: `What ${name} had on the disks of ${nodeName} is gone with the machine.${others}`,
+    atLeast: 0,
+    replicas: [name],
+    hasOtherCopy: Boolean(subject.consul?.quorum.leader),
+  } satisfies LossStatement;
+}
+
+/** To wait for it would keep back its own release, as an app has one repair at a time. */
+function isAnotherHeld({ context }: OperationCase, { uid }: PodFacts): boolean {
+  return context.slots.some(
+    ({ pod }) =>
+      pod?.nodeName &&
+      pod.uid !== uid &&
+      context.nodes.get(pod.nodeName)?.ready !== 'True',
+  );
+}
+
+/** A pod that a lost node holds is let go, so that its identity gets another one. @internal */
+export function planReleasePod(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
+  const pod = podOf(subject, ordinal);
+  if ('guard' in pod) return pod;
+  const { name, nodeName = '', namespace } = pod;
+  const node = subject.context.nodes.get(nodeName);
+  if (!nodeName || node?.ready === 'True') {
+    return failedGuard(
+      'Applies',
+      nodeName
+        ? `${nodeName} answers, and ends its pods by itself. If ${name} does not end, look what holds it, mostly a finalizer.`
+        : `${name} is on no node.`,
+      { command: shellCommand`kubectl -n ${namespace} describe pod ${name}` },
+    );
+  }
+  const loss = estimateDataLoss(subject, pod);
+  // Nobody votes again before the quorum is repaired, for which this pod has to go first.
+  const canBeWhole =
+    !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
+  return {
+    guards: [isOff(subject, pod)],
+    why: `Kubernetes makes no other ${name} before it knows that this one has ended, and ${nodeName} will never say so.`,
+    ...(loss && { loss }),
+    untouched: ['the StatefulSet and its claims', 'all other pods'],
+    steps: () => [
+      {
+        ...deletePodsStep([pod], {
+          isForced: true,
+          sentence: `Have Kubernetes forget ${name} on ${nodeName}.`,
+        }),
+        isPointOfNoReturn: true,
+      },
+      ...(canBeWhole
+        ? [
+            awaitHealthyStep(subject, {
+              pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,
+            }),
+          ]
+        : []),
+    ],
+  };
+}

@@ -1,0 +1,112 @@
+import { locateData } from '../../assess/volumes/dataLocation';
+import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
+import { claimsDeletedByScaling } from '../../forecast/questions/scale';
+import { runQuestion } from '../../forecast/forecast';
+import { LossStatement } from '../../model';
+import { shellCommand } from '../../lib/shell';
+import { forecastAllowsGuard } from './guards';
+import { noOtherActorGuard } from '../small/guards/nobodyActs';
+import { failedGuard } from '../small/guards/refuse';
+import { OperationCase } from '../small/SmallCase';
+import { OperationResult } from '../small/SmallPlan';
+import { awaitHealthyStep } from './steps';
+import { changeSetStep } from '../small/steps/changeSet';
+import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
+
+/** Another number of replicas. @internal */
+export function planScale(
+  subject: OperationCase,
+  replicas: number,
+): OperationResult {
+  const { context, view } = subject;
+  const { name, replicas: before, startOrdinal } = context.set;
+  if (replicas === before) {
+    return failedGuard('Applies', `${name} has ${before} replicas already.`);
+  }
+  if (view.kind === 'consul' && replicas === 0) {
+    return failedGuard(
+      'QuorumKept',
+      subject.outside.length > 0
+        ? `The Consul cluster also has servers outside this StatefulSet (${subject.outside
+            .map(it => it.name)
+            .join(
+              ', ',
+            )}). Removing all of its servers is not supported: add their replacements first, and run consul leave on each.`
+        : 'Without a server there is no quorum. Delete the app if it is not needed any more.',
+    );
+  }
+  const shared = sharedDataVolume(context)?.claimName;
+  if (shared && replicas > Math.max(before, 1)) {
+    return failedGuard(
+      'Applies',
+      `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
+    );
+  }
+  const question = { type: 'scale', replicas } as const;
+  const isLess = replicas < before;
+  const leaving = context.slots.flatMap(({ ordinal }) =>
+    ordinal >= startOrdinal + replicas ? [ordinal] : [],
+  );
+  const lost = runQuestion(subject, question, false).steps.flatMap(
+    step => step.lost,
+  );
+  const deleted = claimsDeletedByScaling(context.set, leaving);
+  const deletesClaims = deleted.length > 0;
+  // Raft replicates only the data directory, not the server's other PVCs.
+  const replicated = context.slots.flatMap(slot => {
+    const { isCertain, volume } = locateData(context, slot);
+    return isCertain ? volume?.claimName ?? [] : [];
+  });
+  const hasOtherCopy =
+    deletesClaims &&
+    view.quorum?.leader !== undefined &&
+    deleted.every(claim => replicated.includes(claim));
+  const loss: LossStatement | undefined =
+    lost.length > 0
+      ? {
+          sentence: [
+            ...lost,
+            ...(hasOtherCopy ? ['The remaining servers have a copy.'] : []),
+          ].join(' '),
+          ...(hasOtherCopy && { hasOtherCopy }),
+          atLeast: 0,
+          replicas: leaving.map(ordinal => `${name}-${ordinal}`),
+        }
+      : undefined;
+  return {
+    guards: [
+      noOtherActorGuard(subject, 'set'),
+      forecastAllowsGuard(subject, question, isLess),
+    ],
+    why: warnOfElection(
+      subject,
+      leaving,
+      `${name} has a size of ${before}, and one of ${replicas} is wanted.`,
+    ),
+    ...(loss && { loss }),
+    untouched: [
+      (deletesClaims && 'the remaining pods and their PVCs') ||
+        (isLess
+          ? 'the claims of the pods that go, for when there are as many again'
+          : 'the pods that are there'),
+    ],
+    steps: () => [
+      ...transferLeadershipSteps(subject, leaving),
+      {
+        ...changeSetStep(
+          subject,
+          { replicas },
+          {
+            sentence: `Scale ${name} to ${replicas}.`,
+            command: shellCommand`scale statefulset/${name} --replicas=${replicas}`,
+            expects: isLess
+              ? 'The pods with the highest ordinals end.'
+              : 'More pods are made.',
+          },
+        ),
+        ...(deletesClaims && { isPointOfNoReturn: true }),
+      },
+      awaitHealthyStep(subject, { replicas }),
+    ],
+  };
+}

@@ -1,0 +1,28 @@
+import { replacePods } from '../../assess/__testUtils__/replacePods';
+import { RepairGuard } from '../../model';
+import { planRepair } from '../planRepair.part';
+import { OperationRequest } from './planOperation';
+
+const inputs = replacePods([1], 120);
+const [{ from }] = inputs.history;
+
+describe('a server that runs on without its pod', () => {
+  it.each<[string, OperationRequest, RepairGuard, RegExp]>([
+    [
+      'taken out of raft',
+      { repair: 'remove-peer', nodeId: from.nodeId! },
+      'GoneForGood',
+      /is alive/,
+    ],
+    [
+      'relied on while another one restarts',
+      { repair: 'restart-pod', ordinal: 2 },
+      'QuorumKept',
+      /is not known/,
+    ],
+  ])('is not %s', (_, request, guard, words) => {
+    const plan = planRepair(inputs, request)!;
+    expect(plan.refusedBy).toBe(guard);
+    expect(plan.guards.find(it => it.guard === guard)?.sentence).toMatch(words);
+  });
+});

@@ -1,0 +1,74 @@
+import { AppInputs, RepairPlan, RepairRun } from '../../model';
+import { planRepair } from '../planRepair.part';
+import { isForwardOnly } from '../moves/isForwardOnly';
+import { findChangedPin } from './pins';
+import { recheckGuards } from '../moves/refusedNow';
+
+/** What has come between a plan and its next step. */
+export interface PlanDrift {
+  /** It is no longer the right plan. */
+  stop?: string;
+  /** Whether it is cannot be told at this moment. */
+  wait?: string;
+}
+
+/** Two plans with the same answer save the same servers and leave out the same. */
+function choiceOf({ strategy, survivors, leftOut }: RepairPlan): string {
+  return JSON.stringify([strategy, survivors, [...(leftOut ?? [])].sort()]);
+}
+
+/**
+ * A small repair changes itself what it rests on: once it has begun, the pods
+ * and processes that it still means have to be there, and its guards have to
+ * pass for what is left.
+ */
+function restHolds(run: RepairRun, step: number, inputs: AppInputs): PlanDrift {
+  const { plan, steps } = run;
+  const left = plan.steps
+    .filter((_, index) => !steps[index].startedAt)
+    .map(({ action }) => action);
+  const moved = isForwardOnly(run) ? undefined : findChangedPin(inputs, left);
+  if (moved) return { stop: moved };
+  const refusal = recheckGuards(run, step, inputs);
+  return refusal ? { wait: refusal } : {};
+}
+
+/**
+ * Whether all that a plan rests on still holds: the set and its revision, every
+ * pod and process that it means, the guards with the fences among them, and what
+ * was chosen by them.
+ */
+export function checkPlanDrift(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): PlanDrift {
+  const { plan, steps, setUid, request } = run;
+  const hasBegun = steps.some(({ startedAt }) => startedAt);
+  if (!hasBegun && Date.parse(inputs.now) > Date.parse(plan.expiresAt)) {
+    return { stop: 'The plan has expired. Make it anew.' };
+  }
+  const { uid, status } = inputs.statefulSet;
+  if (uid !== setUid) {
+    return { stop: 'The StatefulSet is another one of the same name.' };
+  }
+  if (hasBegun && request.repair !== 'quorum') {
+    return restHolds(run, step, inputs);
+  }
+  if (plan.revision && plan.revision !== status.updateRevision) {
+    return { stop: 'The pod template of the StatefulSet was changed.' };
+  }
+  const moved = findChangedPin(
+    inputs,
+    plan.steps.map(({ action }) => action),
+  );
+  if (moved) return { stop: moved };
+  const now = planRepair(inputs, request);
+  const refusal = now?.guards.find(({ guard }) => guard === now.refusedBy);
+  if (refusal?.outcome === 'unknown') return { wait: refusal.sentence };
+  if (refusal) return { stop: refusal.sentence };
+  if (!now || choiceOf(now) !== choiceOf(plan)) {
+    return { stop: 'By what is seen now, another plan is right.' };
+  }
+  return {};
+}

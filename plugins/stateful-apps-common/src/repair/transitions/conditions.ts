@@ -1,0 +1,128 @@
+import { assessConsul } from '../../assess/consul/assessConsul';
+import { isLeaderless } from '../../assess/consul/isLeaderless';
+import { leaderSilence } from '../../assess/consul/leaderSilence';
+import {
+  expectedVoters,
+  isReadReplica,
+  outsideServers,
+} from '../../assess/consul/outsideServers';
+import { ServerView } from '../../assess/consul/ServerView.part';
+import { trailingLogs } from '../../assess/consul/trailingLogs';
+import { hasHadTimeToJoin } from '../../assess/consul/joinFailures';
+import { AssessContext } from '../../assess/context/AssessContext';
+import { createContext } from '../../assess/context/createContext';
+import { ConsulProbe } from '../../model';
+import { Condition } from '../moves/conditions/Condition';
+import { leadsWithoutData } from './leadsWithoutData';
+
+/** Autopilot's `ServerStabilizationTime`, as Consul has it by itself. Of a cluster that has just formed all servers vote at once. */
+const STABLE_MS = 10_000;
+/** Longer than this no repair waits for it. */
+const LONGEST_STABLE_MS = 60_000;
+
+/** The leader's clock and ours are further apart than that: neither can be held against the other. */
+const APART_MS = 60_000;
+
+/** For how long servers have to be well: as it is set by now, or else as it was for a cluster that forms. */
+function stableTimeOf({ stabilizationMs, config }: ConsulProbe): number {
+  const wantedMs = stabilizationMs ?? config?.stabilizationMs ?? STABLE_MS;
+  return Math.min(Math.max(wantedMs, STABLE_MS), LONGEST_STABLE_MS);
+}
+
+/** Whether a server was well for long enough when it was last heard of. */
+function isStable(
+  { autopilot, at }: ConsulProbe,
+  nodeId: string,
+  wantedMs: number,
+): boolean {
+  const { stableSince = at } =
+    autopilot?.servers.find(it => it.nodeId === nodeId) ?? {};
+  const stableMs = Date.parse(at) - Date.parse(stableSince);
+  return stableMs >= wantedMs || stableMs < -APART_MS;
+}
+
+/** Only the leader is asked for autopilot's health. If it runs outside the StatefulSet, each server's own state has to do. */
+function follows(context: AssessContext, view: ServerView): boolean {
+  const { raft } = view.probe;
+  const unapplied = (raft?.commitIndex ?? Infinity) - (raft?.appliedIndex ?? 0);
+  return (
+    !isLeaderless(view) &&
+    leaderSilence(view) === undefined &&
+    unapplied <= trailingLogs(view) &&
+    hasHadTimeToJoin(context, view, stableTimeOf(view.probe))
+  );
+}
+
+/** The name of a lost server is free after 30 s, and a new one votes 20 s after it has joined. */
+export const votersCondition: Condition = {
+  limitMs: 10 * 60_000,
+  check(inputs, run) {
+    const context = createContext(inputs);
+    const consul = assessConsul(context);
+    const { views, leader: found } = consul;
+    // After a quorum repair, a voter outside the StatefulSet is one that was to be excluded.
+    const outside =
+      run.request.repair === 'quorum'
+        ? []
+        : outsideServers(context, consul).filter(it => it.isAlive);
+    const isLedOutside = outside.some(it => it.nodeId === found.entry?.nodeId);
+    const leading = isLedOutside
+      ? consul.countedBy
+      : views.find(({ slot }) => slot === found.entry?.slot);
+    if (!leading || found.claimants.length > 1) {
+      return { isMet: false, sentence: 'There is not one leader.' };
+    }
+    const { probe, slot: identity } = leading;
+    const voting = new Set(
+      probe.raftServers?.flatMap(({ voter, nodeId }) =>
+        voter ? [nodeId] : [],
+      ),
+    );
+    const without = leadsWithoutData(inputs, run, identity.name, [...voting]);
+    if (without) return without;
+    const missing = context.slots.filter(slot => {
+      const nodeId = views.find(view => view.slot === slot)?.probe.nodeId;
+      const isIn = isReadReplica(context, slot.ordinal)
+        ? probe.raftServers?.some(server => server.nodeId === nodeId)
+        : nodeId && voting.has(nodeId);
+      return slot.role === 'replica' && !isIn;
+    });
+    if (missing.length > 0) {
+      const names = missing.map(({ name }) => name).join(' and ');
+      return { isMet: false, sentence: `Not a voter yet: ${names}.` };
+    }
+    const replicas = expectedVoters(context, outside);
+    if (voting.size !== replicas) {
+      return {
+        isMet: false,
+        sentence: `${voting.size} servers vote, and ${
+          replicas === context.set.replicas
+            ? 'the set has'
+            : 'the cluster should have'
+        } ${replicas}.`,
+      };
+    }
+    if (isLedOutside) {
+      return views.every(view => follows(context, view)) &&
+        consul.cutOff.size === 0 &&
+        consul.deadVoters.length === 0
+        ? {
+            isMet: true,
+            sentence: `All ${replicas} servers vote, and those of this StatefulSet follow the leader.`,
+          }
+        : { isMet: false, sentence: 'Not all servers have caught up.' };
+    }
+    if (!probe.autopilot?.healthy) {
+      return { isMet: false, sentence: 'Not all servers have caught up.' };
+    }
+    const wantedMs = stableTimeOf(probe);
+    return [...voting].every(id => isStable(probe, id, wantedMs))
+      ? { isMet: true, sentence: `All ${replicas} servers vote, and are well.` }
+      : {
+          isMet: false,
+          sentence: `All servers vote, and have yet to be well for ${
+            wantedMs / 1000
+          } s.`,
+        };
+  },
+};

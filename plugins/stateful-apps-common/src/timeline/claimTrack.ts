@@ -1,0 +1,79 @@
+import { evidence } from '../assess/checks/check';
+import { AppView, ClaimFacts } from '../model';
+import { isKnown } from './isKnown';
+import { EntryDraft, Track, TrackChange } from './Track';
+
+function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
+  return `${uid} ${phase} ${volumeName}`;
+}
+
+/** The identity whose pod uses a claim. */
+function ordinalOf({ identities }: AppView, claim: string) {
+  return identities.find(({ volumes }) =>
+    volumes.some(volume => volume.claim?.name === claim),
+  )?.ordinal;
+}
+
+function describePhase(
+  { name, uid, phase, volumeName }: ClaimFacts,
+  from: string | undefined,
+): Pick<EntryDraft, 'reason' | 'sentence'> | undefined {
+  const isOther = from !== undefined && !from.startsWith(`${uid} `);
+  const anew = isOther
+    ? ' It was made anew: what the claim before it held is not on it.'
+    : '';
+  if (phase === 'Bound') {
+    const sentence = `The claim ${name} is bound to the volume ${volumeName}.${anew}`;
+    return { reason: 'ClaimBound', sentence };
+  }
+  if (phase === 'Lost') {
+    const sentence = `The claim ${name} has lost its volume ${volumeName}.`;
+    return { reason: 'ClaimLost', sentence };
+  }
+  if (from !== undefined && !isOther) return undefined;
+  const sentence = `The claim ${name} is new and waits for a volume.${anew}`;
+  return { reason: 'ClaimCreated', sentence };
+}
+
+function describeDeletion({ subject }: TrackChange): EntryDraft {
+  return {
+    lane: 'claim',
+    reason: 'ClaimDeleted',
+    sentence: `The claim ${subject} was deleted.`,
+    evidence: [
+      evidence(
+        `PersistentVolumeClaim/${subject}`,
+        'metadata.name',
+        'not found',
+      ),
+    ],
+  };
+}
+
+/** The claims of its identities, also those that are left over. @internal */
+export const claimTrack: Track = {
+  name: 'claim',
+  read({ inputs }) {
+    if (!isKnown(inputs, 'persistentvolumeclaims')) return undefined;
+    return new Map(inputs.claims.map(claim => [claim.name, valueOf(claim)]));
+  },
+  describe(change, { inputs, view }) {
+    if (change.to === undefined) return describeDeletion(change);
+    const claim = inputs.claims.find(({ name }) => name === change.subject);
+    const told = claim && describePhase(claim, change.from);
+    if (!told) return undefined;
+    const ordinal = ordinalOf(view, claim.name);
+    return {
+      lane: 'claim',
+      ...(ordinal !== undefined && { ordinal }),
+      ...told,
+      evidence: [
+        evidence(
+          `PersistentVolumeClaim/${claim.name}`,
+          'status.phase',
+          claim.phase,
+        ),
+      ],
+    };
+  },
+};

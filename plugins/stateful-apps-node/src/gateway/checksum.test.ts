@@ -1,0 +1,42 @@
+import { sealed } from './sealed';
+import { unsealed } from './checksum';
+
+async function* chunksOf(bytes: Buffer, size: number) {
+  for (let at = 0; at < bytes.length; at += size) {
+    yield bytes.subarray(at, at + size);
+  }
+}
+
+async function all(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
+  const list: Uint8Array[] = [];
+  for await (const chunk of chunks) list.push(chunk);
+  return Buffer.concat(list);
+}
+
+describe('a sealed stream', () => {
+  const content = Buffer.from('the data of a server, '.repeat(20));
+
+  it.each([1, 7, 32, 1000])(
+    'is read as it was, in chunks of %i',
+    async size => {
+      for (const bytes of [content, Buffer.alloc(0)]) {
+        const sent = await all(sealed(chunksOf(bytes, size)));
+        expect(await all(unsealed(chunksOf(sent, size)))).toEqual(bytes);
+      }
+    },
+  );
+
+  it('is never taken for whole where anything is missing or other', async () => {
+    const sent = await all(sealed(chunksOf(content, 50)));
+    const other = Buffer.from(sent);
+    other[9] += 1;
+    for (const broken of [
+      other,
+      ...Array.from({ length: sent.length }, (_, end) => sent.subarray(0, end)),
+    ]) {
+      await expect(all(unsealed(chunksOf(broken, 50)))).rejects.toThrow(
+        /broke off/,
+      );
+    }
+  });
+});

@@ -1,0 +1,41 @@
+import { GatewayError } from './GatewayError';
+import { packOutcomes } from './packOutcomes';
+import { unpackOutcomes } from './outcomes';
+
+describe('packed outcomes', () => {
+  const body = (text: string) => new Uint8Array(Buffer.from(text));
+  const outcomes = [
+    { status: 200, contentType: 'text/html', body: body('"one"\n[2]\n') },
+    new GatewayError('throttled', 'Ünwilling.', {
+      status: 429,
+      retryAfterMs: 3000,
+    }),
+    { status: 500, contentType: undefined, body: new Uint8Array([0, 255, 10]) },
+    { status: 204, contentType: undefined, body: body('') },
+  ];
+  const packed = packOutcomes(outcomes);
+
+  it('are read as they were, answers and failures', () => {
+    const read = unpackOutcomes(packed, 4).map(outcome =>
+      outcome instanceof GatewayError
+        ? outcome
+        : { ...outcome, body: new Uint8Array(outcome.body) },
+    );
+    expect(read).toEqual(outcomes);
+    expect(read[1]).toMatchObject({ reason: 'throttled', retryAfterMs: 3000 });
+  });
+
+  it.each([
+    ['fewer than were asked for', packed, 5],
+    ['cut off', packed.subarray(0, -1), 4],
+    ['longer than they say', Buffer.concat([packed, body('x')]), 4],
+    ['no list', body('{}\n'), 1],
+    ['no JSON', body('<html>\n'), 1],
+    ['nothing', body(''), 0],
+    ['empty', body('[null]\n'), 1],
+    ['of a negative size', body('[{"status":200,"bytes":-1}]\n'), 1],
+    ['a failure of no known reason', body('[{"error":{"reason":"x"}}]\n'), 1],
+  ])('are not taken where they are %s', (_, bytes, count) => {
+    expect(() => unpackOutcomes(bytes, count)).toThrow(/another form/);
+  });
+});
