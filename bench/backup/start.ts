@@ -5,10 +5,10 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { DatabaseManager } from '@backstage/backend-defaults/database';
 import { WinstonLogger } from '@backstage/backend-defaults/rootLogger';
 import { ConfigReader } from '@backstage/config';
-import { createBackupStorage } from '../../plugins/stateful-apps-backend/src/backups/repository/createBackupStorage';
 import { testKey } from '../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
-import { systemClock } from '../../plugins/stateful-apps-backend/src/clock/systemClock';
-import { openDatabase } from '../../plugins/stateful-apps-backend/src/database/openDatabase';
+import { createBackupStorage } from '../../plugins/stateful-apps-backend/src/backups/repository/createBackupStorage';
+import { systemClock } from '../../plugins/stateful-apps-backend/src/lib/clock';
+import { openDatabase } from '../../plugins/stateful-apps-backend/src/lib/database/openDatabase';
 import { answerQuestions } from '../processes/answerQuestions';
 
 export interface BackupFigures {

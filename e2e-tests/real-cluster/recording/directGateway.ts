@@ -4,13 +4,15 @@ import {
   RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
 import { createInterface } from 'node:readline';
-import { CredentialSource } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/config/CredentialSource';
-import { toGatewayError } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/router/toGatewayError';
 import { ApiServerClient } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/ApiServerClient';
+import {
+  parseJson,
+  readBody,
+} from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/body';
+import { resourcePath } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/paths';
 import { requestMember } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/podProxy';
-import { parseJson } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/parseJson';
-import { readBody } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/body';
-import { resourcePath } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/resourcePath';
+import { CredentialSource } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/config/CredentialSource';
+import { toGatewayError } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/http/responses';
 import { readConnection } from '../cluster/connection';
 import { Kubectl } from '../cluster/Kubectl';
 

@@ -1,7 +1,31 @@
 import { createBackendModule } from '@backstage/backend-plugin-api';
-import { CatalogModelSources } from '@backstage/catalog-model/alpha';
+import {
+  CatalogModelSources,
+  createCatalogModelLayer,
+} from '@backstage/catalog-model/alpha';
 import { catalogModelExtensionPoint } from '@backstage/plugin-catalog-node/alpha';
-import { statefulAppsModelLayer } from './statefulAppsModelLayer';
+import { ANNOTATION_STATEFULSET } from '@stateful-apps/backstage-plugin-common';
+
+/** What the catalog is told of our annotations on entities. */
+const statefulAppsModelLayer = createCatalogModelLayer({
+  layerId: 'stateful-apps.io/annotations',
+  builder: model => {
+    model.addAnnotation({
+      name: ANNOTATION_STATEFULSET,
+      title: 'StatefulSet',
+      description:
+        'The StatefulSet of a stateful app, as [cluster/]namespace/name; several are separated by commas. Shows its identities, volumes and members on the tab Stateful. Gives no rights over the app: those come from the StatefulSet, which names its entity by stateful-apps.io/entity.',
+      schema: {
+        jsonSchema: {
+          type: 'string',
+          minLength: 3,
+          maxLength: 4096,
+          examples: ['course/consul', 'prod/course/consul'],
+        },
+      },
+    });
+  },
+});
 
 /**
  * Declares the annotations of stateful apps to the catalog's model.

@@ -1,8 +1,8 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import gatewayModule from '.';
 import { GatewayHarness } from './__testUtils__/GatewayHarness';
 import { startStack } from './__testUtils__/startStack';
 import { startUpstream } from './__testUtils__/startUpstream';
-import gatewayModule from '.';
 
 jest.setTimeout(60_000);
 

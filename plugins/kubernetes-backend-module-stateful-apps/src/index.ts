@@ -1,3 +1,2 @@
 export { kubernetesModuleStatefulApps as default } from './module';
-export { createGatewayRouter } from './router';
-export type { GatewayRouterOptions } from './router';
+export { createGatewayRouter, type GatewayRouterOptions } from './router';

@@ -2,10 +2,28 @@ import {
   coreServices,
   createBackendModule,
 } from '@backstage/backend-plugin-api';
-import { kubernetesRouterExtensionPoint } from '@backstage/plugin-kubernetes-node';
+import {
+  KubernetesRouterExtensionPoint,
+  kubernetesRouterExtensionPoint,
+  KubernetesRouterFactory,
+} from '@backstage/plugin-kubernetes-node';
 import PromiseRouter from 'express-promise-router';
-import { claimRouterSlot } from './claimRouterSlot';
 import { createGatewayRouter } from './router';
+
+/** Takes plugin-kubernetes' one router slot, or throws with what to do if another module has it. */
+function claimRouterSlot(
+  slot: KubernetesRouterExtensionPoint,
+  factory: KubernetesRouterFactory,
+): void {
+  try {
+    slot.addRouter(factory);
+  } catch (error) {
+    throw new Error(
+      "Another module already has plugin-kubernetes' one router slot. Remove the stateful-apps module from the backend, and in that other module's router factory mount what createGatewayRouter of @stateful-apps/backstage-plugin-kubernetes-backend-module returns, before its own routes.",
+      { cause: error },
+    );
+  }
+}
 
 /**
  * The module of plugin-kubernetes by which the stateful apps backend reaches

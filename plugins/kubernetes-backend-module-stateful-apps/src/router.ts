@@ -6,6 +6,7 @@ import {
   LoggerService,
   RootConfigService,
 } from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
 import {
   AuthenticationStrategy,
   KubernetesClustersSupplier,
@@ -13,30 +14,49 @@ import {
 import {
   GATEWAY_HEADER,
   GATEWAY_PATH,
+  GATEWAY_SUBJECT,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response, Router } from 'express';
 import PromiseRouter from 'express-promise-router';
-import { ClusterDirectory } from './config/ClusterDirectory';
-import { CredentialSource } from './config/CredentialSource';
-import { readClusterSettings } from './config/clusterSettings';
-import { readWriteSettings, WRITE_USES } from './config/writeSettings';
 import { ApiServerClient } from './apiServer/ApiServerClient';
-import { MemberClient } from './consul/MemberClient';
-import { AppSecrets } from './consul/AppSecrets';
-import { MemberTunnels } from './consul/tunnel/MemberTunnels';
 import { serveSnapshot } from './backup/serveSnapshot';
-import { createRoutes } from './router/create/createRoutes';
-import { GatewayContext } from './router/GatewayContext';
-import { repairRoutes } from './router/repair/repairRoutes';
-import { requireGatewayClient } from './router/requireGatewayClient';
+import { ClusterDirectory } from './config/ClusterDirectory';
+import { readClusterSettings } from './config/clusterSettings';
+import { CredentialSource } from './config/CredentialSource';
+import { readWriteSettings, WRITE_USES } from './config/writeSettings';
+import { AppSecrets } from './consul/AppSecrets';
+import { MemberClient } from './consul/MemberClient';
+import { MemberTunnels } from './consul/tunnel/MemberTunnels';
+import { createRoutes } from './create/routes';
+import { GatewayContext } from './http/context';
 import { sendFailure } from './http/responses';
-import { serveClusters } from './router/serveClusters';
-import { serveList } from './router/serveList';
-import { serveLog } from './read/resources';
 import { serveMember } from './read/members';
-import { serveNodeLease } from './router/serveNodeLease';
-import { serveNodeStats } from './read/nodes';
-import { serveWatch } from './router/serveWatch';
+import { serveNodeLease, serveNodeStats } from './read/nodes';
+import {
+  serveClusters,
+  serveList,
+  serveLog,
+  serveWatch,
+} from './read/resources';
+import { repairRoutes } from './repair/routes';
+
+/**
+ * Lets the stateful apps backend in and nobody else: no user, no other
+ * plugin, no external caller. Throws the errors of `@backstage/errors`.
+ */
+async function requireGatewayClient(
+  httpAuth: HttpAuthService,
+  request: Request,
+): Promise<void> {
+  const { principal } = await httpAuth.credentials(request, {
+    allow: ['service'],
+  });
+  if (principal.subject !== GATEWAY_SUBJECT) {
+    throw new NotAllowedError(
+      `Only the service ${GATEWAY_SUBJECT} is answered here.`,
+    );
+  }
+}
 
 /**
  * What the gateway is made of. The services are those of plugin-kubernetes:

@@ -6,7 +6,7 @@ import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { scaffolderActionsExtensionPoint } from '@backstage/plugin-scaffolder-node';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { createActions } from './actions/createActions';
-import { systemClock } from './wait/systemClock';
+import { systemClock } from './lib/wait';
 
 /**
  * Gives the scaffolder the actions of stateful apps: create, wait, check,

@@ -9,7 +9,7 @@ import { FakeGateway } from './__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from './__testUtils__/rawObjects';
 import { startPlugin } from './__testUtils__/startPlugin';
 import { eventually } from './gateway/__testUtils__/eventually';
-import { eventsServiceRef } from './events/eventsServiceRef';
+import { eventsServiceRef } from './notifications/events';
 
 // A backend starts in seconds on a machine that has other work.
 jest.setTimeout(60_000);

@@ -3,16 +3,15 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { appFolder } from './backups/repository/manifest';
 import { readBackupSettings, whyDisabled } from './backups/settings';
+import { namespacesInDecision } from './create/AuthorizedAppCreationService';
 import { listTargets } from './create/listTargets';
-import { namespacesInDecision } from './create/settings/namespacesInDecision';
 import { readCreateSettings } from './create/settings';
-import { logErrorMessage } from './logs/whyLogUnreadable';
+import { logErrorMessage } from './logs/ContainerLog';
+import { ProbeTarget } from './probe/probeTargets';
 import { toProbeError } from './probe/requestOperations';
-import { ProbeTarget } from './probe/ProbeTarget';
-import { readRepairSettings } from './repair/settings';
-import { repairDisabledReason } from './repair/settings/whyOff';
+import { readRepairSettings, repairDisabledReason } from './repair/settings';
 import { clusterStatus } from './state/clusterStatus';
-import { readNamespaces } from './watch/readNamespaces';
+import { readNamespaces } from './watch/DefaultFleetWatcher';
 import { WatchedCluster } from './watch/types';
 
 function read(data: object) {

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import request from 'supertest';
 import { consulRequest } from './__testUtils__/createRequests';
 import { openFileDatabase } from './__testUtils__/openFileDatabase';
-import { BACKUP_KEY, startChain } from './__testUtils__/startChain';
 import { OutputRecorder } from './__testUtils__/OutputRecorder';
+import { BACKUP_KEY, startChain } from './__testUtils__/startChain';
 
 // Real HTTP and TLS all the way to the servers, which run in this process.
 jest.setTimeout(180_000);

@@ -8,46 +8,46 @@ import {
   backupStoreExtensionPoint,
 } from '@stateful-apps/backstage-plugin-node';
 import { actionsRegistryServiceRef } from './actions/actionsRegistry';
-import { registerActions } from './actions/registerActions.part';
+import { registerActions } from './actions/registerActions';
+import { createRouter } from './apps/router';
 import { createBackups } from './backups/createBackups';
 import { createBackupRouter } from './backups/router';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
 import { readBackupSettings } from './backups/settings';
-import { clockServiceRef } from './clock/clockServiceRef';
-import { backupGatewayServiceRef } from './gateway/BackupGatewayClient';
-import { createGatewayServiceRef } from './clusters/createGatewayServiceRef';
-import { gatewayServiceRef } from './gateway/serviceRefs';
-import { repairGatewayServiceRef } from './clusters/repairGatewayServiceRef';
+import { createCreationRouter } from './create/router';
 import { readCreateSettings } from './create/settings';
-import { disableOnMysql } from './lib/database/disableOnMysql';
-import { isInMemory } from './database/isInMemory';
-import { openDatabase } from './database/openDatabase';
-import { eventsServiceRef } from './events/eventsServiceRef';
-import { publishVerdicts } from './notifications/events';
+import { createAppAccess, createService } from './createServices';
+import { backupGatewayServiceRef } from './gateway/BackupGatewayClient';
+import {
+  createGatewayServiceRef,
+  gatewayServiceRef,
+  repairGatewayServiceRef,
+} from './gateway/serviceRefs';
 import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
 import { scheduleRetention } from './history/retention';
+import { clockServiceRef } from './lib/clock';
+import { disableOnMysql } from './lib/database/disableOnMysql';
+import { isInMemory, openDatabase } from './lib/database/openDatabase';
 import { AppLogs } from './logs/AppLogs';
 import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
-import { NoticeRetention } from './notices/NoticeRetention';
-import { notificationServiceRef } from './notices/notificationServiceRef';
-import { startOwnerNotifications } from './notices/tellOwners';
+import { eventsServiceRef, publishVerdicts } from './notifications/events';
+import { NoticeRetention } from './notifications/NoticeStore';
+import { notificationServiceRef } from './notifications/NotificationService';
+import { startOwnerNotifications } from './notifications/OwnerNotifier';
 import { ViewerTracker } from './probe/ViewerTracker';
 import { createRepairs } from './repair/createRepairs';
 import { NodeLeases } from './repair/NodeLeases';
 import { RepairTraces } from './repair/RepairTraces';
+import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
 import { withSnapshotToken } from './repair/withSnapshotToken';
-import { createCreationRouter } from './create/router';
-import { createRepairRouter } from './repair/router';
-import { createRouter } from './apps/router';
-import { createTrendsRouter } from './trends/router';
-import { createAppAccess, createService } from './createServices';
 import { AppLookup } from './state/AppLookup';
 import { AppStore } from './state/AppStore';
 import { FleetController } from './state/FleetController';
 import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
+import { createTrendsRouter } from './trends/router';
 import { TrendRecorder } from './trends/TrendRecorder';
 import { TrendsService } from './trends/TrendsService';
 import { TrendTable } from './trends/TrendTable';

@@ -3,8 +3,8 @@ import { adviceOn } from './advise/__testUtils__/adviceOn';
 import { AppObjects } from './advise/__testUtils__/AppObjects';
 import { change } from './advise/__testUtils__/change';
 import { advise } from './advise/advise';
-import { releaseVolumeCommand } from './repair/guards/freeVolume';
 import { shellCommand } from './lib/shell';
+import { releaseVolumeCommand } from './repair/commands';
 
 const NAMES = ['a; echo b', '$(echo b)', '`echo b`', "a' 'b", 'a b', '*'];
 

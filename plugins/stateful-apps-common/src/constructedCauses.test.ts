@@ -1,12 +1,12 @@
 import { FixtureName, loadFixture } from './__fixtures__';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { forecast } from './forecast/forecast.part';
+import { forecast } from './forecast/forecast';
 import { AppInputs, ConsulProbe, EventFacts } from './model';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
+import { planRepair } from './repair/planRepair';
 import { votersCondition } from './repair/transitions/conditions';
-import { planRepair } from './repair/planRepair.part';
 
 // Every input here is constructed: a recording, changed to show what was not recorded.
 

@@ -1,7 +1,7 @@
 import { loadFixture } from './__fixtures__';
 import { readRecording } from './__testUtils__/readRecording';
 import { keepsRaftData } from './assess/consul/keepsData';
-import { forecast } from './forecast/forecast.part';
+import { forecast } from './forecast/forecast';
 import { AppInputs, ConsulProbe } from './model';
 import {
   onClaims,
@@ -9,9 +9,9 @@ import {
   withProbe,
 } from './repair/__testUtils__/quorumLostInputs';
 import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
-import { planRepair } from './repair/planRepair.part';
 import { recoverCommands } from './repair/consul/steps/commands';
-import { saveDataStep } from './repair/steps/saveData';
+import { saveDataStep } from './repair/consul/steps/sharedSteps';
+import { planRepair } from './repair/planRepair';
 
 // Constructed cases: each is a recording with further volumes or other answers.
 

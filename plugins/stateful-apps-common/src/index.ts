@@ -4,8 +4,7 @@
  *
  * @packageDocumentation
  */
-export { advise } from './advise/advise';
-export { countAdvice } from './advise/countAdvice';
+export { advise, countAdvice } from './advise/advise';
 export {
   ANNOTATION_ACCEPTED_LOSS,
   ANNOTATION_BACKUP_SCHEDULE,
@@ -32,12 +31,13 @@ export {
   LABEL_HELD,
 } from './annotations';
 export { assessApp } from './assess/assessApp';
-export { completedSet } from './assess/completedSet';
-export { type NextHistory, nextHistory } from './assess/history';
 export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
-export { replacementView } from './assess/identities/replacementView';
+export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
+export { completedSet } from './assess/context';
+export { type NextHistory, nextHistory } from './assess/history';
+export { replacementView } from './assess/identityViews';
 export { knownAsOf } from './assess/knownAsOf';
-export { takesPods } from './assess/places/takesPods';
+export { takesPods } from './assess/placement';
 export {
   type SentAppView,
   type SentIdentityView,
@@ -45,7 +45,6 @@ export {
   type SentVolumeView,
   wholeView,
 } from './assess/sentView';
-export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
 export { summarizeApp } from './assess/summarizeApp';
 export { THRESHOLDS } from './assess/thresholds';
 export {
@@ -69,77 +68,79 @@ export {
   nextBackupAttempt,
   parseBackupSchedule,
 } from './backups/schedule';
-export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
-export type { ConsulOperation } from './members/consul/ConsulOperation';
-export {
-  type ConsulAnswer,
-  type ConsulAnswerFacts,
-  parseConsulAnswer,
-} from './members/consul/parseConsulAnswer';
 export { buildApp } from './create/buildApp';
-export { buildSecret } from './create/buildSecret';
-export { checkAppName } from './create/input/checkNames';
-export { checkEntityRef } from './create/checks/checkEntityRef';
-export { checkGitRef } from './create/checks/checkGitRef';
-export { checkGitRepository } from './create/input/checkGit';
-export { checkHtml } from './create/checks/checkHtml';
-export { checkImageReference } from './create/checks/checkImageReference';
-export { checkNamespaceName } from './create/checks/checkNamespaceName';
-export { checkObjectName } from './create/checks/checkObjectName';
-export { checkQuantity } from './create/input/checkPodSettings';
-export { checkTopologyKey } from './create/checks/checkTopologyKey';
+export { buildSecret } from './create/buildObjects';
 export { buildConsulApp } from './create/consul/buildConsulApp';
-export { reloadCommand } from './create/consul/reloadCommand';
+export { formatMembers } from './create/consul/formatMembers';
 export {
   type ConsulChoices,
   resolveConsulOptions,
 } from './create/consul/options';
+export { reloadCommand } from './create/consul/secrets';
 export { describedEntity } from './create/describedEntity';
-export { diffObject } from './create/diff/diffObject';
-export type { ClaimInput } from './create/input/ClaimInput';
-export type { ConsulInput } from './create/input/types';
-export { consulInputSchema } from './create/input/inputSchemas';
-export { createAppRequestSchema } from './create/input/requestSchema';
-export type { CreateInput } from './create/input/CreateInput';
-export type { NginxInput } from './create/input/NginxInput';
-export { nginxInputSchema } from './create/input/nginxInputSchema';
-export { parseConsulInput } from './create/input/parseConsulInput';
-export { parseCreateAppRequest } from './create/input/parseCreateAppRequest';
-export { parseNginxInput } from './create/input/parseNginxInput';
-export { type AppSubject, readAppSubject } from './create/input/readAppSubject';
-export { keepClaimTemplates } from './create/keepClaimTemplates';
-export type {
-  AppManifests,
-  KubernetesObject,
-  NamedObject,
-  SecretNeed,
-  SecretObject,
-} from './create/manifests';
+export { diffObject } from './create/diff';
+export { checkGitRef, checkGitRepository } from './create/input/checkGit';
+export { checkHtml } from './create/input/checkHtml';
 export {
+  checkAppName,
+  checkEntityRef,
+  checkNamespaceName,
+  checkObjectName,
+} from './create/input/checkNames';
+export {
+  checkImageReference,
+  checkQuantity,
+  checkTopologyKey,
+} from './create/input/checkPodSettings';
+export {
+  consulInputSchema,
+  nginxInputSchema,
+} from './create/input/inputSchemas';
+export {
+  parseConsulInput,
+  parseCreateAppRequest,
+  parseNginxInput,
+} from './create/input/parse';
+export { type AppSubject, readAppSubject } from './create/input/readAppSubject';
+export { createAppRequestSchema } from './create/input/requestSchema';
+export type {
+  ClaimInput,
+  ConsulInput,
+  CreateInput,
+  NginxInput,
+} from './create/input/types';
+export { keepClaimTemplates } from './create/keepClaimTemplates';
+export {
+  type AppManifests,
+  type KubernetesObject,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   LABEL_NAME,
   MANAGED_BY,
-} from './create/marks';
+  type NamedObject,
+  type SecretNeed,
+  type SecretObject,
+} from './create/manifests';
 export { buildNginxApp } from './create/nginx/buildNginxApp';
+export { type NginxChoices, resolveNginxOptions } from './create/nginx/options';
 export {
-  type NginxChoices,
-  resolveNginxOptions,
-} from './create/nginx/options';
-export { commonOwnership } from './create/ownership/commonOwnership';
-export { ORIGIN_PREFIX } from './create/ownership/ORIGIN_PREFIX';
-export {
+  commonOwnership,
+  ORIGIN_PREFIX,
   type Ownership,
   readOwnership,
 } from './create/ownership';
-export { afterRefusal } from './create/preflight/afterRefusal';
 export { assessPreflight } from './create/preflight/assessPreflight';
 export { judgedVersion } from './create/preflight/changes';
-export { isOurs } from './create/preflight/isOurs';
-export { listNeededObjects } from './create/preflight/listNeededObjects';
-export { listNeededRights } from './create/preflight/permissions';
-export { nameObject } from './create/preflight/nameObject';
-export type { NeededRight } from './create/preflight/NeededRight';
+export {
+  afterRefusal,
+  isOurs,
+  nameObject,
+} from './create/preflight/existingObjects';
+export {
+  listNeededObjects,
+  listNeededRights,
+  type NeededRight,
+} from './create/preflight/permissions';
 export type {
   AdmissionFacts,
   AdmissionResult,
@@ -149,32 +150,31 @@ export type {
   StandingObject,
   TriedChange,
 } from './create/preflight/PreflightFacts';
-export type {
-  AppProgress,
-  IdentityProgress,
-  ProgressStep,
-  StepProgress,
-} from './create/progress/AppProgress';
-export { describeProgress } from './create/progress/describeProgress';
-export { formatMembers } from './create/consul/formatMembers';
-export { type RenderedFile, renderYaml } from './create/render/renderYaml';
-export { appPagePath } from './entities/appPagePath';
-export type { EntityLike } from './entities/EntityLike';
-export { type EntityPaths, entityPaths } from './entities/paths';
-export { explainMissingApps } from './entities/selectAppsForEntity';
+export {
+  type AppProgress,
+  describeProgress,
+  type IdentityProgress,
+  type ProgressStep,
+  type StepProgress,
+} from './create/progress';
+export { type RenderedFile, renderYaml } from './create/render';
+export { pointBackCommand, pointsBackAt } from './entities/entityLink';
 export {
   type ParsedStatefulSetAnnotation,
   parseStatefulSetAnnotation,
   type StatefulSetReference,
 } from './entities/parseStatefulSetAnnotation';
-export { pointBackCommand } from './entities/pointBackCommand';
-export { pointsBackAt } from './entities/entityLink';
-export { findAnnotationErrors } from './entities/readAnnotations';
+export { appPagePath, type EntityPaths, entityPaths } from './entities/paths';
+export {
+  type EntityLike,
+  findAnnotationErrors,
+} from './entities/readAnnotations';
 export {
   type EntityApps,
+  explainMissingApps,
   selectAppsForEntity,
   type StatefulSetCandidate,
-} from './entities/selectAppsForEntity.part';
+} from './entities/selectAppsForEntity';
 export { explainApp, type ExplainedApp } from './explainApp';
 export {
   APP_SORT_KEYS,
@@ -185,7 +185,7 @@ export {
   isDataAtRisk,
 } from './fleet/query';
 export { drainOrder } from './forecast/drainOrder';
-export { forecast } from './forecast/forecast.part';
+export { forecast } from './forecast/forecast';
 export {
   type ConfigProblem,
   describeConfigProblems,
@@ -197,10 +197,10 @@ export {
   parseNamespaceList,
 } from './input/namespaces';
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
-export type { AppDetector } from './kubernetes/detect/AppDetector';
 export { consulDetector } from './kubernetes/detect/consul/detector';
 export { APP_DETECTORS, detectApp } from './kubernetes/detect/detectApp';
 export type {
+  AppDetector,
   ProbeQuestion,
   TemplateContainer,
   TemplateProbe,
@@ -209,23 +209,42 @@ export { webDetector } from './kubernetes/detect/web';
 export { parseQuantity } from './kubernetes/parseQuantity';
 export { projectObject } from './kubernetes/projectObject';
 export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
-export { matchesLabels } from './labels/matchesLabels';
 export {
+  matchesLabels,
   type ParsedLabelSelector,
   parseLabelSelector,
 } from './lib/labels';
-export { insertLogEntries } from './logs/insertLogEntries';
-export { type LogSource, logSourcesOf } from './logs';
-export { parseLogLine } from './logs/parseLogLine';
-export { type HeldLogEntry, releaseLogEntries } from './logs/releaseLogEntries';
-export { whyContainerEnded } from './logs/whyContainerEnded';
+export { shellCommand } from './lib/shell';
+export { cleanText, escapeMarkdown } from './lib/text';
+export {
+  type HeldLogEntry,
+  insertLogEntries,
+  type LogSource,
+  logSourcesOf,
+  parseLogLine,
+  releaseLogEntries,
+  whyContainerEnded,
+} from './logs';
+export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
+export type { ConsulOperation } from './members/consul/ConsulOperation';
+export {
+  type ConsulAnswer,
+  type ConsulAnswerFacts,
+  parseConsulAnswer,
+} from './members/consul/parseConsulAnswer';
+export {
+  isWebPath,
+  parseWebPage,
+  type WebAnswer,
+  type WebAnswerFacts,
+} from './members/web';
 export * from './model';
 export {
   type NextNotice,
   nextNotice,
+  type Notice,
   type NoticeCase,
 } from './notices';
-export type { Notice } from './notices/Notice';
 export {
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppCreatePermission,
@@ -239,34 +258,26 @@ export {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
-export { cleanText } from './lib/text';
-export { escapeMarkdown } from './raw/escapeMarkdown';
+export { whyNoConsent } from './repair/consent';
 export {
   canGoWithoutToken,
   CONSUL_RIGHTS,
   type ConsulRight,
   consulRightsOf,
+  usesAcls,
 } from './repair/consul/aclPermissions';
-export { describeRun } from './repair/describeRun';
-export { usesAcls } from './repair/facts/usesAcls';
-export { lossOfRun } from './repair/lossOfRun';
-export { isForwardOnly } from './repair/moves/isForwardOnly';
-export { nameRepair } from './repair/nameRepair';
+export { nodesToHear } from './repair/consul/facts/gatherRepairFacts';
+export { lossOfRun } from './repair/dataLoss';
+export { describeRun, nameRepair } from './repair/describeRun';
 export { nextMove } from './repair/nextMove';
-export { nodesToHear } from './repair/nodesToHear';
 export { offerRepairs } from './repair/offerRepairs';
-export { planRepair } from './repair/planRepair.part';
+export { planRepair } from './repair/planRepair';
 export { planRestore } from './repair/restore/planRestore';
-export { whyNoConsent } from './repair/consent';
-export { shellCommand } from './lib/shell';
-export { type Action, describeAction } from './timeline/describeAction';
-export { describeRepair } from './timeline/describeRepair';
-export { type NextTimeline, nextTimeline } from './timeline/nextTimeline';
-export type { TimelineChange } from './timeline/TimelineChange';
-export type { TimelineMarks } from './timeline/TimelineMarks';
-export { isWebPath } from './web/isWebPath';
+export { isForwardOnly } from './repair/transitions/progress';
 export {
-  parseWebPage,
-  type WebAnswer,
-  type WebAnswerFacts,
-} from './members/web';
+  type Action,
+  describeAction,
+  describeRepair,
+} from './timeline/describeAction';
+export { type NextTimeline, nextTimeline } from './timeline/nextTimeline';
+export type { TimelineChange, TimelineMarks } from './timeline/Track';

@@ -1,10 +1,13 @@
 import fc from 'fast-check';
+import {
+  HeldLogEntry,
+  insertLogEntries,
+  logSourcesOf,
+  parseLogLine,
+  releaseLogEntries,
+  whyContainerEnded,
+} from './logs';
 import { ContainerFacts, LogEntry, PodFacts } from './model';
-import { HeldLogEntry, releaseLogEntries } from './logs/releaseLogEntries';
-import { insertLogEntries } from './logs/insertLogEntries';
-import { logSourcesOf } from './logs';
-import { parseLogLine } from './logs/parseLogLine';
-import { whyContainerEnded } from './logs/whyContainerEnded';
 
 const ESCAPE = String.fromCharCode(27);
 

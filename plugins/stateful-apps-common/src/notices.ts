@@ -1,5 +1,14 @@
 import { AppView, HealthState, isWorse } from './model';
-import { Notice } from './notices/Notice';
+
+/** What the owners of an app are told. @public */
+export interface Notice {
+  /** State and reason of the verdict, to be remembered until it is over; left out where the app is well again. */
+  told?: string;
+  title: string;
+  /** How it is, and what to do next. */
+  description: string;
+  severity: 'high' | 'normal' | 'low';
+}
 
 /** What it hangs on whether the owners of an app are told something. @public */
 export interface NoticeCase {

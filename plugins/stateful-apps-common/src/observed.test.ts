@@ -2,19 +2,19 @@ import { FixtureName, loadFixture } from './__fixtures__';
 import { advise } from './advise/advise';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
-import { completedSet } from './assess/completedSet';
+import { completedSet } from './assess/context';
 import { nextHistory } from './assess/history';
 import { sentView, wholeView } from './assess/sentView';
 import { summarizeApp } from './assess/summarizeApp';
 import { detectApp } from './kubernetes/detect/detectApp';
-import { projectObject } from './kubernetes/projectObject';
 import { projectMounts } from './kubernetes/project/podVolumes';
+import { projectObject } from './kubernetes/projectObject';
 import { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
 import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
+import { discardDataCommand } from './repair/commands';
 import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
 import { canFormAgainGuard } from './repair/consul/guards/canFormAgain';
-import { discardDataCommand } from './repair/commands';
-import { planRepair } from './repair/planRepair.part';
+import { planRepair } from './repair/planRepair';
 
 // Constructed cases: each is a recording with another template or other answers.
 

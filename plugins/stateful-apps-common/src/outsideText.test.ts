@@ -1,33 +1,34 @@
 import fc from 'fast-check';
 import { parseBackupSchedule } from './backups/schedule';
-import { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
-import { ConsulOperation } from './members/consul/ConsulOperation';
-import { parseConsulAnswer } from './members/consul/parseConsulAnswer';
-import { parseGoDuration } from './members/consul/values';
-import { redactJoinAddress } from './consul/showJoin';
-import { checkAppName } from './create/input/checkNames';
-import { checkEntityRef } from './create/checks/checkEntityRef';
-import { checkGitRef } from './create/checks/checkGitRef';
-import { checkGitRepository } from './create/input/checkGit';
-import { checkHtml } from './create/checks/checkHtml';
-import { checkImageReference } from './create/checks/checkImageReference';
-import { checkNamespaceName } from './create/checks/checkNamespaceName';
-import { checkObjectName } from './create/checks/checkObjectName';
-import { checkQuantity } from './create/input/checkPodSettings';
-import { checkTopologyKey } from './create/checks/checkTopologyKey';
-import { parseStatefulSetAnnotation } from './entities/parseStatefulSetAnnotation';
+import { checkGitRef, checkGitRepository } from './create/input/checkGit';
+import { checkHtml } from './create/input/checkHtml';
+import {
+  checkAppName,
+  checkEntityRef,
+  checkNamespaceName,
+  checkObjectName,
+} from './create/input/checkNames';
+import {
+  checkImageReference,
+  checkQuantity,
+  checkTopologyKey,
+} from './create/input/checkPodSettings';
 import { pointsBackAt } from './entities/entityLink';
-import { detectApp } from './kubernetes/detect/detectApp';
+import { parseStatefulSetAnnotation } from './entities/parseStatefulSetAnnotation';
 import { readHcl } from './kubernetes/detect/consul/hcl';
+import { detectApp } from './kubernetes/detect/detectApp';
 import { shellWords } from './kubernetes/detect/shellWords';
 import { parseQuantity } from './kubernetes/parseQuantity';
 import { projectObject } from './kubernetes/projectObject';
+import { asSentence } from './lib/json';
 import { parseLabelSelector } from './lib/labels';
-import { parseLogLine } from './logs/parseLogLine';
-import { asSentence } from './raw/asSentence';
-import { cleanText } from './lib/text';
-import { escapeMarkdown } from './raw/escapeMarkdown';
-import { readTitle } from './web/readTitle';
+import { cleanText, escapeMarkdown } from './lib/text';
+import { parseLogLine } from './logs';
+import { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
+import { ConsulOperation } from './members/consul/ConsulOperation';
+import { parseConsulAnswer } from './members/consul/parseConsulAnswer';
+import { parseGoDuration, redactJoinAddress } from './members/consul/values';
+import { readTitle } from './members/web';
 
 const checks = {
   checkAppName,

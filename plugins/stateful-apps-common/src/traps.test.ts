@@ -1,12 +1,12 @@
 import { readRecording } from './__testUtils__/readRecording';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { forecast } from './forecast/forecast.part';
+import { forecast } from './forecast/forecast';
 import { AdviceReason } from './model';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
+import { planRepair } from './repair/planRepair';
 import { votersCondition } from './repair/transitions/conditions';
-import { planRepair } from './repair/planRepair.part';
 
 function adviceOn(name: string, reason: AdviceReason) {
   return advise(readRecording(name)).items.find(it => it.reason === reason);

@@ -4,6 +4,7 @@ export {
   backupStoreExtensionPoint,
 } from './backupStore';
 export { VERDICT_TOPIC, type VerdictEvent } from './events';
+export { sealed, unsealed } from './gateway/checksum';
 export type {
   AccessAttributes,
   ContainerOperation,
@@ -22,11 +23,17 @@ export type {
   PodLogRequest,
   WritableResource,
 } from './gateway/Gateway';
-export { GatewayError, type GatewayErrorReason } from './gateway/GatewayError';
-export { gatewayErrorBody } from './gateway/gatewayErrorBody';
-export { gatewayErrorOf } from './gateway/gatewayErrorOf';
-export { outcomeUnknown } from './gateway/outcomeUnknown';
-export { packOutcomes } from './gateway/packOutcomes';
+export {
+  GatewayError,
+  type GatewayErrorReason,
+  outcomeUnknown,
+} from './gateway/GatewayError';
+export {
+  gatewayErrorBody,
+  gatewayErrorOf,
+  packOutcomes,
+  unpackOutcomes,
+} from './gateway/outcomes';
 export {
   GATEWAY_HEADER,
   GATEWAY_PATH,
@@ -51,28 +58,25 @@ export {
   type RepairResourceDefinition,
   type RepairResourceVerb,
 } from './gateway/repairResources';
-export { sealed } from './gateway/sealed';
-export { unpackOutcomes } from './gateway/outcomes';
-export { unsealed } from './gateway/checksum';
 export {
   WRITABLE_RESOURCES,
   type WritableResourceDefinition,
   type WritableResourceVerb,
 } from './gateway/writableResources';
-export type { AppResource } from './permissions/AppResource';
-export type { AppResourceQuery } from './permissions/AppResourceQuery';
 export {
+  type AppResource,
+  type AppResourceQuery,
   createStatefulAppsConditionalDecision,
+  inCluster,
+  inNamespace,
+  isEntityOwner,
+  statefulAppResourceRef,
   statefulAppsConditions,
+  statefulAppsPermissionRules,
 } from './permissions';
-export { inCluster } from './permissions/inCluster';
-export { inNamespace } from './permissions/inNamespace';
-export { isEntityOwner } from './permissions/isEntityOwner';
-export { statefulAppResourceRef } from './permissions/statefulAppResourceRef';
-export { statefulAppsPermissionRules } from './permissions/statefulAppsPermissionRules';
-export type { BackupsService } from './service/BackupsService';
+export { statefulAppsServiceRef } from './service/StatefulAppsHttpClient';
 export type {
+  BackupsService,
   ListAppsQuery,
   StatefulAppsService,
 } from './service/StatefulAppsService';
-export { statefulAppsServiceRef } from './service/statefulAppsServiceRef';

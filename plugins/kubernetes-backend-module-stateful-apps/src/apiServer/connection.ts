@@ -6,7 +6,7 @@ import {
 } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { access, readFile } from 'node:fs/promises';
-import { authProviderOf } from '../clusters/authProviderOf';
+import { authProviderOf } from '../config/clusterSettings';
 
 /** Where an API server is and how to prove who asks. */
 export interface Connection {
@@ -85,4 +85,14 @@ async function readCa(file: string): Promise<string> {
       { cause: error },
     );
   }
+}
+
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+
+/** Whether what is sent there reaches the API server and nobody else: it has to prove who it is, unless it is on this machine. */
+export function isTlsVerified({ url, tls }: Connection): boolean {
+  const { protocol, hostname } = new URL(url);
+  return (
+    LOOPBACK.test(hostname) || (protocol === 'https:' && tls.rejectUnauthorized)
+  );
 }

@@ -1,21 +1,24 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import {
+  ContainerResult,
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
 import { IncomingMessage } from 'node:http';
+import { authProviderOf, ClusterSettings } from '../config/clusterSettings';
 import { CredentialUse } from '../config/CredentialSource';
-import { authProviderOf } from '../clusters/authProviderOf';
-import { ClusterSettings } from '../config/clusterSettings';
 import { WRITE_USES } from '../config/writeSettings';
-import { isAbsentObject } from '../upstream/isAbsentObject';
-import { isOtherObject } from '../upstream/isOtherObject';
-import { isUntypedObject } from '../upstream/isUntypedObject';
-import { maskedStatusMessage } from './status';
-import { statusMessage } from '../upstream/wordsOf';
+import { readBody, truncateMessage } from './body';
+import {
+  isAbsentObject,
+  isOtherObject,
+  isUntypedObject,
+  maskedStatusMessage,
+  statusMessage,
+} from './status';
 
 /** What was asked, and with whose credential. */
-export interface FailureContext {
+interface FailureContext {
   cluster: ClusterDetails;
   use: CredentialUse;
   settings?: ClusterSettings;
@@ -118,4 +121,26 @@ function retryAfterOf(response: IncomingMessage): number | undefined {
   return Number.isFinite(seconds) && seconds >= 0
     ? Math.min(seconds, MAX_RETRY_AFTER_S) * 1000
     : undefined;
+}
+
+/** Bytes of a failure's body that are looked at. */
+const MAX_BODY = 64 * 1024;
+
+/** As `errorFromStatus`, after reading the body. */
+export async function errorFromResponse(
+  response: IncomingMessage,
+  context: FailureContext,
+): Promise<GatewayError> {
+  // A body that breaks off or is too long has no words for us; the status stands.
+  const body = await readBody(response, MAX_BODY).catch(() => Buffer.alloc(0));
+  return errorFromStatus(response, body, context);
+}
+
+/** Throws `invalid`, in the command's own words, unless it ended well. */
+export function requireSuccess({ exitCode, stderr }: ContainerResult): void {
+  if (exitCode === 0) return;
+  throw new GatewayError(
+    'invalid',
+    truncateMessage(stderr) ?? `The command ended with exit code ${exitCode}.`,
+  );
 }

@@ -1,7 +1,47 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { getObject } from '../upstream/getObject';
+import { parseJson, readBody } from './body';
+import { errorFromStatus } from './errors';
+import { isAbsentObject } from './status';
+
+/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
+
+/** The object at the end of the path; undefined where the API server says that there is none of this name. */
+export async function getObject(
+  client: ApiServerClient,
+  request: UpstreamRequest,
+): Promise<unknown | undefined> {
+  return client.exchange(request, async response => {
+    const body = await readBody(response, MAX_OBJECT_BYTES);
+    if (response.statusCode === 200) return parseJson(body);
+    if (isAbsentObject(response.statusCode, body, request.segments)) {
+      return undefined;
+    }
+    throw errorFromStatus(response, body, request);
+  });
+}
+
+/** The objects of one app are few; ten with the largest Secrets fit. */
+const MAX_LIST_BYTES = 16 * 1024 * 1024;
+
+/** All objects of a collection with these labels. */
+export async function listObjects(
+  client: ApiServerClient,
+  request: UpstreamRequest,
+  labelSelector: string,
+): Promise<unknown[]> {
+  const list = await client.request(
+    { ...request, query: { labelSelector } },
+    async response => parseJson(await readBody(response, MAX_LIST_BYTES)),
+  );
+  const { items } = list as { items?: unknown };
+  if (!Array.isArray(items)) {
+    throw new GatewayError('malformed', 'The API server lists no items.');
+  }
+  return items;
+}
 
 const podSchema = z.object({
   metadata: z.object({ uid: z.string() }),

@@ -1,4 +1,5 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Connection } from './connection';
 
 /**
  * URL of a path below an API server's own. The caller has checked each
@@ -33,4 +34,49 @@ export function buildUrl(
     );
   }
   return url;
+}
+
+/** As `buildUrl`, for a WebSocket. */
+export function webSocketUrl(
+  { url: base }: Connection,
+  segments: readonly string[],
+  query: Readonly<Record<string, string>>,
+): URL {
+  const url = buildUrl(base, segments, query);
+  url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
+  return url;
+}
+
+/** Segments of a resource's collection in the Kubernetes API. */
+export function resourcePath(
+  { group, version, name }: { group: string; version: string; name: string },
+  namespace: string | undefined,
+): string[] {
+  return [
+    ...(group ? ['apis', group, version] : ['api', version]),
+    ...(namespace ? ['namespaces', namespace] : []),
+    name,
+  ];
+}
+
+/**
+ * The pod's proxy subresource. Its name has the form `scheme:pod:port`, which
+ * is also what `resourceNames` of an RBAC rule must say.
+ */
+export function podProxyPath(member: {
+  namespace: string;
+  pod: string;
+  scheme: 'http' | 'https';
+  port: number;
+}): string[] {
+  const { namespace, pod, scheme, port } = member;
+  return [
+    'api',
+    'v1',
+    'namespaces',
+    namespace,
+    'pods',
+    `${scheme}:${pod}:${port}`,
+    'proxy',
+  ];
 }

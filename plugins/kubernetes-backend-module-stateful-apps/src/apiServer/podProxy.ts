@@ -5,12 +5,46 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ClusterSettings } from '../config/clusterSettings';
 import { ApiServerClient } from './ApiServerClient';
+import { readBody, tooLargeError } from './body';
 import { errorFromStatus } from './errors';
-import { isKubernetesStatus } from '../upstream/isKubernetesStatus';
-import { memberPaths } from '../upstream/memberPaths';
-import { podProxyPath } from '../upstream/podProxyPath';
-import { readBody } from './body';
-import { tooLargeError } from '../upstream/tooLarge';
+import { podProxyPath } from './paths';
+import { isKubernetesStatus } from './status';
+
+/** What each operation asks a member. */
+export const memberPaths: Readonly<
+  Record<
+    MemberOperation,
+    {
+      segments: readonly string[];
+      query?: Readonly<Record<string, string>>;
+      /** Told to whoever asks, also where access is controlled. */
+      isPublic?: true;
+    }
+  >
+> = {
+  'consul-status-leader': {
+    segments: ['v1', 'status', 'leader'],
+    isPublic: true,
+  },
+  'consul-status-peers': {
+    segments: ['v1', 'status', 'peers'],
+    isPublic: true,
+  },
+  'consul-agent-members': { segments: ['v1', 'agent', 'members'] },
+  'consul-agent-self': { segments: ['v1', 'agent', 'self'] },
+  // `stale` makes the server answer from its own state, with or without a leader.
+  'consul-raft-configuration': {
+    segments: ['v1', 'operator', 'raft', 'configuration'],
+    query: { stale: '' },
+  },
+  'consul-autopilot-health': {
+    segments: ['v1', 'operator', 'autopilot', 'health'],
+  },
+  'consul-autopilot-configuration': {
+    segments: ['v1', 'operator', 'autopilot', 'configuration'],
+  },
+  'web-page': { segments: [''], isPublic: true },
+};
 
 /** One question to one member. */
 export interface MemberProxyRequest {

@@ -4,8 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { parseJson } from '../upstream/parseJson';
-import { readBody } from './body';
+import { parseJson, readBody } from './body';
 
 const MAX_BYTES = 256 * 1024;
 const MAX_REASON = 500;

@@ -2,13 +2,15 @@ import {
   ContainerResult,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { PassThrough } from 'node:stream';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
+import { requireSuccess } from './errors';
 import { ExecCommand, execCommand } from './exec';
-import { changeOnce } from '../upstream/makeChange';
 import { Pod, requirePod } from './objects';
+import { changeOnce } from './writes';
 
 /** Which container of which pod, and what to run there. */
-export interface ContainerCommand
+interface ContainerCommand
   extends Pick<
     ExecCommand,
     'container' | 'command' | 'maxBytes' | 'stdin' | 'stdout'
@@ -68,4 +70,20 @@ function requireRunning(
       `Container ${container} of pod ${pod} was started again: it is ${found.containerID}, not ${containerId}.`,
     );
   }
+}
+
+/** What a command writes, as it comes; throws at its end unless the command was successful. */
+export async function* readFromContainer(
+  client: ApiServerClient,
+  request: Omit<UpstreamRequest, 'segments' | 'headers'>,
+  command: ContainerCommand,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const stdout = new PassThrough();
+  runInContainer(client, request, { ...command, stdout })
+    .then(requireSuccess)
+    .then(
+      () => stdout.end(),
+      error => stdout.destroy(error),
+    );
+  yield* stdout;
 }

@@ -1,7 +1,18 @@
+import {
+  GatewayError,
+  outcomeUnknown,
+} from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
-import { changeOnce } from '../upstream/makeChange';
-import { parseJson } from '../upstream/parseJson';
-import { readBody } from './body';
+import { parseJson, readBody } from './body';
+
+/** Makes a change, once, and says where it is not known whether it was made. */
+export async function changeOnce<T>(change: () => Promise<T>): Promise<T> {
+  try {
+    return await change();
+  } catch (error) {
+    throw error instanceof GatewayError ? outcomeUnknown(error) : error;
+  }
+}
 
 const MAX_BYTES = 4 * 1024 * 1024;
 

@@ -2,16 +2,13 @@ import { gatewayErrorBody, sealed } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { once } from 'node:events';
 import { z } from 'zod';
-import { consulAccessFor } from '../clusters/accessTo';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { streamSnapshot } from '../consul/streamSnapshot';
 import { requirePod } from '../apiServer/objects';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from '../http/context';
-import { toGatewayError } from '../router/toGatewayError';
+import { consulAccessFor } from '../config/clusterSettings';
+import { ConsulApi } from '../consul/api';
+import { streamSnapshot } from '../consul/streamSnapshot';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import { parameterSchemas, parseRequest } from '../http/parameters';
+import { toGatewayError } from '../http/responses';
 import { writeTarget } from '../http/writeTarget';
 
 /** Consul builds the whole snapshot before it sends the first byte. */

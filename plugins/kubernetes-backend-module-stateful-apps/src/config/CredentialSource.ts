@@ -5,12 +5,10 @@ import {
   KubernetesCredential,
 } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { authProviderOf } from '../clusters/authProviderOf';
-import { ClusterSettings } from './clusterSettings';
+import { READ_TOKEN_ADVICE } from './ClusterDirectory';
+import { authProviderOf, ClusterSettings } from './clusterSettings';
+import { resolveTextSetting, TextSetting } from './secretSetting';
 import { WRITE_USES, WriteUse } from './writeSettings';
-import { resolveTextSetting } from './secretSetting';
-import { TextSetting } from '../clusters/TextSetting';
-import { READ_TOKEN_ADVICE } from '../clusters/whyNotReadable';
 
 /** `read` for lists and watches, `probe` for what goes through to members, and those that write. */
 export type CredentialUse = 'read' | 'probe' | WriteUse;

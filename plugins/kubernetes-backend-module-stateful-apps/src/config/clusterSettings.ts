@@ -1,9 +1,14 @@
 import { Config } from '@backstage/config';
-import { ConsulAccess } from '../clusters/ConsulAccess';
-import { readConsulAccess } from './consulAccess';
-import { readTokenSetting } from '../clusters/readTokenSetting';
+import { ANNOTATION_KUBERNETES_AUTH_PROVIDER } from '@backstage/plugin-kubernetes-common';
+import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
+import { ConsulAccess, readConsulAccess } from './consulAccess';
+import { readTokenSetting, TextSetting } from './secretSetting';
 import { readClusterName, WriteSettings, WriteUse } from './writeSettings';
-import { TextSetting } from '../clusters/TextSetting';
+
+/** The key of the cluster's strategy among those of plugin-kubernetes. */
+export function authProviderOf(cluster: ClusterDetails): string {
+  return cluster.authMetadata[ANNOTATION_KUBERNETES_AUTH_PROVIDER] ?? '';
+}
 
 /** What the configuration says about one cluster. */
 export interface ClusterSettings {
@@ -60,4 +65,15 @@ export function readClusterSettings(
     }
   }
   return settings;
+}
+
+/** What the configuration has for the servers of one StatefulSet. */
+export function consulAccessFor(
+  { consul }: ClusterSettings,
+  member: { namespace: string; app?: string },
+): ConsulAccess | undefined {
+  return consul.find(
+    ({ namespace, name }) =>
+      namespace === member.namespace && name === member.app,
+  );
 }

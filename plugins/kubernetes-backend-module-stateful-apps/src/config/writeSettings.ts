@@ -4,8 +4,7 @@ import {
   namespaceEntryType,
   parseNamespaceList,
 } from '@stateful-apps/backstage-plugin-common';
-import { readTokenSetting } from '../clusters/readTokenSetting';
-import { TextSetting } from '../clusters/TextSetting';
+import { readTokenSetting, TextSetting } from './secretSetting';
 
 /** What is switched on by a section of its own, and goes with a credential of its own. */
 export type WriteUse = 'create' | 'repair' | 'backup';

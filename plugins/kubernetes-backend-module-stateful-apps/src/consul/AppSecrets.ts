@@ -2,14 +2,16 @@ import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { isOurs } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { consulAccessFor } from '../clusters/accessTo';
-import { authProviderOf } from '../clusters/authProviderOf';
-import { ConsulAccess } from '../clusters/ConsulAccess';
-import { ClusterSettings } from '../config/clusterSettings';
-import { TextSetting } from '../clusters/TextSetting';
 import { ApiServerClient } from '../apiServer/ApiServerClient';
-import { getObject } from '../upstream/getObject';
-import { isTlsVerified } from '../upstream/isVerified';
+import { isTlsVerified } from '../apiServer/connection';
+import { getObject } from '../apiServer/objects';
+import {
+  authProviderOf,
+  ClusterSettings,
+  consulAccessFor,
+} from '../config/clusterSettings';
+import { ConsulAccess } from '../config/consulAccess';
+import { TextSetting } from '../config/secretSetting';
 
 /** Cache lifetime: a changed Secret takes effect within this time. */
 const TTL_MS = 60_000;

@@ -1,15 +1,14 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
+import { readBody } from '../apiServer/body';
 import {
-  requestMember,
-  MemberProxyResponse,
   MemberProxyRequest,
+  MemberProxyResponse,
+  requestMember,
   requestOf,
 } from '../apiServer/podProxy';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { proxiedConsul } from './api';
 import { mayBeBlocked, Ping, PodRoute, Transport } from '../apiServer/PodRoute';
-import { readBody } from '../apiServer/body';
+import { ConsulApi, proxiedConsul } from './api';
 import { MemberTunnels, TunnelTarget } from './tunnel/MemberTunnels';
 
 /** The route to a pod is forgotten after this long without a request. */

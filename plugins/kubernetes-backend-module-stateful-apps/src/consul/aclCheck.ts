@@ -3,11 +3,9 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { parseJson } from '../upstream/parseJson';
-import { readBody } from '../apiServer/body';
+import { parseJson, readBody } from '../apiServer/body';
+import { ConsulApi, toFailedResult } from './api';
 import { MARKER } from './scripts';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { toFailedResult } from '../upstream/consul/refusalOf';
 
 const MAX_BYTES = 64 * 1024;
 

@@ -1,10 +1,73 @@
+import {
+  ContainerResult,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
+import { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
+import { z } from 'zod';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
+import { parseJson, readBody, truncateMessage } from '../apiServer/body';
 import { errorFromStatus } from '../apiServer/errors';
-import { isKubernetesStatus } from '../upstream/isKubernetesStatus';
-import { podProxyPath } from '../upstream/podProxyPath';
-import { readBody } from '../apiServer/body';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
+import { RequestBody } from '../apiServer/exchange';
+import { podProxyPath } from '../apiServer/paths';
+import { isKubernetesStatus } from '../apiServer/status';
+
+/** What is asked of Consul's HTTP API. */
+export interface ConsulRequest {
+  /** `GET` if left out. */
+  method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  /** Below `/v1`, each segment checked by the caller. */
+  path: readonly string[];
+  query?: Readonly<Record<string, string>>;
+  body?: RequestBody;
+}
+
+/** An answer whose body is still to be read. */
+export type ConsulResponse = Readable &
+  Pick<IncomingMessage, 'statusCode' | 'headers'>;
+
+/** The HTTP API of one server, by whichever way leads there. */
+export type ConsulApi = <T>(
+  request: ConsulRequest,
+  take: (response: ConsulResponse) => Promise<T>,
+) => Promise<T>;
+
+const MAX_ERROR_BYTES = 64 * 1024;
+
+/** An answer that is no success, as a command that has failed would say it. */
+export async function toFailedResult(
+  response: ConsulResponse,
+): Promise<ContainerResult> {
+  const words = truncateMessage(
+    (await readBody(response, MAX_ERROR_BYTES)).toString(),
+  );
+  return {
+    exitCode: 1,
+    stdout: '',
+    stderr: words ?? `Status ${response.statusCode}`,
+  };
+}
+
+const MAX_JSON_BYTES = 32 * 1024 * 1024;
+
+/** Consul's parsed answer, or its refusal. Throws `malformed` if the answer does not fit the schema. */
+export function readJson<T>(
+  api: ConsulApi,
+  request: ConsulRequest,
+  schema: z.ZodType<T>,
+): Promise<T | ContainerResult> {
+  return api(request, async response => {
+    if (response.statusCode !== 200) return toFailedResult(response);
+    const body = await readBody(response, MAX_JSON_BYTES);
+    const parsed = schema.safeParse(parseJson(body));
+    if (parsed.success) return parsed.data;
+    const path = request.path.join('/');
+    throw new GatewayError(
+      'malformed',
+      `The answer to /v1/${path} is not in Consul's format.`,
+    );
+  });
+}
 
 const MAX_FAILURE = 64 * 1024;
 

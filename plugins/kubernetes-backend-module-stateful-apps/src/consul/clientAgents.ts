@@ -4,9 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { readJson } from '../upstream/consul/readJson';
-import { toFailedResult } from '../upstream/consul/refusalOf';
+import { ConsulApi, readJson, toFailedResult } from './api';
 
 /** Serf's status of a live member. */
 const ALIVE = 1;

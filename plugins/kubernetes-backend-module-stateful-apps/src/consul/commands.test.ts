@@ -1,7 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
+import { ConsulRequest } from './api';
 import { runConsulCommand } from './commands';
-import { ConsulRequest } from '../upstream/consul/ConsulApi';
 
 /** Answers as a server does that says the same to everything. */
 function serverThatSays(

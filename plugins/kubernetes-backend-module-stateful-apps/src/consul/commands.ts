@@ -2,17 +2,15 @@ import {
   ContainerResult,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
-import { changeOnce } from '../upstream/makeChange';
 import { readBody } from '../apiServer/body';
-import { markerOf } from './scripts';
+import { changeOnce } from '../apiServer/writes';
 import { checkAclPermissions } from './aclCheck';
+import { ConsulApi, ConsulRequest, toFailedResult } from './api';
 import { joinAgents, readAgents } from './clientAgents';
-import { ConsulApi, ConsulRequest } from '../upstream/consul/ConsulApi';
-import { countKeys } from '../upstream/consul/countKeys';
 import { deleteCatalogNode } from './deleteCatalogNode';
-import { digestRecords } from '../upstream/consul/digestRecords';
-import { toFailedResult } from '../upstream/consul/refusalOf';
-import { writeKeys } from './keys';
+import { digestRecords } from './digests';
+import { countKeys, writeKeys } from './keys';
+import { markerOf } from './scripts';
 
 const MAX_BYTES = 64 * 1024;
 

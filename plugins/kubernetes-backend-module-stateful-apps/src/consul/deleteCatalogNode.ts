@@ -3,11 +3,9 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { changeOnce } from '../upstream/makeChange';
-import { parseJson } from '../upstream/parseJson';
-import { readBody } from '../apiServer/body';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { toFailedResult } from '../upstream/consul/refusalOf';
+import { parseJson, readBody } from '../apiServer/body';
+import { changeOnce } from '../apiServer/writes';
+import { ConsulApi, toFailedResult } from './api';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 

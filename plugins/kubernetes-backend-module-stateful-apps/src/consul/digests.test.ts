@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { digestRecords } from '../upstream/consul/digestRecords';
+import { ConsulApi } from './api';
+import { digestRecords } from './digests';
 
 interface Answer {
   status?: number;

@@ -1,10 +1,52 @@
 import {
   ContainerResult,
+  GatewayError,
   KeyWrite,
 } from '@stateful-apps/backstage-plugin-node';
-import { changeOnce } from '../upstream/makeChange';
-import { ConsulApi, ConsulRequest } from '../upstream/consul/ConsulApi';
-import { toFailedResult } from '../upstream/consul/refusalOf';
+import { z } from 'zod';
+import { parseJson, readBody } from '../apiServer/body';
+import { changeOnce } from '../apiServer/writes';
+import { ConsulApi, ConsulRequest, toFailedResult } from './api';
+import { RESTORED_MARKER } from './scripts';
+
+const MAX_BYTES = 32 * 1024 * 1024;
+
+const namesSchema = z.array(z.string());
+
+/** How many keys a quorum has; where the one of a restore is among them, that alone. Their names may be secrets, and stay here. */
+export async function countKeys(api: ConsulApi): Promise<ContainerResult> {
+  const isMarked = await api(
+    { path: ['kv', ...RESTORED_MARKER.split('/')], query: { consistent: '' } },
+    async response => {
+      response.resume();
+      return response.statusCode === 200;
+    },
+  );
+  if (isMarked) return { exitCode: 0, stdout: 'marked', stderr: '' };
+  const names = await api(
+    { path: ['kv', ''], query: { keys: '', consistent: '' } },
+    async response => {
+      const { statusCode, headers } = response;
+      // Without any key it is a 404, which the API server's own has no index with.
+      if (statusCode === 404 && headers['x-consul-index']) {
+        response.resume();
+        return namesSchema.safeParse([]);
+      }
+      if (statusCode !== 200) return toFailedResult(response);
+      return namesSchema.safeParse(
+        parseJson(await readBody(response, MAX_BYTES)),
+      );
+    },
+  );
+  if ('exitCode' in names) return names;
+  if (!names.success) {
+    throw new GatewayError(
+      'malformed',
+      'Consul does not answer with the names of its keys.',
+    );
+  }
+  return { exitCode: 0, stdout: String(names.data.length), stderr: '' };
+}
 
 /** Consul's default `txn_max_req_len`. It counts the JSON, in which base64 makes a value a third larger. */
 const MAX_TRANSACTION_BYTES = 512 * 1024;

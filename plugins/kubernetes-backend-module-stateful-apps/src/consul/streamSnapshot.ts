@@ -3,10 +3,9 @@ import {
   SnapshotHead,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { ConsulAccess } from '../clusters/ConsulAccess';
-import { truncateMessage } from '../upstream/cutWords';
-import { readBody } from '../apiServer/body';
-import { ConsulApi, ConsulResponse } from '../upstream/consul/ConsulApi';
+import { readBody, truncateMessage } from '../apiServer/body';
+import { ConsulAccess } from '../config/consulAccess';
+import { ConsulApi, ConsulResponse } from './api';
 
 const MAX_SELF_BYTES = 1024 * 1024;
 const MAX_FAILURE_BYTES = 64 * 1024;

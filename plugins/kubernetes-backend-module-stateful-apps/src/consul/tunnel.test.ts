@@ -9,7 +9,7 @@ import { outcomesOf } from '../__testUtils__/outcomesOf';
 import { REPAIRS_ON } from '../__testUtils__/RepairHarness';
 import { startStack } from '../__testUtils__/startStack';
 import { startUpstream } from '../__testUtils__/startUpstream';
-import { requireSecureTransport } from '../upstream/tunnel/requireSafe';
+import { requireSecureTransport } from './tunnel/TunnelAgent';
 
 jest.setTimeout(60_000);
 

@@ -1,14 +1,56 @@
+import {
+  GatewayError,
+  WritableResourceDefinition,
+  WritableResourceVerb,
+} from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
+import { getObject, listObjects } from '../apiServer/objects';
 import { sendWrite } from '../apiServer/writes';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { requestSignal } from '../http/context';
-import { checkObject } from '../http/objectRequest';
-import { objectEvent } from '../router/create/objectEvent';
-import { OBJECT_TIMEOUT_MS, objectRequest } from '../router/write/objectRequest';
+import { ClusterSettings } from '../config/clusterSettings';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import {
+  checkObject,
+  deleteOptions,
+  OBJECT_TIMEOUT_MS,
+  objectRequest,
+} from '../http/objectRequest';
+import { readJsonBody } from '../http/parameters';
 import { parseObjectParameters } from './parameters';
-import { readJsonBody } from '../router/write/readJsonBody';
-import { requireCreateNamespaces } from '../router/create/requireCreateNamespaces';
+
+/** What the audit log says of a request for objects: never what is in them. */
+function objectEvent(
+  verb: WritableResourceVerb,
+  what: {
+    cluster: string;
+    resource: WritableResourceDefinition;
+    namespace?: string;
+    name?: string;
+    labelSelector?: string;
+    uid?: string;
+    dryRun?: boolean;
+  },
+) {
+  const isWrite = verb === 'apply' || verb === 'delete';
+  const { resource, ...meta } = what;
+  return {
+    eventId: `stateful-apps-object-${verb}`,
+    severityLevel:
+      isWrite && !what.dryRun ? ('medium' as const) : ('low' as const),
+    meta: { ...meta, resource: resource.name },
+  };
+}
+
+/** Throws `forbidden` unless namespaces may be created in the cluster, too. */
+function requireCreateNamespaces(
+  { create }: ClusterSettings,
+  name: string,
+): void {
+  if (create?.createNamespaces) return;
+  throw new GatewayError(
+    'forbidden',
+    `The namespace '${name}' is not created from here; create it, or set createNamespaces of this cluster in statefulApps.create.clusters.`,
+  );
+}
 
 /** Server-side apply, never forced: fields of another manager are a conflict. */
 export async function serveApply(
@@ -52,4 +94,71 @@ export async function serveApply(
     },
   );
   response.json({ object });
+}
+
+/** Deletes the object with this uid and no other; what depends on it goes in the background. */
+export async function serveDelete(
+  context: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const what = parseObjectParameters.remove(request);
+  const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
+  await withAudit(context, request, objectEvent('delete', what), async () => {
+    const upstream = await objectRequest(
+      context,
+      { ...what, use: 'create' },
+      signal,
+    );
+    await sendWrite(context.client, {
+      ...upstream,
+      method: 'DELETE',
+      headers: { ...upstream.headers, 'content-type': 'application/json' },
+      body: deleteOptions(what),
+    });
+  });
+  response.json({});
+}
+
+/** One object, or none. */
+export async function serveObject(
+  context: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const what = parseObjectParameters.get(request);
+  const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
+  const object = await withAudit(
+    context,
+    request,
+    objectEvent('get', what),
+    async () =>
+      getObject(
+        context.client,
+        await objectRequest(context, { ...what, use: 'create' }, signal),
+      ),
+  );
+  response.json({ object });
+}
+
+/** The objects of one namespace with all of the given labels. */
+export async function serveObjects(
+  context: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const what = parseObjectParameters.list(request);
+  const signal = requestSignal(response, context.shutdown, OBJECT_TIMEOUT_MS);
+  const objects = await withAudit(
+    context,
+    request,
+    objectEvent('list', what),
+    async () =>
+      listObjects(
+        context.client,
+        await objectRequest(context, { ...what, use: 'create' }, signal),
+        what.labelSelector,
+      ),
+  );
+  response.json({ objects });
 }

@@ -5,8 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Request } from 'express';
 import { z } from 'zod';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
+import { parameterSchemas, parseRequest } from '../http/parameters';
 
 const { cluster, namespace, objectName, uid, flag: dryRun } = parameterSchemas;
 

@@ -1,14 +1,22 @@
 import { ContainerOperation } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { containerCommands } from '../upstream/containerCommands';
 import { runInContainer } from '../apiServer/runInContainer';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from '../http/context';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import { parameterSchemas, parseRequest } from '../http/parameters';
+import { serveAccessReview } from '../http/serveAccessReview';
 import { writeTarget } from '../http/writeTarget';
+import { serveApply, serveDelete, serveObject, serveObjects } from './objects';
+import { serveAdmission } from './serveAdmission';
+import { serveBackupCheck } from './serveBackupCheck';
+
+/** What each operation runs. It only reads, and takes nothing from outside. */
+const containerCommands: Readonly<
+  Record<ContainerOperation, readonly string[]>
+> = {
+  'consul-members': ['consul', 'members'],
+  'consul-raft-peers': ['consul', 'operator', 'raft', 'list-peers'],
+};
 
 const { whole, ...schemas } = parameterSchemas;
 
@@ -27,7 +35,7 @@ const parameters = z.object({
 });
 
 /** Runs one of the known commands in one container of one pod. */
-export async function serveContainer(
+async function serveContainer(
   context: GatewayContext,
   request: Request,
   response: Response,
@@ -58,3 +66,33 @@ export async function serveContainer(
   });
   response.json(result);
 }
+
+const objects = '/objects/:resource';
+
+/** The routes for creating and deleting, below `/clusters/:cluster/create`. */
+export const createRoutes = [
+  { method: 'get', path: objects, serve: serveObjects },
+  { method: 'get', path: `${objects}/:name`, serve: serveObject },
+  { method: 'patch', path: `${objects}/:name`, serve: serveApply },
+  { method: 'delete', path: `${objects}/:name`, serve: serveDelete },
+  {
+    method: 'post',
+    path: '/access-reviews',
+    serve: serveAccessReview('create'),
+  },
+  {
+    method: 'post',
+    path: '/namespaces/:namespace/pods/:pod/containers/:container/operations/:operation',
+    serve: serveContainer,
+  },
+  {
+    method: 'post',
+    path: '/namespaces/:namespace/admission',
+    serve: serveAdmission,
+  },
+  {
+    method: 'get',
+    path: '/namespaces/:namespace/apps/:app/backup-check',
+    serve: serveBackupCheck,
+  },
+] as const;

@@ -2,16 +2,14 @@ import { InputError } from '@backstage/errors';
 import { Request, Response } from 'express';
 import { IncomingMessage } from 'node:http';
 import { z } from 'zod';
-import { truncateMessage } from '../upstream/cutWords';
-import { parseJson } from '../upstream/parseJson';
-import { readBody } from '../apiServer/body';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from '../http/context';
-import { OBJECT_TIMEOUT_MS, objectRequest } from '../router/write/objectRequest';
-import { readJsonBody } from '../router/write/readJsonBody';
+import { parseJson, readBody, truncateMessage } from '../apiServer/body';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import { OBJECT_TIMEOUT_MS, objectRequest } from '../http/objectRequest';
+import {
+  parameterSchemas,
+  parseRequest,
+  readJsonBody,
+} from '../http/parameters';
 
 const MAX_BYTES = 4 * 1024 * 1024;
 const MAX_WARNINGS = 20;

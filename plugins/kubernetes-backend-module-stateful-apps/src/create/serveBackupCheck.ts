@@ -1,13 +1,11 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { consulAccessFor } from '../clusters/accessTo';
-import { usesAppSecrets } from '../consul/AppSecrets';
 import { reviewAccess } from '../apiServer/reviewAccess';
-import { GatewayContext } from '../router/GatewayContext';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from '../http/context';
+import { consulAccessFor } from '../config/clusterSettings';
+import { usesAppSecrets } from '../consul/AppSecrets';
+import { GatewayContext, requestSignal } from '../http/context';
+import { parameterSchemas, parseRequest } from '../http/parameters';
 import { writeTarget } from '../http/writeTarget';
 
 const TIMEOUT_MS = 15_000;

@@ -1,5 +1,54 @@
+import {
+  AuditorService,
+  AuditorServiceCreateEventOptions,
+} from '@backstage/backend-plugin-api';
+import { toError } from '@backstage/errors';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Response } from 'express';
+import { Request, Response } from 'express';
+import { ApiServerClient } from '../apiServer/ApiServerClient';
+import { ClusterDirectory } from '../config/ClusterDirectory';
+import { WriteUse } from '../config/writeSettings';
+import { AppSecrets } from '../consul/AppSecrets';
+import { MemberClient } from '../consul/MemberClient';
+import { MemberTunnels } from '../consul/tunnel/MemberTunnels';
+
+/** What every route needs. */
+export interface GatewayContext {
+  directory: ClusterDirectory;
+  client: ApiServerClient;
+  tunnels: MemberTunnels;
+  appSecrets: AppSecrets;
+  members: MemberClient;
+  auditor: AuditorService;
+  /** For each use that is disabled, the reason and the fix. */
+  off: Partial<Record<WriteUse, string>>;
+  /** Aborted when the backend shuts down. */
+  shutdown: AbortSignal;
+}
+
+/** What `action` gives; its event ends with the action's success or failure, which may also be one that the result tells. */
+export async function withAudit<T>(
+  { auditor }: GatewayContext,
+  request: Request,
+  options: Pick<
+    AuditorServiceCreateEventOptions,
+    'eventId' | 'severityLevel' | 'meta'
+  >,
+  action: () => Promise<T>,
+  failureIn: (result: T) => Error | undefined = () => undefined,
+): Promise<T> {
+  const event = await auditor.createEvent({ ...options, request });
+  let result: T;
+  try {
+    result = await action();
+  } catch (error) {
+    await event.fail({ error: toError(error) });
+    throw error;
+  }
+  const failure = failureIn(result);
+  await (failure ? event.fail({ error: failure }) : event.success());
+  return result;
+}
 
 /**
  * Aborted as soon as nobody waits for this answer any more: the caller left,

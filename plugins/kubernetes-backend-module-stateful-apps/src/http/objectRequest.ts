@@ -1,5 +1,9 @@
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
+import { UpstreamRequest } from '../apiServer/ApiServerClient';
+import { resourcePath } from '../apiServer/paths';
+import { GatewayContext } from './context';
+import { WriteScope, writeTarget } from './writeTarget';
 
 const schema = z.looseObject({
   apiVersion: z.string(),
@@ -53,4 +57,51 @@ export function checkObject(
       }, as the path says.`,
     );
   }
+}
+
+/** The body of a request that deletes the object with this uid and no other; what depends on it goes in the background. */
+export function deleteOptions(options: {
+  uid: string;
+  gracePeriodSeconds?: number;
+  dryRun?: boolean;
+}): string {
+  const { uid, gracePeriodSeconds, dryRun } = options;
+  return JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'DeleteOptions',
+    preconditions: { uid },
+    propagationPolicy: 'Background',
+    gracePeriodSeconds,
+    dryRun: dryRun ? ['All'] : undefined,
+  });
+}
+
+/** Time that the API server has for a request; its own limit is about as long. */
+export const OBJECT_TIMEOUT_MS = 40_000;
+
+/** A request for a collection or one object of it, if the configuration allows it there. */
+export async function objectRequest(
+  context: GatewayContext,
+  what: WriteScope & {
+    resource: { group: string; version: string; name: string };
+    name?: string;
+  },
+  signal: AbortSignal,
+): Promise<UpstreamRequest> {
+  const { use, cluster, resource, namespace, name } = what;
+  return {
+    ...(await writeTarget(context, {
+      use,
+      cluster,
+      namespace: namespace ?? name,
+    })),
+    segments: [
+      ...resourcePath(resource, namespace),
+      ...(name === undefined ? [] : [name]),
+    ],
+    headers: { accept: 'application/json', 'accept-encoding': 'identity' },
+    isSecret: resource.name === 'secrets',
+    headTimeoutMs: OBJECT_TIMEOUT_MS,
+    signal,
+  };
 }

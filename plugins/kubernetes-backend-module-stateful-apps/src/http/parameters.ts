@@ -1,15 +1,46 @@
-import { InputError } from '@backstage/errors';
+import { InputError, isError } from '@backstage/errors';
 import {
   isWebPath,
-  RESOURCES,
   ResourceDefinition,
+  RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
-import { MemberOperation } from '@stateful-apps/backstage-plugin-node';
-import { Request } from 'express';
+import {
+  GatewayError,
+  MemberOperation,
+} from '@stateful-apps/backstage-plugin-node';
+import express, { Request, Response } from 'express';
 import { z } from 'zod';
-import { memberPaths } from '../upstream/memberPaths';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
+import { memberPaths } from '../apiServer/podProxy';
+
+const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+const SUBDOMAIN =
+  /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+
+/** What parameters of several routes have to be. */
+export const parameterSchemas = {
+  cluster: z.string().min(1).max(1024),
+  namespace: z.string().regex(LABEL, 'is not the name of a namespace'),
+  objectName: z.string().regex(SUBDOMAIN, 'is not the name of an object'),
+  containerName: z.string().regex(LABEL, 'is not the name of a container'),
+  uid: z.string().regex(/^[\w-]{1,64}$/, 'is not a uid'),
+  flag: z.enum(['true', 'false']).transform(text => text === 'true'),
+  whole: (low: number, high: number) =>
+    z
+      .string()
+      .regex(/^\d{1,9}$/, 'is not a whole number')
+      .transform(Number)
+      .pipe(z.number().min(low).max(high)),
+};
+
+/** Parameters from path and query; throws `InputError` with what is wrong. */
+export function parseRequest<T>(request: Request, schema: z.ZodType<T>): T {
+  const result = schema.safeParse({ ...request.query, ...request.params });
+  if (result.success) return result.data;
+  const [issue] = result.error.issues;
+  throw new InputError(
+    `Parameter '${issue.path.join('.')}': ${issue.message}.`,
+  );
+}
 
 const { cluster, namespace, objectName, containerName, uid, flag, whole } =
   parameterSchemas;
@@ -100,4 +131,33 @@ function checked<
     throw new InputError(`${parameters.resource.name} have no namespace.`);
   }
   return parameters;
+}
+
+/** As much as etcd takes of one object. */
+const MAX_BYTES = 1.5 * 1024 * 1024;
+
+const parse = express.json({ limit: MAX_BYTES, inflate: false });
+
+/**
+ * The request's JSON. Throws `too-large` and `InputError`; neither repeats
+ * anything of the body, which may be a Secret.
+ */
+export async function readJsonBody(
+  request: Request,
+  response: Response,
+): Promise<unknown> {
+  if (!request.is('application/json')) {
+    throw new InputError('The body has to be application/json.');
+  }
+  const error = await new Promise<unknown>(resolve => {
+    parse(request, response, resolve);
+  });
+  if (!error) return request.body;
+  if (isError(error) && error.type === 'entity.too.large') {
+    throw new GatewayError(
+      'too-large',
+      `The object has more than ${MAX_BYTES} bytes, which no API server takes.`,
+    );
+  }
+  throw new InputError('The body is not JSON, or it is compressed.');
 }

@@ -1,10 +1,21 @@
-import { InputError } from '@backstage/errors';
+import { InputError, toError } from '@backstage/errors';
 import {
+  GatewayError,
   gatewayErrorBody,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
 import { Response } from 'express';
-import { toGatewayError } from '../router/toGatewayError';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+
+/** What the gateway's client is told of a failure. */
+export function toGatewayError(error: unknown): GatewayError {
+  if (error instanceof GatewayError) return error;
+  const { message } = toError(error);
+  return error instanceof InputError
+    ? new GatewayError('malformed', message)
+    : new GatewayError('server-error', `The gateway failed: ${message}`);
+}
 
 /** Status of the gateway's own answer. The API server's is in the body. */
 const STATUS: Readonly<Record<GatewayErrorReason, number>> = {
@@ -40,4 +51,22 @@ export function sendFailure(response: Response, error: unknown): void {
     .status(error instanceof InputError ? 400 : STATUS[reason])
     .type('json')
     .json(gatewayErrorBody(failure));
+}
+
+/**
+ * Passes a stream on, line by line as it comes. Nothing on its way may hold
+ * lines back: compression does, in wait for a block worth compressing.
+ */
+export async function sendLines(
+  response: Response,
+  upstream: Readable,
+  contentType: string,
+): Promise<void> {
+  response.status(200).set({
+    'Content-Type': contentType,
+    'Cache-Control': 'no-store, no-transform',
+    'X-Accel-Buffering': 'no',
+  });
+  response.flushHeaders();
+  await pipeline(upstream, response);
 }

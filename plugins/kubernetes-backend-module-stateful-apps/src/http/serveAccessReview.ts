@@ -1,13 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { WriteUse } from '../config/writeSettings';
 import { reviewAccess } from '../apiServer/reviewAccess';
-import { GatewayContext } from '../router/GatewayContext';
-import { parameterSchemas } from '../router/parameterSchemas';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from './context';
-import { readJsonBody } from '../router/write/readJsonBody';
+import { WriteUse } from '../config/writeSettings';
+import { GatewayContext, requestSignal } from './context';
+import { parameterSchemas, parseRequest, readJsonBody } from './parameters';
 import { writeTarget } from './writeTarget';
 
 const TIMEOUT_MS = 15_000;

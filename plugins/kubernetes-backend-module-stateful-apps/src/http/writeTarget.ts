@@ -1,10 +1,9 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { authProviderOf } from '../clusters/authProviderOf';
-import { ClusterSettings } from '../config/clusterSettings';
+import { isTlsVerified } from '../apiServer/connection';
+import { authProviderOf, ClusterSettings } from '../config/clusterSettings';
 import { WRITE_USES, WriteUse } from '../config/writeSettings';
-import { isTlsVerified } from '../upstream/isVerified';
-import { GatewayContext } from '../router/GatewayContext';
+import { GatewayContext } from './context';
 
 /** The cluster in which apps are created or repaired, with the credential for it. */
 export interface WriteTarget {

@@ -3,14 +3,11 @@ import {
   packOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
-import { consulAccessFor } from '../clusters/accessTo';
-import { MemberProxyRequest } from '../apiServer/podProxy';
-import { memberPaths } from '../upstream/memberPaths';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
+import { memberPaths, MemberProxyRequest } from '../apiServer/podProxy';
+import { consulAccessFor } from '../config/clusterSettings';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parseParameters } from '../http/parameters';
-import { requestSignal } from '../http/context';
-import { toGatewayError } from '../router/toGatewayError';
+import { toGatewayError } from '../http/responses';
 
 /** Asks one member some of the known questions, all at once; its answers come back whatever their status. */
 export async function serveMember(

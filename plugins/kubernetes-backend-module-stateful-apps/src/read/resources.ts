@@ -1,9 +1,103 @@
 import { Request, Response } from 'express';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
+import { pipeline } from 'node:stream/promises';
+import { resourcePath } from '../apiServer/paths';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parseParameters } from '../http/parameters';
-import { requestSignal } from '../http/context';
-import { sendLines } from '../router/sendLines';
+import { sendLines } from '../http/responses';
+
+/** All clusters of plugin-kubernetes, readable or not. */
+export async function serveClusters(
+  { directory }: GatewayContext,
+  _request: Request,
+  response: Response,
+): Promise<void> {
+  const clusters = (await directory.list()).map(cluster => {
+    const apps = directory
+      .settingsOf(cluster.name)
+      .consul.filter(({ snapshotToken }) => snapshotToken)
+      .map(({ namespace, name }) => `${namespace}/${name}`);
+    return apps.length > 0 ? { ...cluster, snapshotTokenApps: apps } : cluster;
+  });
+  response.json({ clusters });
+}
+
+const TIMEOUT_MS = 60_000;
+
+/** One page of a list, as the API server gives it, compressed if both sides like. */
+export async function serveList(
+  { directory, client, shutdown }: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const {
+    cluster: name,
+    resource,
+    namespace,
+    ...query
+  } = parseParameters.list(request);
+  const signal = requestSignal(response, shutdown, TIMEOUT_MS);
+  const upstreamRequest = {
+    cluster: await directory.get(name),
+    settings: directory.settingsOf(name),
+    use: 'read' as const,
+    segments: resourcePath(resource, namespace),
+    query: { ...query, limit: query.limit?.toString() },
+    headers: {
+      accept: 'application/json',
+      'accept-encoding': request.acceptsEncodings('gzip') || 'identity',
+    },
+    headTimeoutMs: TIMEOUT_MS,
+    signal,
+  };
+  await client.request(upstreamRequest, async upstream => {
+    response.status(200).set('Content-Type', 'application/json');
+    const encoding = upstream.headers['content-encoding'];
+    if (encoding) response.set('Content-Encoding', encoding);
+    await pipeline(upstream, response);
+  });
+}
+
+const HEAD_TIMEOUT_MS = 30_000;
+
+/** Time that the API server has to end a watch by itself. */
+const GRACE_MS = 30_000;
+
+/** A watch stream, line by line as it comes. */
+export async function serveWatch(
+  { directory, client, shutdown }: GatewayContext,
+  request: Request,
+  response: Response,
+): Promise<void> {
+  const {
+    cluster: name,
+    resource,
+    namespace,
+    ...query
+  } = parseParameters.watch(request);
+  const signal = requestSignal(
+    response,
+    shutdown,
+    query.timeoutSeconds * 1000 + GRACE_MS,
+  );
+  const upstreamRequest = {
+    cluster: await directory.get(name),
+    settings: directory.settingsOf(name),
+    use: 'read' as const,
+    segments: resourcePath(resource, namespace),
+    query: {
+      watch: '1',
+      allowWatchBookmarks: 'true',
+      resourceVersion: query.resourceVersion,
+      timeoutSeconds: query.timeoutSeconds.toString(),
+    },
+    headers: { accept: 'application/json', 'accept-encoding': 'identity' },
+    headTimeoutMs: HEAD_TIMEOUT_MS,
+    signal,
+  };
+  await client.request(upstreamRequest, upstream =>
+    sendLines(response, upstream, 'application/x-ndjson'),
+  );
+}
 
 /** What is written once is read well within this time. */
 const READ_TIMEOUT_MS = 30_000;

@@ -5,20 +5,16 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
 import { z } from 'zod';
-import {
-  initialManagementIn,
-  readAgentConfig,
-} from '../consul/agentConfig';
-import { checkAclPermissions } from '../consul/aclCheck';
-import { ConsulApi } from '../upstream/consul/ConsulApi';
-import { readJson } from '../upstream/consul/readJson';
-import { truncateMessage } from '../upstream/cutWords';
+import { truncateMessage } from '../apiServer/body';
 import { runInContainer } from '../apiServer/runInContainer';
+import { checkAclPermissions } from '../consul/aclCheck';
+import { initialManagementIn, readAgentConfig } from '../consul/agentConfig';
+import { ConsulApi, readJson } from '../consul/api';
 import { serverCommands } from '../consul/scripts';
-import { GatewayContext } from '../router/GatewayContext';
+import { GatewayContext } from '../http/context';
 import {
-  commandTunnel,
   accessConfigKey,
+  commandTunnel,
   snapshotTunnel,
   Target,
   Upstream,

@@ -6,28 +6,25 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import {
-  runConsulCommand,
-  isConsulCommand,
-} from '../consul/commands';
-import { MISSING_ACL_PREFIX } from '../consul/aclCheck';
 import { requirePod } from '../apiServer/objects';
 import { runInContainer } from '../apiServer/runInContainer';
+import { MISSING_ACL_PREFIX } from '../consul/aclCheck';
+import { isConsulCommand, runConsulCommand } from '../consul/commands';
 import { serverCommands } from '../consul/scripts';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { parseRequest } from '../router/parseRequest';
-import { requestSignal } from '../http/context';
-import { readJsonBody } from '../router/write/readJsonBody';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import { parseRequest, readJsonBody } from '../http/parameters';
+import { serveAccessReview } from '../http/serveAccessReview';
 import {
+  accessConfigKey,
   commandTunnel,
   repairTarget,
-  accessConfigKey,
   Target,
   Upstream,
 } from './consulRoute';
 import { readRestoreFacts } from './readRestoreFacts';
 import { repairSchemas } from './schemas';
+import { serveObject } from './serveObject';
+import { serveLoad, serveSave } from './transfer';
 
 /** Consul itself gives up after some 15 s where there is no leader; a digest reads all records. */
 const TIMEOUT_MS = 120_000;
@@ -37,7 +34,7 @@ const MAX_BYTES = 64 * 1024;
 type Command = z.infer<typeof repairSchemas.command>;
 
 /** Runs one of the known commands in one server's container, or has Consul do it. */
-export async function serveCommand(
+async function serveCommand(
   context: GatewayContext,
   request: Request,
   response: Response,
@@ -147,3 +144,22 @@ function noToken(
     )}`,
   };
 }
+
+const object = '/objects/:resource/:name';
+const container = '/pods/:pod/containers/:container';
+
+/** The routes for repairs, below `/clusters/:cluster/repair/namespaces/:namespace`. */
+export const repairRoutes = [
+  {
+    method: 'post',
+    path: '/access-reviews',
+    serve: serveAccessReview('repair'),
+  },
+  { method: 'get', path: object, serve: serveObject('get') },
+  { method: 'put', path: object, serve: serveObject('create') },
+  { method: 'patch', path: object, serve: serveObject('patch') },
+  { method: 'delete', path: object, serve: serveObject('delete') },
+  { method: 'put', path: `${container}/command`, serve: serveCommand },
+  { method: 'get', path: `${container}/content/:content`, serve: serveSave },
+  { method: 'put', path: `${container}/content/:content`, serve: serveLoad },
+] as const;

@@ -1,6 +1,6 @@
 import { CONSUL_RIGHTS } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { parameterSchemas } from '../router/parameterSchemas';
+import { parameterSchemas } from '../http/parameters';
 
 const { whole, ...names } = parameterSchemas;
 

@@ -1,13 +1,40 @@
-import { RepairResourceVerb } from '@stateful-apps/backstage-plugin-node';
+import { InputError } from '@backstage/errors';
+import {
+  REPAIR_RESOURCES,
+  RepairResourceVerb,
+} from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
-import { getObject } from '../upstream/getObject';
+import { z } from 'zod';
+import { getObject } from '../apiServer/objects';
 import { sendWrite } from '../apiServer/writes';
-import { withAudit } from '../router/audited';
-import { GatewayContext } from '../router/GatewayContext';
-import { requestSignal } from '../http/context';
-import { OBJECT_TIMEOUT_MS, objectRequest } from '../router/write/objectRequest';
+import { GatewayContext, requestSignal, withAudit } from '../http/context';
+import { OBJECT_TIMEOUT_MS, objectRequest } from '../http/objectRequest';
+import { parameterSchemas, parseRequest } from '../http/parameters';
 import { objectWrite } from './objectWrite';
-import { parseObjectRef } from '../router/repair/parseObjectRef';
+
+const { cluster, namespace, objectName, uid, whole } = parameterSchemas;
+
+const namedObject = z.object({
+  cluster,
+  namespace,
+  resource: z
+    .string()
+    .refine(name => Object.hasOwn(REPAIR_RESOURCES, name), 'is not served here')
+    .transform(name => REPAIR_RESOURCES[name as keyof typeof REPAIR_RESOURCES]),
+  name: objectName,
+  /** Only to delete. */
+  uid: uid.optional(),
+  gracePeriodSeconds: whole(0, 3600).optional(),
+});
+
+/** Which object is meant; throws `InputError` where this is not done to objects of its resource. */
+function parseObjectRef(request: Request, verb: RepairResourceVerb) {
+  const ref = parseRequest(request, namedObject);
+  if (!ref.resource.verbs.includes(verb)) {
+    throw new InputError(`There is no ${verb} of ${ref.resource.name} here.`);
+  }
+  return ref;
+}
 
 /** Reads or writes one object in a way that its resource allows. */
 export function serveObject(verb: RepairResourceVerb) {

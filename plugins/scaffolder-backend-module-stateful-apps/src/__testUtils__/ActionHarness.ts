@@ -6,7 +6,7 @@ import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-
 import { JsonObject, JsonValue } from '@backstage/types';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { createActions } from '../actions/createActions';
-import { Clock } from '../wait/Clock';
+import { Clock } from '../lib/wait';
 import { FakeApps } from './FakeApps';
 
 /** Runs single steps as Anna, with a backend in memory and a clock that jumps. */

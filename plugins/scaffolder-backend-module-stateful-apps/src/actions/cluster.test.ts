@@ -5,12 +5,12 @@ import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { parse } from 'yaml';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { startRealApps } from '../__testUtils__/startRealApps';
-import { systemClock } from '../wait/systemClock';
-import { consulHealthExamples } from './consulHealth.examples';
+import { systemClock } from '../lib/wait';
+import { consulHealthExamples } from './consulHealth';
 import { createConsulExamples } from './createConsul';
 import { createNginxExamples } from './createNginx';
-import { deleteAppExamples } from './deleteApp.examples';
-import { waitReadyExamples } from './waitReady.examples';
+import { deleteAppExamples } from './deleteApp';
+import { waitReadyExamples } from './waitReady';
 
 // Real HTTP all the way to the practice cluster, which runs in this process.
 jest.setTimeout(180_000);

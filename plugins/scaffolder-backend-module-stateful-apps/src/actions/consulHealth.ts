@@ -1,4 +1,7 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import {
   escapeMarkdown,
   HEALTH_STATES,
@@ -6,12 +9,32 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { callApps } from '../log/callApps';
-import { ActionDependencies } from './ActionDependencies';
-import { consulHealthExamples } from './consulHealth.examples';
+import { callApps } from '../lib/errors';
+import { appRefShape, parseInput } from '../lib/input';
 import { requireConsul } from '../lib/requireConsul';
+import { ActionDependencies } from './ActionDependencies';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const consulHealthExamples: TemplateExample[] = [
+  createExample('Tell how a Consul cluster is', {
+    action: 'stateful-apps:consul:health',
+    id: 'health',
+    name: 'Look at the Consul cluster',
+    input: { cluster: 'practice', namespace: 'course', name: 'consul' },
+  }),
+  createExample('Go on only while the Consul cluster is healthy', {
+    action: 'stateful-apps:consul:health',
+    id: 'health',
+    name: 'Refuse to go on unless Consul is healthy',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'consul',
+      failWhenWorseThan: 'healthy',
+    },
+  }),
+];
 
 const state = z.enum(['healthy', 'healing', 'unknown', 'needs-person']);
 

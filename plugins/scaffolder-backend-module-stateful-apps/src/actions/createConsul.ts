@@ -1,4 +1,13 @@
-import { TemplateExample } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
+import {
+  consulInputSchema,
+  parseConsulInput,
+} from '@stateful-apps/backstage-plugin-common';
+import { createOutput, createStep } from '../lib/create';
+import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
 const action = 'stateful-apps:consul:create';
@@ -66,3 +75,20 @@ export const createConsulExamples: TemplateExample[] = [
     },
   }),
 ];
+
+/** `stateful-apps:consul:create`: a Consul cluster, written or rendered. */
+export function createConsulAction({ apps }: ActionDependencies) {
+  return createTemplateAction({
+    id: 'stateful-apps:consul:create',
+    description:
+      'Creates a Consul cluster whose servers find each other, keep apart and leave gracefully, or renders its manifests',
+    examples: createConsulExamples,
+    supportsDryRun: true,
+    schema: { input: () => consulInputSchema, output: () => createOutput },
+    async handler(ctx) {
+      const { mode, targetPath } = ctx.input;
+      const request = parseConsulInput(ctx.input);
+      await createStep(ctx, { request, mode, targetPath, apps });
+    },
+  });
+}

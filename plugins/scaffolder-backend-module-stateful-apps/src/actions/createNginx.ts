@@ -1,4 +1,13 @@
-import { TemplateExample } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
+import {
+  nginxInputSchema,
+  parseNginxInput,
+} from '@stateful-apps/backstage-plugin-common';
+import { createOutput, createStep } from '../lib/create';
+import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
 const action = 'stateful-apps:nginx:create';
@@ -61,3 +70,20 @@ export const createNginxExamples: TemplateExample[] = [
     },
   }),
 ];
+
+/** `stateful-apps:nginx:create`: nginx with a page of its own for each identity, written or rendered. */
+export function createNginxAction({ apps }: ActionDependencies) {
+  return createTemplateAction({
+    id: 'stateful-apps:nginx:create',
+    description:
+      'Creates nginx with identities of their own, each with its own set of html files, or renders its manifests',
+    examples: createNginxExamples,
+    supportsDryRun: true,
+    schema: { input: () => nginxInputSchema, output: () => createOutput },
+    async handler(ctx) {
+      const { mode, targetPath } = ctx.input;
+      const request = parseNginxInput(ctx.input);
+      await createStep(ctx, { request, mode, targetPath, apps });
+    },
+  });
+}

@@ -9,8 +9,8 @@ import {
 } from '@backstage/backend-test-utils';
 import {
   ANNOTATION_LOCATION,
-  CompoundEntityRef,
   componentEntityV1alpha1Validator,
+  CompoundEntityRef,
   Entity,
   parseEntityRef,
   stringifyEntityRef,

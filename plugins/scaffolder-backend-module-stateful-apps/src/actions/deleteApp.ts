@@ -1,15 +1,37 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { callApps } from '../log/callApps';
-import { countChanges } from '../log/countChanges';
-import { logChanges } from '../log/logChanges';
-import { objectName } from '../log/objectName';
-import { ActionDependencies } from './ActionDependencies';
-import { deleteAppExamples } from './deleteApp.examples';
+import { callApps } from '../lib/errors';
+import { appRefShape, parseInput } from '../lib/input';
+import { countChanges, logChanges, objectName } from '../lib/log';
 import { runOnce } from '../lib/runOnce';
+import { ActionDependencies } from './ActionDependencies';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const deleteAppExamples: TemplateExample[] = [
+  createExample('Delete an app and keep its claims and Secrets', {
+    action: 'stateful-apps:delete',
+    id: 'delete',
+    name: 'Delete the web app',
+    input: { cluster: 'practice', namespace: 'course', name: 'pages' },
+  }),
+  createExample('Delete an app with all data and keys', {
+    action: 'stateful-apps:delete',
+    id: 'delete',
+    name: 'Delete the Consul cluster with its data',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'registry',
+      deleteClaims: true,
+      deleteSecrets: true,
+    },
+  }),
+];
 
 const inputSchema = z
   .object({

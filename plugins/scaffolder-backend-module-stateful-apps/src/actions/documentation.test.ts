@@ -7,8 +7,8 @@ import { resolve } from 'path';
 import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
 import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
-import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
 import { formOf } from '../__testUtils__/formOf';
+import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
 
 interface Step {
   id: string;

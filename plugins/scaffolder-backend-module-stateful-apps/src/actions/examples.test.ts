@@ -6,15 +6,15 @@ import {
   rehearseExamples,
   restoreExamples,
 } from './backups/examples';
-import { consulHealthExamples } from './consulHealth.examples';
+import { consulHealthExamples } from './consulHealth';
 import { createConsulExamples } from './createConsul';
 import { createNginxExamples } from './createNginx';
-import { deleteAppExamples } from './deleteApp.examples';
-import { rejoinExamples } from './rejoin.examples';
-import { removePeerExamples } from './removePeer.examples';
-import { repairConsulExamples } from './repairConsul.examples';
-import { restartPodExamples } from './restartPod.examples';
-import { waitReadyExamples } from './waitReady.examples';
+import { deleteAppExamples } from './deleteApp';
+import { rejoinExamples } from './rejoin';
+import { removePeerExamples } from './removePeer';
+import { repairConsulExamples } from './repairConsul';
+import { restartPodExamples } from './restartPod';
+import { waitReadyExamples } from './waitReady';
 
 describe('the examples of the actions', () => {
   const workspace = createMockDirectory();

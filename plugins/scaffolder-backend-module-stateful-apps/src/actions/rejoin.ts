@@ -1,14 +1,33 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { reasonShape } from '../input/reasonShape';
 import { awaitVoters } from '../lib/awaitRepair';
-import { Clock } from '../wait/Clock';
+import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { logMembers } from '../lib/log';
+import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
-import { rejoinExamples } from './rejoin.examples';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const rejoinExamples: TemplateExample[] = [
+  createExample(
+    'Wait until new servers vote, and remove what is in their way',
+    {
+      action: 'stateful-apps:consul:rejoin',
+      id: 'rejoin',
+      name: 'Wait until all servers vote',
+      input: {
+        cluster: 'practice',
+        namespace: 'course',
+        name: 'consul',
+        reason: 'Two servers were replaced',
+      },
+    },
+  ),
+];
 
 const inputSchema = z
   .object({

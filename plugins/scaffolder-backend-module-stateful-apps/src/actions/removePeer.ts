@@ -1,16 +1,32 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { reasonShape } from '../input/reasonShape';
-import { callApps } from '../log/callApps';
-import { runRepair } from '../lib/runRepair';
-import { stalePeerIds } from '../repair/ghostsOf';
-import { Clock } from '../wait/Clock';
-import { ActionDependencies } from './ActionDependencies';
-import { removePeerExamples } from './removePeer.examples';
+import { callApps } from '../lib/errors';
+import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import { stalePeerIds } from '../lib/repair';
 import { requireConsul } from '../lib/requireConsul';
+import { runRepair } from '../lib/runRepair';
+import { Clock } from '../lib/wait';
+import { ActionDependencies } from './ActionDependencies';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const removePeerExamples: TemplateExample[] = [
+  createExample('Take every voter out that exists no more', {
+    action: 'stateful-apps:consul:remove-peer',
+    id: 'remove',
+    name: 'Take lost servers out of raft',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'consul',
+      reason: 'Their machines were given back',
+    },
+  }),
+];
 
 const inputSchema = z
   .object({

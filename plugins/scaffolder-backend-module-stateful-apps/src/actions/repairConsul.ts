@@ -1,4 +1,7 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import {
   describeRun,
   escapeMarkdown,
@@ -6,20 +9,26 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { callApps } from '../log/callApps';
-import { awaitApproval } from '../repair/awaitApproval';
+import { awaitApproval } from '../lib/awaitRepair';
+import { callApps } from '../lib/errors';
 import { followRepair } from '../lib/followRepair';
-import { plannedRepair } from '../lib/repair';
-import { repairPath } from '../repair/repairPath';
-import { requireDone } from '../repair/requireDone';
-import { logPlan } from '../repair/tellPlan';
-import { Clock } from '../wait/Clock';
-import { ActionDependencies } from './ActionDependencies';
-import { repairConsulExamples } from './repairConsul.examples';
+import { appRefShape, parseInput } from '../lib/input';
+import { logPlan, plannedRepair, repairPath, requireDone } from '../lib/repair';
 import { requireConsul } from '../lib/requireConsul';
 import { runOnce } from '../lib/runOnce';
+import { Clock } from '../lib/wait';
+import { ActionDependencies } from './ActionDependencies';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const repairConsulExamples: TemplateExample[] = [
+  createExample('Get a lost quorum back, once somebody has approved the plan', {
+    action: 'stateful-apps:consul:repair',
+    id: 'repair',
+    name: 'Get the quorum back',
+    input: { cluster: 'practice', namespace: 'course', name: 'consul' },
+  }),
+];
 
 const QUORUM: RepairRequest = { repair: 'quorum' };
 

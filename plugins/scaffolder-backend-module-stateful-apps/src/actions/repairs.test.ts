@@ -3,8 +3,8 @@ import {
   quorumLostInputs,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
-import { fixtureView } from '../__testUtils__/fixtureView';
 import { backendError } from '../__testUtils__/backendError';
+import { fixtureView } from '../__testUtils__/fixtureView';
 
 const ref = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const reason = 'The course goes on at two.';

@@ -3,7 +3,7 @@ import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { startRealApps } from '../__testUtils__/startRealApps';
-import { systemClock } from '../wait/systemClock';
+import { systemClock } from '../lib/wait';
 
 // Real HTTP all the way to the practice cluster, which runs in this process.
 jest.setTimeout(180_000);

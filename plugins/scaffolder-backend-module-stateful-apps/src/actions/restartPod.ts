@@ -1,14 +1,31 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { reasonShape } from '../input/reasonShape';
-import { callApps } from '../log/callApps';
+import { callApps } from '../lib/errors';
+import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { runRepair } from '../lib/runRepair';
-import { Clock } from '../wait/Clock';
+import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
-import { restartPodExamples } from './restartPod.examples';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const restartPodExamples: TemplateExample[] = [
+  createExample('Restart one server of a Consul cluster', {
+    action: 'stateful-apps:pod:restart',
+    id: 'restart',
+    name: 'Restart consul-1',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'consul',
+      ordinal: 1,
+      reason: 'It uses more memory than the others',
+    },
+  }),
+];
 
 const inputSchema = z
   .object({

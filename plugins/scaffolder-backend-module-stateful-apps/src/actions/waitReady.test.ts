@@ -1,7 +1,7 @@
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
-import { fixtureView } from '../__testUtils__/fixtureView';
 import { backendError } from '../__testUtils__/backendError';
+import { fixtureView } from '../__testUtils__/fixtureView';
 
 const WAIT = 'stateful-apps:wait-ready';
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };

@@ -1,18 +1,41 @@
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
 import {
   checkEntityRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape } from '../lib/input';
-import { parseInput } from '../input/parseInput';
-import { Clock } from '../wait/Clock';
+import { appRefShape, parseInput } from '../lib/input';
 import { logMembers } from '../lib/log';
+import { Clock, waitForEntity } from '../lib/wait';
 import { waitForApp } from '../lib/waitForApp';
-import { waitForEntity } from '../wait/waitForEntity';
 import { ActionDependencies } from './ActionDependencies';
-import { waitReadyExamples } from './waitReady.examples';
+import { createExample } from './createExample';
+
+/** What stands beside the action in the list of installed actions. */
+export const waitReadyExamples: TemplateExample[] = [
+  createExample('Wait for an app', {
+    action: 'stateful-apps:wait-ready',
+    id: 'wait',
+    name: 'Wait for the Consul cluster',
+    input: { cluster: 'practice', namespace: 'course', name: 'consul' },
+  }),
+  createExample('Wait for an app and for its entity, five minutes at most', {
+    action: 'stateful-apps:wait-ready',
+    id: 'wait',
+    name: 'Wait for the web app',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'web',
+      entityRef: 'component:default/web',
+      timeoutSeconds: 300,
+    },
+  }),
+];
 
 const INTERVAL_MS = 1_000;
 

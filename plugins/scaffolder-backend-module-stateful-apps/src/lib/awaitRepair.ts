@@ -4,15 +4,55 @@ import {
   AppRef,
   AppView,
   describeProgress,
+  RepairRequest,
+  RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { callApps } from './errors';
+import { ProgressLog } from './progress';
+import { RepairContext, stalePeerIds } from './repair';
 import { requireConsul } from './requireConsul';
-import { callApps } from '../log/callApps';
-import { ProgressLog } from '../wait/ProgressLog';
-import { pollUntil } from './wait';
 import { runRepair } from './runRepair';
-import { stalePeerIds } from '../repair/ghostsOf';
-import { RepairContext } from '../repair/RepairContext';
+import { pollUntil } from './wait';
+
+const APPROVAL_POLL_MS = 3_000;
+
+/**
+ * Waits until a user has approved a matching repair on the app's page.
+ *
+ * @param before - ids of the repairs that there were when the task began.
+ * @throws Error when time is up.
+ */
+export async function awaitApproval(
+  { ref }: AppView,
+  before: readonly string[],
+  options: RepairContext & {
+    deadline: number;
+    matches: (request: RepairRequest) => boolean;
+  },
+): Promise<RepairRun> {
+  const { apps, credentials, signal, clock, deadline, matches } = options;
+  const since = clock.now();
+  const counts = ({ id, state, endedAt }: RepairRun) =>
+    state === 'running' ||
+    (!before.includes(id) &&
+      // In a task that is tried again, what failed the last time is over.
+      (state === 'done' || Date.parse(endedAt ?? '') >= since));
+  const approved = await pollUntil(
+    async () => {
+      const { repairs } = await callApps(
+        'Whether the repair was approved is not known',
+        () => apps.getRepairs(ref, { credentials, signal }),
+      );
+      return repairs.find(run => matches(run.request) && counts(run));
+    },
+    { clock, signal, deadline, intervalMs: APPROVAL_POLL_MS },
+  );
+  if (approved) return approved;
+  throw new Error(
+    'Nobody approved the repair in time, and nothing was changed. Run it again once somebody can.',
+  );
+}
 
 const VOTERS_POLL_MS = 1_000;
 

@@ -1,16 +1,71 @@
+import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
+import { parseEntityRef } from '@backstage/catalog-model';
+import { ActionContext } from '@backstage/plugin-scaffolder-node';
+import { JsonObject } from '@backstage/types';
 import {
+  buildApp,
   CreateAppRequest,
   CreateAppResult,
+  entityPaths,
+  RenderedFile,
+  renderYaml,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { z } from 'zod/v3';
+import { callApps } from './errors';
+import { countChanges, logChanges, logPreflight, objectName } from './log';
 import { runOnce } from './runOnce';
-import { callApps } from '../log/callApps';
-import { countChanges } from '../log/countChanges';
-import { logChanges } from '../log/logChanges';
-import { logPreflight } from '../log/logPreflight';
-import { objectName } from '../log/objectName';
-import { CreateContext } from '../create/CreateContext';
+
+/** What creating an app uses of a step's context. */
+type CreateContext = Pick<
+  ActionContext<JsonObject>,
+  | 'checkpoint'
+  | 'getInitiatorCredentials'
+  | 'isDryRun'
+  | 'logger'
+  | 'signal'
+  | 'workspacePath'
+>;
+
+/** What both create actions give to later steps. */
+export const createOutput = z.object({
+  cluster: z.string().describe('Cluster of the app'),
+  namespace: z.string().describe('Namespace of the app'),
+  name: z.string().describe('Name of its StatefulSet'),
+  appId: z
+    .string()
+    .describe(
+      'cluster/namespace/name: also the value of the annotation stateful-apps.io/statefulset',
+    ),
+  entityRef: z
+    .string()
+    .optional()
+    .describe('The catalog entity that the StatefulSet points back at'),
+  entityPath: z
+    .string()
+    .optional()
+    .describe('Page of the entity, for example /catalog/default/component/web'),
+  tabPath: z
+    .string()
+    .optional()
+    .describe(
+      'Its tab of the app, for example /catalog/default/component/web/stateful',
+    ),
+  changes: z
+    .number()
+    .describe(
+      'How many objects were created or changed; 0 where all were as asked for, and in mode render',
+    ),
+  files: z
+    .array(z.string())
+    .describe('Files in the workspace; none in mode apply'),
+});
+
+/** @see createOutput */
+type CreateOutput = z.infer<typeof createOutput>;
 
 /**
  * Has the backend create the app on behalf of the initiator and tells all of it
@@ -19,7 +74,7 @@ import { CreateContext } from '../create/CreateContext';
  * @returns how many objects were created or changed, or would be in a dry run.
  * @throws Error that says what exists and how to go on.
  */
-export async function applyApp(
+async function applyApp(
   ctx: CreateContext,
   request: CreateAppRequest,
   apps: StatefulAppsService,
@@ -78,5 +133,77 @@ function tell(
         dryRun ? 'would be written; nothing was' : 'written'
       }.`,
     );
+  }
+}
+
+/**
+ * Writes the files of an app into the workspace and touches no cluster.
+ *
+ * @param targetPath - folder of the workspace.
+ * @returns the paths of the files within the workspace.
+ * @throws NotAllowedError if a path leads out of the workspace.
+ */
+async function renderApp(
+  { logger, workspacePath }: CreateContext,
+  files: RenderedFile[],
+  targetPath: string,
+): Promise<string[]> {
+  const paths: string[] = [];
+  for (const { path, content } of files) {
+    const relative = join(targetPath, path);
+    const absolute = resolveSafeChildPath(workspacePath, relative);
+    await mkdir(dirname(absolute), { recursive: true });
+    await writeFile(absolute, content);
+    logger.info(`  written   ${relative}`);
+    paths.push(relative);
+  }
+  logger.info(
+    'Nothing was written to a cluster. Publish the files, or apply them with kubectl.',
+  );
+  return paths;
+}
+
+/**
+ * One step that creates an app, whatever its kind: writes it to its cluster or
+ * renders its files, and gives later steps its outputs.
+ *
+ * @param request - as `parseConsulInput` or `parseNginxInput` made it.
+ */
+export async function createStep(
+  ctx: Omit<ActionContext<JsonObject, CreateOutput>, 'input'>,
+  options: {
+    request: CreateAppRequest;
+    mode?: 'apply' | 'render';
+    targetPath?: string;
+    apps: StatefulAppsService;
+  },
+): Promise<void> {
+  const { request, mode = 'apply', targetPath = '.', apps } = options;
+  const { ref, entityRef } = request;
+  const appId = stringifyAppRef(ref);
+  let changes = 0;
+  let files: string[] = [];
+  if (mode === 'render') {
+    ctx.logger.info(`Rendering ${appId}:`);
+    files = await renderApp(ctx, renderYaml(buildApp(request)), targetPath);
+  } else {
+    changes = await applyApp(ctx, request, apps);
+  }
+  ctx.output('cluster', ref.cluster);
+  ctx.output('namespace', ref.namespace);
+  ctx.output('name', ref.name);
+  ctx.output('appId', appId);
+  ctx.output('changes', changes);
+  ctx.output('files', files);
+  if (entityRef) {
+    const { entityPath, tabPath } = entityPaths(
+      parseEntityRef(entityRef, { defaultKind: 'component' }),
+    );
+    ctx.output('entityRef', entityRef);
+    ctx.output('entityPath', entityPath);
+    ctx.output('tabPath', tabPath);
+    if (mode === 'apply' && !ctx.isDryRun) {
+      ctx.logger.info(`Its tab: ${tabPath}`);
+    }
   }
 }

@@ -1,6 +1,5 @@
 import { z } from 'zod/v3';
-import { appRefShape } from './input';
-import { parseInput } from '../input/parseInput';
+import { appRefShape, parseInput } from './input';
 
 describe('appRefShape', () => {
   const schema = z.object(appRefShape);

@@ -1,3 +1,4 @@
+import { InputError } from '@backstage/errors';
 import { z } from 'zod/v3';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
@@ -28,3 +29,33 @@ export const appRefShape = {
     'Name of its StatefulSet, for example consul',
   ),
 };
+
+/** The field that says why something is repaired. */
+export const reasonShape = {
+  reason: z
+    .string()
+    .trim()
+    .min(1, 'must say why')
+    .max(500)
+    .regex(/^\P{Cc}*$/u, 'must be one line of text')
+    .describe('Why it is done; stands in the report and in the audit log'),
+};
+
+/**
+ * Reads the input of an action once more by its zod schema: the scaffolder
+ * knows it as JSON schema, which cannot say all of it (an odd number, a field
+ * that goes with another).
+ *
+ * @throws InputError that names every field that is wrong.
+ */
+export function parseInput<TSchema extends z.ZodTypeAny>(
+  schema: TSchema,
+  input: unknown,
+): z.output<TSchema> {
+  const parsed = schema.safeParse(input);
+  if (parsed.success) return parsed.data;
+  const problems = parsed.error.issues.map(
+    ({ path, message }) => `${path.join('.') || 'input'}: ${message}`,
+  );
+  throw new InputError(`The input is not valid. ${problems.join('; ')}`);
+}

@@ -6,12 +6,70 @@ import {
   AppView,
   ConsulMembersView,
   formatMembers,
+  ObjectChange,
+  ObjectRef,
+  PreflightFinding,
+  PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { explainError } from '../log/explainError';
-import { isTransient } from '../wait/mayPass';
-import { SERVER_COMMAND_TIMEOUT_MS } from '../wait/SERVERS_PATIENCE_MS';
+import { explainError, isTransient } from './errors';
+import { SERVER_COMMAND_TIMEOUT_MS } from './progress';
 import { pollUntil, WaitOptions } from './wait';
+
+/** `StatefulSet course/web`, as a person reads it. */
+export function objectName({ kind, namespace, name }: ObjectRef): string {
+  return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
+}
+
+/** How many objects are not as they were. */
+export function countChanges(changes: ObjectChange[]): number {
+  return changes.filter(
+    ({ change }) => change !== 'unchanged' && change !== 'kept',
+  ).length;
+}
+
+const CHANGE_WIDTH = 'unchanged'.length;
+
+/** Tells what happens to each object, with its diff below. */
+export function logChanges(
+  changes: ObjectChange[],
+  logger: LoggerService,
+): void {
+  for (const { object, change, diff } of changes) {
+    logger.info(`  ${change.padEnd(CHANGE_WIDTH)} ${objectName(object)}`);
+    for (const line of diff) logger.info(`      ${line}`);
+  }
+}
+
+const SEVERITY_LABELS: Record<PreflightFinding['level'], string> = {
+  pass: 'ok',
+  warning: 'warning',
+  unknown: 'unknown',
+  refusal: 'refused',
+};
+const SEVERITY_WIDTH = Math.max(
+  ...Object.values(SEVERITY_LABELS).map(word => word.length),
+);
+
+/** Tells every finding, a line each, so that all can be mended at once. */
+export function logPreflight(
+  report: PreflightReport,
+  logger: LoggerService,
+): void {
+  logger.info('Preflight:');
+  for (const { level, sentence, next } of report.findings) {
+    const line = [
+      `  ${SEVERITY_LABELS[level].padEnd(SEVERITY_WIDTH)}`,
+      sentence,
+      next,
+    ]
+      .filter(Boolean)
+      .join(' ');
+    if (level === 'refusal') logger.error(line);
+    else if (level === 'pass') logger.info(line);
+    else logger.warn(line);
+  }
+}
 
 /**
  * Tells the members of a Consul cluster as `consul members` prints them in one

@@ -1,12 +1,75 @@
 import {
+  BackstageCredentials,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
+import { parseEntityRef } from '@backstage/catalog-model';
+import {
+  appPagePath,
+  AppRef,
   AppView,
+  entityPaths,
   GuardResult,
+  nameRepair,
+  offerRepairs,
+  RepairPlan,
   RepairPlanView,
   RepairRequest,
+  RepairRun,
+  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { callApps } from '../log/callApps';
-import { pollUntil } from './wait';
-import { RepairContext } from '../repair/RepairContext';
+import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
+import { callApps } from './errors';
+import { Clock, pollUntil } from './wait';
+
+/** What a step needs to plan and follow repairs in the name of whoever started the task. */
+export interface RepairContext {
+  apps: StatefulAppsService;
+  credentials: BackstageCredentials;
+  clock: Clock;
+  logger: LoggerService;
+  signal?: AbortSignal;
+}
+
+/**
+ * Where a person reads the plan of a repair and approves it: the tab of the
+ * app's entity, or the app's own page where it belongs to none.
+ */
+export function repairPath(
+  { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
+  request: RepairRequest,
+): string {
+  const query = new URLSearchParams();
+  let path = appPagePath(ref);
+  if (entityRefs.length > 0) {
+    path = entityPaths(parseEntityRef(entityRefs[0])).tabPath;
+    // The tab may have several apps.
+    query.set('app', stringifyAppRef(ref));
+  }
+  for (const [name, value] of Object.entries(request)) {
+    // Each of `keys` is its own parameter, because a key can contain commas.
+    if (Array.isArray(value)) value.forEach(key => query.append('key', key));
+    else query.set(name, String(value));
+  }
+  return `${path}?${query}`;
+}
+
+/** Raft's ids of the voters that are no server of now. */
+export function stalePeerIds(view: AppView): string[] {
+  return offerRepairs(view).flatMap(request =>
+    request.repair === 'remove-peer' ? [request.nodeId] : [],
+  );
+}
+
+/** @throws Error that says how a repair ended, unless all of it was done. */
+export function requireDone({ ref, state, why }: RepairRun): void {
+  if (state === 'done') return;
+  const app = stringifyAppRef(ref);
+  throw new Error(
+    state === 'needs-person'
+      ? `The repair of ${app} ended where a person has to go on: ${why}`
+      : `The repair of ${app} ended early: ${why}`,
+  );
+}
 
 const INTERVAL_MS = 5_000;
 /** Proofs take their time: that a lost pod has ended about a minute and a half. */
@@ -47,4 +110,35 @@ export async function plannedRepair(
     },
   );
   return found ?? last!;
+}
+
+const GUARD_LABELS: Record<GuardResult['outcome'], string> = {
+  pass: 'ok',
+  unknown: 'unknown',
+  fail: 'refused',
+};
+const WIDTH = Math.max(...Object.values(GUARD_LABELS).map(word => word.length));
+
+/** Tells a plan: what has to hold, what is done in which order, and what is lost. */
+export function logPlan(
+  ref: AppRef,
+  request: RepairRequest,
+  { guards, steps, loss }: RepairPlan,
+  logger: LoggerService,
+): void {
+  logger.info(`Plan to ${nameRepair(request, ref)}:`);
+  for (const { outcome, sentence, command } of guards) {
+    const line = `  ${GUARD_LABELS[outcome].padEnd(WIDTH)} ${sentence}`;
+    if (outcome === 'pass') {
+      logger.info(line);
+      continue;
+    }
+    logger.warn(line);
+    if (command) logger.warn(`  ${' '.repeat(WIDTH)} ${command}`);
+  }
+  if (steps.length === 0) return;
+  for (const [index, { sentence }] of steps.entries()) {
+    logger.info(`  ${index + 1}. ${sentence}`);
+  }
+  logger.info(loss ? `What is lost: ${loss.sentence}` : 'Nothing is lost.');
 }

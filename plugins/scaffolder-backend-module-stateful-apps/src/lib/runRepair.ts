@@ -8,13 +8,10 @@ import {
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { runOnce } from './runOnce';
-import { callApps } from '../log/callApps';
+import { callApps } from './errors';
 import { followRepair } from './followRepair';
-import { RepairContext } from '../repair/RepairContext';
-import { repairPath } from '../repair/repairPath';
-import { requireDone } from '../repair/requireDone';
-import { logPlan } from '../repair/tellPlan';
+import { logPlan, RepairContext, repairPath, requireDone } from './repair';
+import { runOnce } from './runOnce';
 
 interface TaskContext extends RepairContext {
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;

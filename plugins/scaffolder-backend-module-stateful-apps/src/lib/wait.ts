@@ -1,4 +1,20 @@
-import { Clock } from '../wait/Clock';
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import { setTimeout } from 'node:timers/promises';
+
+/** Time as waiting knows it, so that a test can step it. */
+export interface Clock {
+  /** Milliseconds since the epoch. */
+  now(): number;
+  /** Rejects with the signal's reason when it is aborted. */
+  sleep(ms: number, signal?: AbortSignal): Promise<void>;
+}
+
+/** The clock of the machine. */
+export const systemClock: Clock = {
+  now: () => Date.now(),
+  sleep: async (ms, signal) => setTimeout(ms, undefined, { signal }),
+};
 
 /** How waiting goes on and when it ends. */
 export interface WaitOptions {
@@ -27,4 +43,27 @@ export async function pollUntil<T>(
     if (left <= 0) return undefined;
     await clock.sleep(Math.min(intervalMs, left), signal);
   }
+}
+
+/**
+ * Waits until the catalog has an entity.
+ *
+ * @throws Error when time is up, with what usually keeps it away.
+ */
+export async function waitForEntity(
+  entityRef: string,
+  options: WaitOptions & {
+    catalog: CatalogService;
+    credentials: BackstageCredentials;
+  },
+): Promise<void> {
+  const { catalog, credentials } = options;
+  const entity = await pollUntil(
+    () => catalog.getEntityByRef(entityRef, { credentials }),
+    options,
+  );
+  if (entity) return;
+  throw new Error(
+    `The catalog does not have ${entityRef}. Register its catalog-info.yaml, or have the catalog read it from the StatefulSet: see catalog.providers.statefulApps in the documentation.`,
+  );
 }

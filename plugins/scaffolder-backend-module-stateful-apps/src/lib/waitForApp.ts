@@ -10,10 +10,8 @@ import {
   LoggerService,
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
-import { explainError } from '../log/explainError';
-import { describePendingStep } from '../wait/notYet';
-import { ProgressLog } from '../wait/ProgressLog';
-import { ProgressReader } from './progress';
+import { explainError } from './errors';
+import { describePendingStep, ProgressLog, ProgressReader } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
 /** What the step before has just changed is in view by then. */

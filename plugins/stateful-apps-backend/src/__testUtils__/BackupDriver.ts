@@ -28,9 +28,11 @@ import {
   startPracticeCluster,
 } from 'practice-cluster';
 import { testKey } from '../backups/repository/__testUtils__/keys';
-import { clockServiceRef } from '../clock/clockServiceRef';
-import { Notification } from '../notices/NotificationService';
-import { notificationServiceRef } from '../notices/notificationServiceRef';
+import { clockServiceRef } from '../lib/clock';
+import {
+  Notification,
+  notificationServiceRef,
+} from '../notifications/NotificationService';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
 

@@ -6,7 +6,7 @@ import {
   RootLoggerService,
 } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
-import { eventsServiceRef } from '../events/eventsServiceRef';
+import { eventsServiceRef } from '../notifications/events';
 
 /** All that backends tell: to the log, in events, and to those who ask their API. */
 export class OutputRecorder {

@@ -15,12 +15,12 @@ import {
   PracticeClusterStage,
   startPracticeCluster,
 } from 'practice-cluster';
-import { clockServiceRef } from '../clock/clockServiceRef';
 import { RepairGatewayClient } from '../gateway/RepairGatewayClient';
-import { repairGatewayServiceRef } from '../clusters/repairGatewayServiceRef';
+import { repairGatewayServiceRef } from '../gateway/serviceRefs';
+import { clockServiceRef } from '../lib/clock';
 import { openFileDatabase } from './openFileDatabase';
-import { BACKUP_KEY, startChain } from './startChain';
 import { OutputRecorder } from './OutputRecorder';
+import { BACKUP_KEY, startChain } from './startChain';
 
 /** How much of the cluster's time passes while others have a moment to work. */
 const TURN_MS = 50;

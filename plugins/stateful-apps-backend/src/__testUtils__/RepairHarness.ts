@@ -4,7 +4,7 @@ import {
   RepairAction,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { RepairDependencies } from '../repair/execute/RepairRunner';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
 import { approvedRun } from './approvedRun';

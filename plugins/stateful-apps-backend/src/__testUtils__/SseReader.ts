@@ -1,4 +1,4 @@
-import { request, IncomingMessage, ClientRequest } from 'http';
+import { ClientRequest, IncomingMessage, request } from 'http';
 
 interface Message {
   type: string;

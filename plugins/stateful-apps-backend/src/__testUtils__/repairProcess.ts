@@ -8,7 +8,7 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import knexFactory from 'knex';
-import { systemClock } from '../clock/systemClock';
+import { systemClock } from '../lib/clock';
 import { startExecutor } from './startExecutor';
 import { startRepairs } from './startRepairs';
 

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
 import { RepairExecutor } from '../repair/execute/RepairExecutor';

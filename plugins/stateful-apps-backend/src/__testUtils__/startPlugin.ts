@@ -13,11 +13,11 @@ import {
 import { JsonObject } from '@backstage/types';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { clockServiceRef } from '../clock/clockServiceRef';
-import { systemClock } from '../clock/systemClock';
-import { createGatewayServiceRef } from '../clusters/createGatewayServiceRef';
-import { gatewayServiceRef } from '../gateway/serviceRefs';
+import {
+  createGatewayServiceRef,
+  gatewayServiceRef,
+} from '../gateway/serviceRefs';
+import { Clock, clockServiceRef, systemClock } from '../lib/clock';
 import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';

@@ -1,14 +1,15 @@
 import { explainApp } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
-import { appRefShape } from './shared';
-import { READ_ONLY_ATTRIBUTES } from './READS';
+import { registerGetApp } from './registerGetApp';
+import { registerListApps } from './registerListApps';
+import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
 /** Entries of the timeline that an explanation tells. */
 const LATELY = 10;
 
 /** The action `explain-stateful-app`. */
-export function registerExplainApp(
+function registerExplainApp(
   registry: ActionsRegistryService,
   service: StatefulAppsService,
 ): void {
@@ -54,4 +55,14 @@ export function registerExplainApp(
       return { output: { state, reason, explanation } };
     },
   });
+}
+
+/** What others can ask of apps by actions: templates, and assistants by MCP. They may read what their user may. */
+export function registerActions(
+  registry: ActionsRegistryService,
+  service: StatefulAppsService,
+): void {
+  registerListApps(registry, service);
+  registerGetApp(registry, service);
+  registerExplainApp(registry, service);
 }

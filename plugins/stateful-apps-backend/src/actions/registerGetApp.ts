@@ -1,7 +1,6 @@
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
-import { appRefShape } from './shared';
-import { READ_ONLY_ATTRIBUTES } from './READS';
+import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The action `get-stateful-app`. */
 export function registerGetApp(

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
-import { READ_ONLY_ATTRIBUTES } from './READS';
+import { READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The action `list-stateful-apps`. */
 export function registerListApps(

@@ -16,3 +16,10 @@ export function appRefShape(z: typeof Zod) {
     name: z.string().min(1).max(253).describe('Name of the StatefulSet'),
   };
 }
+
+/** What all of these actions are: they look, and change nothing. */
+export const READ_ONLY_ATTRIBUTES = {
+  readOnly: true,
+  destructive: false,
+  idempotent: true,
+} as const;

@@ -8,9 +8,9 @@ import {
   selectAppsForEntity,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { AppRecord } from '../state/AppRecord';
-import { candidateOf } from '../service/candidateOf';
+import { Clock } from '../lib/clock';
+import { AppRecord } from '../state/AppStore';
+import { candidateOf } from './entitySelection';
 
 /** Who adds an annotation to an entity sees it told after about so long. */
 const MAX_AGE_MS = 30_000;

@@ -4,13 +4,13 @@ import {
   LoggerService,
 } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { Clock } from '../clock/Clock';
-import { CreateSettings } from '../create/settings/CreateSettings';
-import { AppRecord } from '../state/AppRecord';
-import { describedComponent } from '../service/describedComponent';
+import { describedComponent } from '../auth/owners';
+import { CreateSettings } from '../create/settings';
+import { withDeadline } from '../lib/async';
+import { Clock } from '../lib/clock';
+import { principalKey } from '../lib/http';
+import { AppRecord } from '../state/AppStore';
 import { AnnotatedEntities } from './AnnotatedEntities';
-import { principalKey } from '../service/principalKey';
-import { withDeadline } from '../service/withinLimit';
 
 /** What a reader sees of the catalog is asked for anew after so long. */
 const MAX_AGE_MS = 30_000;

@@ -23,10 +23,10 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { AppStore } from '../state/AppStore';
-import { AppOwners } from '../auth/owners';
 import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { AppOwners } from '../auth/owners';
+import { Clock } from '../lib/clock';
+import { AppStore } from '../state/AppStore';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
 import {
   AppFilter,

@@ -21,10 +21,11 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
-import { CreateSettings } from '../create/settings/CreateSettings';
+import { describedComponent } from '../auth/owners';
+import { CreateSettings } from '../create/settings';
 import { HistoryStore } from '../history/HistoryStore';
+import { Clock, isoTime } from '../lib/clock';
+import { principalKey } from '../lib/http';
 import { AppLogs } from '../logs/AppLogs';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../state/AppLookup';
@@ -33,16 +34,19 @@ import { ClusterDirectory } from '../state/sources';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
-import { unownedPods } from '../service/barePods';
-import { countStates } from '../service/countStates';
-import { decodeCursor } from '../service/decodeCursor';
-import { describedComponent } from '../service/describedComponent';
-import { encodeCursor } from '../service/encodeCursor';
-import { isFleetComplete } from '../service/isReadWhole';
-import { matchesQuery } from '../service/matchesQuery';
-import { pageOfRows } from './query';
-import { principalKey } from '../service/principalKey';
-import { selectForEntity } from './entitySelection';
+import {
+  isFleetComplete,
+  selectForEntity,
+  unownedPods,
+} from './entitySelection';
+import {
+  countStates,
+  decodeCursor,
+  encodeCursor,
+  matchesQuery,
+  pageOfRows,
+  visibleClusters,
+} from './query';
 import {
   CallOptions,
   ForecastRequest,
@@ -55,10 +59,7 @@ import {
   WatchFleetRequest,
   WatchLogsRequest,
 } from './StatefulAppsService';
-import { streamApp } from '../service/streamApp';
-import { streamFleet } from './streams';
-import { streamLogs } from '../service/streamLogs';
-import { visibleClusters } from '../service/visibleClusters';
+import { streamApp, streamFleet, streamLogs } from './streams';
 
 /** Where a page of a timeline ends: instant and number of an entry. */
 const entrySchema = z.tuple([z.string().max(32), z.number().int()]);

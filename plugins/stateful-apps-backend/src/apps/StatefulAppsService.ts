@@ -20,7 +20,7 @@ import {
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { Request } from 'express';
-import { AppRecord } from '../state/AppRecord';
+import { AppRecord } from '../state/AppStore';
 
 /** On whose behalf something is asked. */
 export interface CallOptions {

@@ -10,8 +10,31 @@ import {
   StatefulSetCandidate,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppRecord } from '../state/AppRecord';
-import { candidateOf } from '../service/candidateOf';
+import { CreateSettings } from '../create/settings';
+import { AppRecord } from '../state/AppStore';
+import { ClusterDirectory } from '../state/sources';
+import { FleetWatcher } from '../watch/types';
+
+/** Pods that run and that nobody controls, in every cluster, as the annotations of entities select them. */
+export function* unownedPods(
+  fleet: Pick<FleetWatcher, 'clusters'>,
+): Generator<StatefulSetCandidate> {
+  for (const [cluster, { watcher }] of fleet.clusters()) {
+    for (const pod of watcher?.store.all('pods') ?? []) {
+      const { owner, phase, namespace, name, labels } = pod;
+      const statefulSet = { namespace, name, labels, templateLabels: {} };
+      if (!owner && phase === 'Running') yield { cluster, statefulSet };
+    }
+  }
+}
+
+/** An app as the annotations of entities select it. */
+export function candidateOf({
+  view,
+  statefulSet,
+}: Pick<AppRecord, 'view' | 'statefulSet'>): StatefulSetCandidate {
+  return { cluster: view.ref.cluster, statefulSet };
+}
 
 const MAX_NAMES = 5;
 
@@ -68,4 +91,25 @@ function normalize(entityRef: string): string {
       error,
     );
   }
+}
+
+/**
+ * Whether every StatefulSet that may describe a component is known, and has
+ * become an app. Only those of clusters in which apps are created do. One of
+ * these that is not listed may be back in a moment; how others are read changes
+ * nothing.
+ */
+export function isFleetComplete(
+  clusters: ClusterDirectory,
+  settings: CreateSettings,
+): boolean {
+  return [...settings.clusters.keys()].every(name => {
+    const status = clusters.status(name);
+    return (
+      status !== undefined &&
+      status.state !== 'failed' &&
+      status.notLive.every(({ resource }) => resource !== 'statefulsets') &&
+      !clusters.isLoading(name)
+    );
+  });
 }

@@ -2,9 +2,8 @@ import {
   FleetStreamMessage,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { AppRecord } from '../state/AppRecord';
-import { AppStore } from '../state/AppStore';
+import { Clock } from '../lib/clock';
+import { AppRecord, AppStore } from '../state/AppStore';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
 /** How often an open stream is authorized anew; a heartbeat comes more often. */

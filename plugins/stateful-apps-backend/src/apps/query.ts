@@ -1,9 +1,66 @@
-import { appSortValue } from '@stateful-apps/backstage-plugin-common';
+import { InputError } from '@backstage/errors';
+import {
+  appSortValue,
+  AppSummary,
+  ClusterStatusView,
+  hasNoRecentBackup,
+  HealthState,
+  isDataAtRisk,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { AppRecord } from '../state/AppRecord';
-import { decodeCursor } from '../service/decodeCursor';
-import { encodeCursor } from '../service/encodeCursor';
-import { ListAppsRequest } from './StatefulAppsService';
+import { AppRecord } from '../state/AppStore';
+import { ClusterDirectory } from '../state/sources';
+import { ClusterFilter, ListAppsRequest } from './StatefulAppsService';
+
+/** The cursor by which a page is asked for that follows a position. */
+export function encodeCursor(position: readonly unknown[]): string {
+  return Buffer.from(JSON.stringify(position)).toString('base64url');
+}
+
+/**
+ * The position that `encodeCursor` made a cursor of.
+ *
+ * @throws InputError
+ */
+export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
+  try {
+    const text = Buffer.from(cursor, 'base64url').toString('utf8');
+    return schema.parse(JSON.parse(text));
+  } catch {
+    throw new InputError(
+      'The cursor is not one that this list gave; ask for the first page again, without cursor.',
+    );
+  }
+}
+
+/** Number of rows by state. */
+export function countStates(rows: AppSummary[]): Record<HealthState, number> {
+  const counts = { healthy: 0, healing: 0, unknown: 0, 'needs-person': 0 };
+  for (const { state } of rows) counts[state] += 1;
+  return counts;
+}
+
+/** The filters of a list on the app itself, all but the one on its state. */
+export function matchesQuery(
+  { view, summary }: AppRecord,
+  query: ListAppsRequest,
+  nowMs: number,
+): boolean {
+  const { ref, kind, verdict } = view;
+  if (!isOneOf(ref.cluster, query.clusters)) return false;
+  if (!isOneOf(ref.namespace, query.namespaces)) return false;
+  if (!isOneOf(kind, query.kinds)) return false;
+  if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
+  if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
+  if (!query.search) return true;
+  const text = `${stringifyAppRef(ref)} ${verdict.sentence}`;
+  return text.toLowerCase().includes(query.search.toLowerCase());
+}
+
+function isOneOf<T>(value: T, allowed: readonly T[] | undefined): boolean {
+  return !allowed?.length || allowed.includes(value);
+}
 
 /** A row's place in the order of `compareApps`. */
 type Position = [
@@ -66,4 +123,20 @@ function compare(a: Position, b: Position, direction: number): number {
     if (a[index] > b[index]) return sign;
   }
   return 0;
+}
+
+/** What the caller may know of the clusters, and of why they cannot be listed. */
+export function visibleClusters(
+  clusters: ClusterDirectory,
+  mayKnow: ClusterFilter = () => true,
+): { statuses: ClusterStatusView[]; problems: string[] } {
+  const statuses = clusters.statuses().filter(({ name }) => mayKnow(name));
+  const problems = clusters.problems();
+  if (problems.length === 0 || mayKnow()) return { statuses, problems };
+  return {
+    statuses,
+    problems: [
+      'Clusters cannot be listed at the moment; those who look after this Backstage can see why.',
+    ],
+  };
 }

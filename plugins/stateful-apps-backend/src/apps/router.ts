@@ -6,12 +6,8 @@ import {
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
-import {
-  CallOptions,
-  StatefulAppsService,
-} from './StatefulAppsService';
-import { readQuery } from '../lib/http';
-import { appRefFromPath } from '../router/refOf';
+import { sendEventStream, StreamSlots, untilClosed } from '../lib/eventStream';
+import { appRefFromPath, readQuery } from '../lib/http';
 import {
   forecastQuestionSchema,
   listQuerySchema,
@@ -20,8 +16,7 @@ import {
   streamQuerySchema,
   timelineQuerySchema,
 } from '../lib/schemas';
-import { sendEventStream, untilClosed } from '../lib/eventStream';
-import { StreamSlots } from '../router/StreamSlots';
+import { CallOptions, StatefulAppsService } from './StatefulAppsService';
 
 /** Tell the instants of the data and of the answer also where the body is not sent again. */
 const AS_OF_HEADER = 'Stateful-Apps-As-Of';

@@ -1,13 +1,77 @@
-import { FleetStreamMessage } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
-import { AppRecord } from '../state/AppRecord';
-import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
-import { AppFilter, ClusterFilter } from './StatefulAppsService';
-import { HEARTBEAT_MS } from '../service/streamApp';
-import { visibleClusters } from '../service/visibleClusters';
+import {
+  AppRef,
+  AppStreamMessage,
+  FleetStreamMessage,
+  LogStreamMessage,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
 import { Wakeup } from '../lib/async';
+import { Clock, isoTime } from '../lib/clock';
+import { AppLog } from '../logs/AppLog';
+import { AppRecord, AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/sources';
+import { visibleClusters } from './query';
+import { AppFilter, ClusterFilter } from './StatefulAppsService';
+
+/** A stream that has nothing to tell says so this often. */
+const HEARTBEAT_MS = 10_000;
+
+/**
+ * The views of one app. Nothing is queued: each turn reads the store, so that
+ * a slow reader costs no memory and gets the newest view.
+ */
+export async function* streamApp(options: {
+  store: AppStore;
+  clock: Clock;
+  ref: AppRef;
+  after?: number;
+  signal: AbortSignal;
+  /** The instant of the data that the store holds of this app. */
+  asOf: () => string;
+  /** Which of these entities the reader may not see. */
+  hidden: (entityRefs: string[]) => Promise<ReadonlySet<string>>;
+}): AsyncGenerator<AppStreamMessage> {
+  const { store, clock, ref, signal, asOf } = options;
+  const key = stringifyAppRef(ref);
+  const wakeup = new Wakeup(clock, signal);
+  let sent = options.after;
+  let goneReason = 'The StatefulSet is gone.';
+  const unsubscribe = store.subscribe(change => {
+    if (stringifyAppRef(change.ref) !== key) return;
+    if (change.type === 'removed') goneReason = change.reason;
+    wakeup.notify();
+  });
+  try {
+    let quiet = true;
+    while (!signal.aborted) {
+      const record = store.get(ref);
+      if (!record) {
+        yield { type: 'gone', revision: store.revision, reason: goneReason };
+        return;
+      }
+      const { revision } = record.view;
+      // Any other revision counts, also a lower one: a reader that comes from
+      // another replica may have counted further.
+      if (revision !== sent) {
+        sent = revision;
+        const view = { ...record.view, asOf: asOf() };
+        const hidden = await options.hidden(view.entityRefs);
+        const entityRefs = view.entityRefs.filter(it => !hidden.has(it));
+        yield {
+          type: 'view',
+          revision,
+          view: { ...view, entityRefs, sentAt: isoTime(clock) },
+        };
+      } else if (quiet) {
+        const sentAt = isoTime(clock);
+        yield { type: 'heartbeat', revision, asOf: asOf(), sentAt };
+      }
+      quiet = !(await wakeup.sleep(HEARTBEAT_MS));
+    }
+  } finally {
+    unsubscribe();
+  }
+}
 
 /** Rows are gathered for this long before they are sent. */
 const FLEET_BATCH_MS = 250;
@@ -89,5 +153,62 @@ export async function* streamFleet(options: {
     }
   } finally {
     for (const end of endings) end();
+  }
+}
+
+/** Lines are gathered for this long before they are sent. */
+const LOG_BATCH_MS = 100;
+
+/**
+ * What an app's containers write. As in `streamApp` nothing is queued: a reader
+ * is a position in what is kept for all, and whoever is too slow is told how
+ * many lines were left out.
+ */
+export async function* streamLogs(options: {
+  log: AppLog;
+  clock: Clock;
+  after?: number;
+  signal: AbortSignal;
+}): AsyncGenerator<LogStreamMessage> {
+  const { log, clock, signal, after } = options;
+  const wakeup = new Wakeup(clock, signal);
+  const unsubscribe = log.subscribe(() => wakeup.notify());
+  let position = after ?? log.start;
+  let toldSources = 0;
+  let quiet = true;
+  try {
+    if (!log.hasSeen(position)) {
+      const reason = 'What was written since is no longer known.';
+      yield { type: 'resync', revision: log.end, reason };
+      position = log.end;
+    }
+    while (!signal.aborted) {
+      if (log.isGone) {
+        const reason = 'The StatefulSet is gone.';
+        yield { type: 'gone', revision: position, reason };
+        return;
+      }
+      const { entries, leftOut, next } = log.read(position);
+      const sources =
+        log.sourcesVersion === toldSources ? undefined : log.sources();
+      toldSources = log.sourcesVersion;
+      position = next;
+      if (entries.length > 0 || sources) {
+        yield {
+          type: 'entries',
+          revision: position,
+          entries,
+          ...(leftOut > 0 && { leftOut }),
+          ...(sources && { sources }),
+        };
+      } else if (quiet) {
+        yield { type: 'heartbeat', revision: position };
+      }
+      if (position < log.end) continue;
+      quiet = !(await wakeup.sleep(HEARTBEAT_MS));
+      if (!quiet) await wakeup.pause(LOG_BATCH_MS);
+    }
+  } finally {
+    unsubscribe();
   }
 }

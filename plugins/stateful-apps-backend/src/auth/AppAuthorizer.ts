@@ -1,5 +1,6 @@
 import {
   BackstageCredentials,
+  PermissionsRegistryService,
   PermissionsService,
 } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
@@ -8,17 +9,55 @@ import {
   PolicyDecision,
   ResourcePermission,
 } from '@backstage/plugin-permission-common';
+import { createConditionAuthorizer } from '@backstage/plugin-permission-node';
 import {
   AppRef,
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppReadPermission,
+  statefulAppsPermissions,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import {
+  AppResource,
+  statefulAppResourceRef,
+  statefulAppsPermissionRules,
+} from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state/AppStore';
 import { AppOwners } from './owners';
-import { AppMatcher } from '../service/registerApps';
+
+/** Applies a decision to one app. */
+export type AppMatcher = (
+  decision: PolicyDecision,
+  resource: AppResource | undefined,
+) => boolean;
+
+/** Registers apps as what policies can decide on. */
+export function registerApps(options: {
+  store: AppStore;
+  owners: AppOwners;
+  permissionsRegistry: PermissionsRegistryService;
+}): AppMatcher {
+  const { store, owners, permissionsRegistry } = options;
+  permissionsRegistry.addResourceType({
+    resourceRef: statefulAppResourceRef,
+    permissions: statefulAppsPermissions,
+    rules: Object.values(statefulAppsPermissionRules),
+    getResources: async refs => {
+      const records = new Map(
+        [...store.records()].map(it => [stringifyAppRef(it.view.ref), it]),
+      );
+      const found = refs.map(ref => records.get(ref));
+      await owners.load(found);
+      return found.map<AppResource | undefined>(
+        it => it && { ref: it.view.ref, owners: owners.of(it) },
+      );
+    },
+  });
+  return createConditionAuthorizer(
+    permissionsRegistry.getPermissionRuleset(statefulAppResourceRef),
+  );
+}
 
 /** A permission that is decided on for each app. */
 export type AppPermission = ResourcePermission<

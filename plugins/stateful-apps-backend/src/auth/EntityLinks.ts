@@ -6,7 +6,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { CatalogEntry, EntityOwners } from './EntityOwners';
 
 const TABLE = 'entity_links';

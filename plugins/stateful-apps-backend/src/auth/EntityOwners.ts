@@ -7,7 +7,7 @@ import {
 } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { AppRef, ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 
 /** Ownership changes seldom; who lost it keeps an app in sight for so long at most. */
 const MAX_AGE_MS = 60_000;

@@ -4,10 +4,10 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
-import { openDatabase } from '../database/openDatabase';
+import { createAppAccess } from '../createServices';
+import { openDatabase } from '../lib/database/openDatabase';
 import { notifyOwners } from '../notifications/NotificationService';
 import { AppStore } from '../state/AppStore';
-import { createAppAccess } from '../createServices';
 
 const TEAM = 'group:default/team';
 const OTHERS = 'group:default/others';

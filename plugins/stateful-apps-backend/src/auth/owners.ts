@@ -1,17 +1,33 @@
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
+  describedEntity,
+  matchesNamespace,
   Ownership,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import { Clock } from '../clock/Clock';
-import { CreateSettings } from '../create/settings/CreateSettings';
+import { CreateSettings } from '../create/settings';
+import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
-import { describedComponent } from '../service/describedComponent';
 import { EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
+
+/**
+ * The component that the StatefulSet of an app describes. It counts only where
+ * apps are created: elsewhere whoever may write a StatefulSet could give any
+ * component any owner, and ownership gives rights.
+ */
+export function describedComponent(
+  { view: { ref }, statefulSet }: OwnedApp,
+  { clusters }: CreateSettings,
+): ReturnType<typeof describedEntity> {
+  const { namespaces = [] } = clusters.get(ref.cluster) ?? {};
+  return matchesNamespace(namespaces, ref.namespace)
+    ? describedEntity(statefulSet)
+    : undefined;
+}
 
 const CHECK_MS = 60_000;
 

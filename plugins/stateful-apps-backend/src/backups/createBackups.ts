@@ -10,19 +10,17 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../clock/Clock';
+import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { AppOwners } from '../auth/owners';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { Prunable } from '../history/retention';
-import { NotificationService } from '../notices/NotificationService';
-import { readNotificationDelay } from '../notices/tellOwners';
-import { RepairSettings } from '../repair/settings/RepairSettings';
-import { repairDisabledReason } from '../repair/settings/whyOff';
-import { AppOwners } from '../auth/owners';
-import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { Clock } from '../lib/clock';
+import { NotificationService } from '../notifications/NotificationService';
+import { readNotificationDelay } from '../notifications/OwnerNotifier';
+import { repairDisabledReason, RepairSettings } from '../repair/settings';
 import { AppLookup } from '../state/AppLookup';
 import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
-import { InputsSource } from '../state/InputsSource';
+import { ClusterDirectory, InputsSource } from '../state/sources';
 import { Rehearsals } from './rehearsal/Rehearsals';
 import { createBackupStorage } from './repository/createBackupStorage';
 import { BackupMonitor } from './runs/BackupMonitor';

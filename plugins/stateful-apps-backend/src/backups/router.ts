@@ -5,9 +5,7 @@ import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
-import { readQuery } from '../lib/http';
-import { appRefFromPath } from '../router/refOf';
-import { sendUncached } from '../router/sendFresh';
+import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
 import { BackupCall, BackupService } from './service/BackupService';
 
 const BACKUPS = '/apps/:cluster/:namespace/:name/backups';

@@ -13,12 +13,12 @@ import {
   ObjectChange,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
+import { CallAuditor, Outcome } from '../auth/CallAuditor';
 import {
   AppCreationService,
   CreationCall,
   UnparsedAppRequest,
 } from './AppCreationService';
-import { CallAuditor, Outcome } from '../auth/CallAuditor';
 
 /**
  * Records who creates and deletes what, and who was refused. Objects are

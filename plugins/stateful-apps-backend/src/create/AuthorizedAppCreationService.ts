@@ -1,6 +1,11 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
-import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import {
+  AuthorizeResult,
+  PermissionCondition,
+  PermissionCriteria,
+  PolicyDecision,
+} from '@backstage/plugin-permission-common';
 import {
   AppRef,
   ConsulMembersView,
@@ -18,18 +23,40 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppAuthorizer,
+  AppMatcher,
+  AppPermission,
+} from '../auth/AppAuthorizer';
+import { AppOwners } from '../auth/owners';
+import { AppStore } from '../state/AppStore';
+import {
   AppCreationService,
   CreationCall,
   OwnerFilter,
   UnparsedAppRequest,
 } from './AppCreationService';
-import { CreateSettings } from './settings/CreateSettings';
-import { namespacesInDecision } from './settings/namespacesInDecision';
-import { AppStore } from '../state/AppStore';
-import { AppOwners } from '../auth/owners';
-import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
 import { CreateAdmission } from './CreateAdmission';
-import { AppMatcher } from '../service/registerApps';
+import { CreateSettings } from './settings';
+
+/**
+ * The namespaces that a policy's conditions mention. The form offers those that
+ * match a configured pattern and that the decision allows, even if they are empty.
+ */
+export function namespacesInDecision(decision: PolicyDecision): string[] {
+  return decision.result === AuthorizeResult.CONDITIONAL
+    ? namespacesIn(decision.conditions)
+    : [];
+}
+
+function namespacesIn(
+  criteria: PermissionCriteria<PermissionCondition>,
+): string[] {
+  if ('allOf' in criteria) return criteria.allOf.flatMap(namespacesIn);
+  if ('anyOf' in criteria) return criteria.anyOf.flatMap(namespacesIn);
+  if ('not' in criteria) return [];
+  const namespaces = criteria.params?.namespaces;
+  return Array.isArray(namespaces) ? namespaces.map(String) : [];
+}
 
 /**
  * Lets users create and delete apps where they may, and nobody else. Where

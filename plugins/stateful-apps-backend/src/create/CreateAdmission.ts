@@ -18,13 +18,13 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { findObjects } from './findObjects';
-import { CreateSettings } from './settings/CreateSettings';
+import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { AppOwners } from '../auth/owners';
 import { entityRefsOf } from '../state/entityRefsOf';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { disallowedImages } from './allowedImages';
-import { AppOwners } from '../auth/owners';
-import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { findObjects } from './findObjects';
+import { CreateSettings } from './settings';
 
 const DELETE = statefulAppsAppDeletePermission;
 const READ = statefulAppsAppReadPermission;

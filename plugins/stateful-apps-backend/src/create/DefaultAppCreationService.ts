@@ -27,7 +27,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import {
@@ -36,14 +36,16 @@ import {
   NamespaceFilter,
   UnparsedAppRequest,
 } from './AppCreationService';
+import {
+  fetchConsulMembers,
+  fetchConsulVoters,
+  ServerCommandRequest,
+} from './consulMembers';
 import { deleteApp } from './deleteApp';
-import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';
-import { fetchConsulMembers } from './members/askConsulMembers';
-import { fetchConsulVoters } from './members/askConsulVoters';
-import { ServerCommandRequest } from './consulMembers';
 import { describeChoices } from './describeChoices';
-import { CreateSettings } from './settings/CreateSettings';
 import { listTargets } from './listTargets';
+import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';
+import { CreateSettings } from './settings';
 import { writeApp } from './write/writeApp';
 
 /** Gathers, has pure functions decide, and writes; who may ask is decided around it. */

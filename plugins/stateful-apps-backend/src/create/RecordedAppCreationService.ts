@@ -11,14 +11,13 @@ import {
   describeAction,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
+import { Clock, isoTime } from '../lib/clock';
+import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import {
   AppCreationService,
   CreationCall,
   UnparsedAppRequest,
 } from './AppCreationService';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
 
 /** Puts what was created, changed and deleted into the timeline of the app, with who asked for it. */
 export class RecordedAppCreationService implements AppCreationService {

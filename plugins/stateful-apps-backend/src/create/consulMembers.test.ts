@@ -1,4 +1,4 @@
-import { parseVoters } from './members/parseVoters';
+import { parseVoters } from './consulMembers';
 
 /** As Consul 1.22 prints it. */
 const TABLE = `\

@@ -1,6 +1,9 @@
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import {
   AppRef,
+  cleanText,
+  ConsulMembersView,
+  ConsulVotersView,
   isOurs,
   PodFacts,
   StatefulSetFacts,
@@ -11,8 +14,17 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod';
 import { ClusterStore, WatchedCluster } from '../watch/types';
-import { cleanLines } from './members/cleanLines';
+
+/** What a command prints, line by line. Names of members are the members' own words. */
+function cleanLines(text: string): string {
+  return text
+    .trimEnd()
+    .split('\n')
+    .map(line => cleanText(line, 500))
+    .join('\n');
+}
 
 /** The container that apps created here run Consul in. */
 const CONTAINER = 'consul';
@@ -37,7 +49,7 @@ export interface ServerCommandRequest {
  * @param read - makes the answer of what is printed; `undefined` where that is none.
  * @throws NotFoundError, or ServiceUnavailableError where no pod answers.
  */
-export async function runOnServer<T>(
+async function runOnServer<T>(
   { gateway, watched, ref, signal }: ServerCommandRequest,
   operation: ContainerOperation,
   read: (stdout: string) => T | undefined,
@@ -108,4 +120,69 @@ function readyPodsOf(store: ClusterStore, set: StatefulSetFacts): PodFacts[] {
     )
     .sort((a, b) => (a.ordinal ?? 0) - (b.ordinal ?? 0))
     .slice(0, MAX_PODS);
+}
+
+/** What every version prints; behind these, newer ones tell how far each log is. */
+const HEADINGS = ['Node', 'ID', 'Address', 'State', 'Voter', 'RaftProtocol'];
+const MAX_SERVERS = 1000;
+
+const word = z.string().regex(/^[!-~]{1,256}$/);
+
+const tableSchema = z
+  .array(
+    z
+      .tuple([
+        word,
+        word,
+        word,
+        z.enum(['leader', 'follower']),
+        z.enum(['true', 'false']),
+        word,
+      ])
+      .rest(z.string()),
+  )
+  .min(1)
+  .max(MAX_SERVERS);
+
+/**
+ * Names of the servers that vote, of the table that `consul operator raft
+ * list-peers` prints. One line that cannot be read makes all of it unreadable:
+ * a server must not count as none that votes because its line is damaged.
+ */
+export function parseVoters(table: string): string[] | undefined {
+  const [headings, ...lines] = table
+    .trimEnd()
+    .split('\n')
+    .map(line => line.trimEnd().split(/ +/));
+  if (HEADINGS.some((heading, column) => headings[column] !== heading)) {
+    return undefined;
+  }
+  const { data: servers } = tableSchema.safeParse(lines);
+  return servers?.flatMap(([node, , , , voter]) =>
+    voter === 'true' ? [node] : [],
+  );
+}
+
+/** What `consul members` prints; see {@link runOnServer}. */
+export async function fetchConsulMembers(
+  question: ServerCommandRequest,
+): Promise<ConsulMembersView> {
+  const { answer: text, pod } = await runOnServer(
+    question,
+    'consul-members',
+    cleanLines,
+  );
+  return { text, pod };
+}
+
+/** Who votes, by `consul operator raft list-peers`; see {@link runOnServer}. */
+export async function fetchConsulVoters(
+  question: ServerCommandRequest,
+): Promise<ConsulVotersView> {
+  const { answer: voters, pod } = await runOnServer(
+    question,
+    'consul-raft-peers',
+    parseVoters,
+  );
+  return { voters, pod };
 }

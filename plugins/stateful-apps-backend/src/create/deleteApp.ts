@@ -11,12 +11,9 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-
-import { explainFailure } from './write/errors';
-import { requireManaged } from './write/requireOurs';
-import { requireWanted } from './write/requireWanted';
-import { WriteProblem } from './write/WriteProblem';
 import { findObjects, FoundObject } from './findObjects';
+import { explainFailure, WriteProblem } from './write/errors';
+import { requireManaged, requireWanted } from './write/preconditions';
 
 const GO_ON = 'What was not deleted stands as it was; ask again to go on.';
 

@@ -7,8 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { WatchedCluster } from '../watch/types';
-import { knownObjects } from './gather/knownObjects';
-import { readNamespace } from './preflight/clusterReads';
+import { knownObjects, readNamespace } from './preflight/clusterReads';
 
 /** A cluster that does not answer holds up no form; whether its namespaces exist is then not known. */
 const TIMEOUT_MS = 5_000;

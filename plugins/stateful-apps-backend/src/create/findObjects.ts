@@ -1,16 +1,21 @@
+import { ServiceUnavailableError } from '@backstage/errors';
 import {
   AppRef,
+  commonOwnership,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
   ObjectRef,
+  Ownership,
+  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   CreateGateway,
+  GatewayError,
   WRITABLE_RESOURCES,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { KubeObject, readKubeObject } from './write/KubeObject';
+import { KubeObject, readKubeObject } from './write/objects';
 
 /** An object that may have to be deleted. */
 export interface FoundObject {
@@ -66,4 +71,28 @@ function toFound(resource: WritableResource, object: KubeObject): FoundObject {
   const { namespace, name } = object.metadata;
   const apiVersion = group ? `${group}/${version}` : version;
   return { ref: { apiVersion, kind, namespace, name }, resource, object };
+}
+
+/**
+ * To whom what is left of an app belongs; to nobody where a StatefulSet stands.
+ *
+ * @throws ServiceUnavailableError where the cluster does not answer.
+ */
+export async function findLeftoverOwnership(
+  gateway: CreateGateway,
+  ref: AppRef,
+): Promise<Ownership | undefined> {
+  try {
+    const left = await findObjects(gateway, ref, undefined);
+    const stands = left.some(({ resource }) => resource === 'statefulsets');
+    return stands
+      ? undefined
+      : commonOwnership(left.map(({ object }) => object));
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+    throw new ServiceUnavailableError(
+      `Whose ${stringifyAppRef(ref)} was cannot be read: ${error.message}`,
+      error,
+    );
+  }
 }

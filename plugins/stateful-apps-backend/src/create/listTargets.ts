@@ -4,7 +4,7 @@ import {
   namespaceEntryType,
 } from '@stateful-apps/backstage-plugin-common';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
-import { CreateSettings } from './settings/CreateSettings';
+import { CreateSettings } from './settings';
 
 /** Where a user may create apps in one cluster. */
 export interface CreateTarget {

@@ -5,16 +5,14 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
+import { untilClosed } from '../lib/eventStream';
+import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
+import { deletionSchema, writeQuerySchema } from '../lib/schemas';
 import {
   AppCreationService,
   CreationCall,
   UnparsedAppRequest,
 } from './AppCreationService';
-import { readQuery } from '../lib/http';
-import { appRefFromPath } from '../router/refOf';
-import { deletionSchema, writeQuerySchema } from '../lib/schemas';
-import { untilClosed } from '../lib/eventStream';
-import { sendUncached } from '../router/sendFresh';
 
 /** Pages of HTML are part of a request; a ConfigMap takes no more of them. */
 const MAX_BODY = '1mb';

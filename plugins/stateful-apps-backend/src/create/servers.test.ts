@@ -9,7 +9,7 @@ import { webcrypto } from 'crypto';
 import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
 import { makeView } from '../__testUtils__/makeView';
-import { AppRecord } from '../state/AppRecord';
+import { AppRecord } from '../state/AppStore';
 import { DefaultAppCreationService } from './DefaultAppCreationService';
 
 const NEWER = { image: 'hashicorp/consul:1.23' };

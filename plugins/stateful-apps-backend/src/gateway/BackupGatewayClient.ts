@@ -9,9 +9,8 @@ import {
   SnapshotHead,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
-import { truncatedResponseError } from '../clusters/brokenOff';
+import { malformedResponseError, truncatedResponseError } from './errors';
 import { GatewayConnection } from './GatewayConnection';
-import { malformedResponseError } from '../clusters/malformedAnswer';
 
 const MAX_HEAD_BYTES = 64 * 1024;
 

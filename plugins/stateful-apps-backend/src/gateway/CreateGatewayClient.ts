@@ -8,11 +8,9 @@ import {
   GatewayObjectRef,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { parseContainerResult } from '../clusters/containerResultOf';
-import { GatewayConnection } from './GatewayConnection';
-import { malformedResponseError } from '../clusters/malformedAnswer';
-import { reviewAccess } from './sharedRequests';
-import { withTimeout } from '../clusters/withTimeout';
+import { malformedResponseError } from './errors';
+import { GatewayConnection, withTimeout } from './GatewayConnection';
+import { parseContainerResult, reviewAccess } from './sharedRequests';
 
 /** How long the gateway may take; its own limits are below. */
 const TIMEOUT_MS = 75_000;

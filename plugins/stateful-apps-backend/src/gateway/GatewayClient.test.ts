@@ -1,7 +1,7 @@
 import { eventually } from './__testUtils__/eventually';
 import { FakeApiServer } from './__testUtils__/FakeApiServer';
-import { pod } from './__testUtils__/objects';
 import { freePort } from './__testUtils__/freePort';
+import { pod } from './__testUtils__/objects';
 import { startGateway } from './__testUtils__/startGateway';
 
 jest.setTimeout(60_000);

@@ -11,11 +11,9 @@ import {
   PodLogRequest,
   unpackOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
-import { truncatedResponseError } from '../clusters/brokenOff';
-import { GatewayConnection } from './GatewayConnection';
-import { readBytes } from '../clusters/readBytes';
-import { readLines } from './streams';
-import { withTimeout } from '../clusters/withTimeout';
+import { truncatedResponseError } from './errors';
+import { GatewayConnection, withTimeout } from './GatewayConnection';
+import { readBytes, readLines } from './streams';
 
 /** How long the gateway may take; its own limits are below. */
 const TIMEOUT_MS = 75_000;

@@ -7,11 +7,22 @@ import {
   outcomeUnknown,
 } from '@stateful-apps/backstage-plugin-node';
 import { ReadableStream } from 'node:stream/web';
-import { truncatedResponseError } from '../clusters/brokenOff';
-import { gatewayUnreachableError } from '../clusters/gatewayUnreachable';
-import { malformedResponseError } from '../clusters/malformedAnswer';
-import { readBytes } from '../clusters/readBytes';
-import { toGatewayError } from './errors';
+import {
+  gatewayUnreachableError,
+  malformedResponseError,
+  toGatewayError,
+  truncatedResponseError,
+} from './errors';
+import { readBytes } from './streams';
+
+/** Aborted by the caller, or when the time is over. */
+export function withTimeout(
+  signal: AbortSignal | undefined,
+  timeoutMs: number,
+): AbortSignal {
+  const timeout = AbortSignal.timeout(timeoutMs);
+  return signal ? AbortSignal.any([signal, timeout]) : timeout;
+}
 
 const MAX_ERROR_BYTES = 64 * 1024;
 

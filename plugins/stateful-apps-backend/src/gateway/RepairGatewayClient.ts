@@ -10,12 +10,14 @@ import {
   ServerContent,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
-import { truncatedResponseError } from '../clusters/brokenOff';
-import { TracedBytes } from '../clusters/TracedBytes';
-import { parseContainerResult } from '../clusters/containerResultOf';
-import { GatewayCall, GatewayConnection } from './GatewayConnection';
-import { reviewAccess } from './sharedRequests';
-import { withTimeout } from '../clusters/withTimeout';
+import { truncatedResponseError } from './errors';
+import {
+  GatewayCall,
+  GatewayConnection,
+  withTimeout,
+} from './GatewayConnection';
+import { parseContainerResult, reviewAccess } from './sharedRequests';
+import { TracedBytes } from './streams';
 
 /** How long the gateway may take for an object; its own limits are below. */
 const OBJECT_TIMEOUT_MS = 75_000;

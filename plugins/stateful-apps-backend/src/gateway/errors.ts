@@ -1,8 +1,60 @@
+import { isError, toError } from '@backstage/errors';
 import {
   GATEWAY_HEADER,
   GatewayError,
   gatewayErrorOf,
 } from '@stateful-apps/backstage-plugin-node';
+
+/** The error of a request whose time was over; undefined for every other. */
+function asTimeoutError(error: unknown): GatewayError | undefined {
+  return isError(error) && error.name === 'TimeoutError'
+    ? new GatewayError('timeout', 'The gateway did not answer in time.', {
+        cause: error,
+      })
+    : undefined;
+}
+
+/** An answer that began and did not end. */
+export function truncatedResponseError(error: unknown): GatewayError {
+  if (error instanceof GatewayError) return error;
+  return (
+    asTimeoutError(error) ??
+    new GatewayError(
+      'unreachable',
+      'The connection to the API server broke off.',
+      { cause: error },
+    )
+  );
+}
+
+/** A request that the gateway did not answer at all; `isLong` if it may take minutes to send. */
+export function gatewayUnreachableError(
+  error: unknown,
+  isLong: boolean,
+): GatewayError {
+  const { cause, message } = toError(error);
+  const detail = isError(cause) ? cause.message : message;
+  // Its 408 is often lost with the connection.
+  const limit = isLong
+    ? ', and that its backend.server.requestTimeout is long enough for the data'
+    : '';
+  return (
+    asTimeoutError(error) ??
+    new GatewayError(
+      'gateway-missing',
+      `plugin-kubernetes cannot be reached (${detail}); check that its backend runs and that discovery knows its address${limit}.`,
+      { cause: error },
+    )
+  );
+}
+
+/** An answer of the gateway that is not what the protocol says. */
+export function malformedResponseError(what: string): GatewayError {
+  return new GatewayError(
+    'malformed',
+    `The gateway ${what}; check that it runs the same version as this backend.`,
+  );
+}
 
 const NEXT_STEP =
   "Add @stateful-apps/backstage-plugin-kubernetes-backend-module to the backend that runs plugin-kubernetes, with a 'kubernetes' section in its configuration; where another module has plugin-kubernetes' router slot, mount createGatewayRouter from there.";

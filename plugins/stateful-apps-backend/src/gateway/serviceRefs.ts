@@ -3,8 +3,14 @@ import {
   createServiceFactory,
   createServiceRef,
 } from '@backstage/backend-plugin-api';
-import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  CreateGateway,
+  Gateway,
+  RepairGateway,
+} from '@stateful-apps/backstage-plugin-node';
+import { CreateGatewayClient } from './CreateGatewayClient';
 import { GatewayClient } from './GatewayClient';
+import { RepairGatewayClient } from './RepairGatewayClient';
 
 /** The plugin's one road to clusters. */
 export const gatewayServiceRef = createServiceRef<Gateway>({
@@ -14,5 +20,27 @@ export const gatewayServiceRef = createServiceRef<Gateway>({
       service,
       deps: { auth: coreServices.auth, discovery: coreServices.discovery },
       factory: deps => GatewayClient.create(deps),
+    }),
+});
+
+/** The part of the road to clusters that creates and deletes apps. */
+export const createGatewayServiceRef = createServiceRef<CreateGateway>({
+  id: 'stateful-apps.create-gateway',
+  defaultFactory: async service =>
+    createServiceFactory({
+      service,
+      deps: { auth: coreServices.auth, discovery: coreServices.discovery },
+      factory: deps => CreateGatewayClient.create(deps),
+    }),
+});
+
+/** The part of the road to clusters that repairs apps. */
+export const repairGatewayServiceRef = createServiceRef<RepairGateway>({
+  id: 'stateful-apps.repair-gateway',
+  defaultFactory: async service =>
+    createServiceFactory({
+      service,
+      deps: { auth: coreServices.auth, discovery: coreServices.discovery },
+      factory: deps => RepairGatewayClient.create(deps),
     }),
 });

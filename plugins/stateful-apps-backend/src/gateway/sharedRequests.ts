@@ -1,7 +1,25 @@
-import { AccessAttributes } from '@stateful-apps/backstage-plugin-node';
-import { GatewayConnection } from './GatewayConnection';
-import { malformedResponseError } from '../clusters/malformedAnswer';
-import { withTimeout } from '../clusters/withTimeout';
+import {
+  AccessAttributes,
+  ContainerResult,
+} from '@stateful-apps/backstage-plugin-node';
+import { malformedResponseError } from './errors';
+import { GatewayConnection, withTimeout } from './GatewayConnection';
+
+/** How a command ended, as the gateway says; throws `malformed`. */
+export function parseContainerResult({
+  exitCode,
+  stdout,
+  stderr,
+}: Record<string, unknown>): ContainerResult {
+  if (
+    typeof exitCode !== 'number' ||
+    typeof stdout !== 'string' ||
+    typeof stderr !== 'string'
+  ) {
+    throw malformedResponseError('does not say how the command ended');
+  }
+  return { exitCode, stdout, stderr };
+}
 
 /** The gateway's own limit is below. */
 const TIMEOUT_MS = 75_000;

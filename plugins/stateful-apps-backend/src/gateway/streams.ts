@@ -1,3 +1,25 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+
+/** The whole body, decoded, if it has at most `maxBytes`; else throws `too-large` and lets go of it. */
+export async function readBytes(
+  response: Response,
+  maxBytes: number,
+): Promise<Buffer> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of response.body ?? []) {
+    size += chunk.length;
+    if (size > maxBytes) {
+      throw new GatewayError(
+        'too-large',
+        `The answer has more than ${maxBytes} bytes.`,
+      );
+    }
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks, size);
+}
+
 /** Limits of {@link readLines}. */
 export interface ReadLinesOptions {
   /** Bytes of the longest line that is taken. */
@@ -47,5 +69,21 @@ export async function* readLines(
       size = 0;
     }
     if (start < chunk.length) take(chunk.subarray(start));
+  }
+}
+
+/** Remembers why the bytes themselves broke off: a request only says that it did. */
+export class TracedBytes implements AsyncIterable<Uint8Array> {
+  error: unknown;
+
+  constructor(private readonly bytes: AsyncIterable<Uint8Array>) {}
+
+  async *[Symbol.asyncIterator]() {
+    try {
+      yield* this.bytes;
+    } catch (error) {
+      this.error = error;
+      throw error;
+    }
   }
 }

@@ -5,7 +5,7 @@ import {
   IdentityIncarnation,
   RaftRecord,
 } from '@stateful-apps/backstage-plugin-common';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };

@@ -5,11 +5,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
-import { chunkRows } from '../database/inParts';
-import { KeyBatch } from '../lib/database/queries';
-import { readTogether } from '../database/readTogether';
-import { AppHistory } from './AppHistory';
-import { HistoryStore, MAX_CHANGES } from './HistoryStore';
+import { chunkRows, KeyBatch, readTogether } from '../lib/database/queries';
+import { AppHistory, HistoryStore, MAX_CHANGES } from './HistoryStore';
 
 const SET_KEY = ['cluster', 'set_uid'] as const;
 

@@ -8,11 +8,10 @@ import {
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { eventually } from '../gateway/__testUtils__/eventually';
-import { openDatabase } from '../database/openDatabase';
-import { AppHistory } from './AppHistory';
+import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
 import { HistoryRecorder } from './HistoryRecorder';
-import { HistoryStore } from './HistoryStore';
+import { AppHistory, HistoryStore } from './HistoryStore';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
 const SET = makeStatefulSet();

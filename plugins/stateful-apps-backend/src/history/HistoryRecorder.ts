@@ -7,8 +7,7 @@ import {
   nextRaftRecord,
 } from '@stateful-apps/backstage-plugin-common';
 import { OutageLog } from '../lib/database/OutageLog';
-import { AppHistory } from './AppHistory';
-import { HistoryStore, MAX_CHANGES } from './HistoryStore';
+import { AppHistory, HistoryStore, MAX_CHANGES } from './HistoryStore';
 
 /** What an assessment is told of before. */
 export type PriorAppState = Pick<

@@ -5,7 +5,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import { readDurationFromConfig } from '@backstage/config';
 import { durationToMilliseconds } from '@backstage/types';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 
 const RETENTION_KEY = 'statefulApps.history.retention';
 

@@ -1,4 +1,4 @@
-import { Clock } from '../clock/Clock';
+import { Clock } from './clock';
 
 /** Work done at a stretch before requests get their turn. */
 const SLICE_MS = 10;

@@ -1,4 +1,4 @@
-import { Clock } from '../clock/Clock';
+import { Clock } from './clock';
 
 /** Lets a loop sleep until something happened, time is up or it is to end. */
 export class Wakeup {
@@ -46,4 +46,49 @@ export class Wakeup {
     this.#resume = undefined;
     this.#resumeEarly = undefined;
   }
+}
+
+/**
+ * What a promise brings, if it does so in time.
+ *
+ * @throws what it throws, or that it took too long.
+ */
+export async function withDeadline<T>(
+  clock: Pick<Clock, 'after'>,
+  limitMs: number,
+  promise: Promise<T>,
+): Promise<T> {
+  let cancel = () => {};
+  const limit = new Promise<never>((_, reject) => {
+    cancel = clock.after(limitMs, () =>
+      reject(new Error(`There was no answer within ${limitMs / 1000} s`)),
+    );
+  });
+  try {
+    return await Promise.race([promise, limit]);
+  } finally {
+    cancel();
+  }
+}
+
+/** Does a task for all at once, and waits for each, also where one fails. */
+export async function runAllSettled<T>(
+  all: readonly T[],
+  task: (one: T) => Promise<unknown>,
+): Promise<Map<T, Error>> {
+  const results = await Promise.allSettled(all.map(task));
+  return new Map(
+    results.flatMap((result, index) =>
+      result.status === 'rejected' ? [[all[index], result.reason]] : [],
+    ),
+  );
+}
+
+/** Does a task for all at once. None is left behind when one fails; its error is thrown then. */
+export async function runAll<T>(
+  all: readonly T[],
+  task: (one: T) => Promise<unknown>,
+): Promise<void> {
+  const [failure] = (await runAllSettled(all, task)).values();
+  if (failure) throw failure;
 }

@@ -1,5 +1,9 @@
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { InputError } from '@backstage/errors';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { Request, Response } from 'express';
 import { z } from 'zod';
+import { appRefSchema } from './schemas';
 
 /**
  * Reads parameters of a request by a schema.
@@ -13,4 +17,19 @@ export function readQuery<T>(schema: z.ZodType<T>, input: unknown): T {
     .map(({ path, message }) => `${path.join('.') || 'query'}: ${message}`)
     .join('; ');
   throw new InputError(`The request cannot be read: ${text}`);
+}
+
+/** The app that a path names. */
+export function appRefFromPath(request: Request): AppRef {
+  return readQuery(appRefSchema, request.params);
+}
+
+/** Sends what is true at this moment only. */
+export function sendUncached(response: Response, body: object): void {
+  response.set('Cache-Control', 'no-store').json(body);
+}
+
+/** Tells callers apart who share what a backend bears. */
+export function principalKey({ principal }: BackstageCredentials): string {
+  return JSON.stringify(principal);
 }

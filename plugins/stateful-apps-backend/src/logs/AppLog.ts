@@ -11,7 +11,7 @@ import {
   whyContainerEnded,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { Random } from '../watch/types';
 import { ContainerLog } from './ContainerLog';
 import { LogPart, LogRing } from './LogRing';

@@ -4,7 +4,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { TooManyOpenError } from '../lib/errors';
 import { ClusterChange, FleetWatcher, Random } from '../watch/types';
 import { AppLog } from './AppLog';

@@ -1,3 +1,4 @@
+import { toError } from '@backstage/errors';
 import {
   AppRef,
   LogEntry,
@@ -6,11 +7,27 @@ import {
   parseLogLine,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
+import { Clock, sleep } from '../lib/clock';
+import { namesSetting } from '../lib/config';
 import { RetryPolicy } from '../watch/RetryPolicy';
-import { sleep } from '../lib/clock';
 import { Random } from '../watch/types';
-import { logErrorMessage } from './whyLogUnreadable';
+
+/** What keeps a log from being read, and what to do where that is known. The same for every container, where it is the same cause. */
+export function logErrorMessage(
+  error: unknown,
+  { cluster, namespace }: AppRef,
+): string {
+  const { message } = toError(error);
+  if (!(error instanceof GatewayError) || namesSetting(message)) return message;
+  switch (error.reason) {
+    case 'forbidden':
+      return `The credential for cluster ${cluster} may not get pods/log in namespace ${namespace}. Grant it the probe role there.`;
+    case 'unauthorized':
+      return `Cluster ${cluster} rejects the credential (401). Renew the token of statefulApps.clusters[].probe for this cluster or, where it has none, the credential that plugin-kubernetes has for the cluster.`;
+    default:
+      return message;
+  }
+}
 
 /** fetch gives up an answer that says nothing for 300 s, and a quiet log says nothing. */
 const RENEW_MS = 240_000;

@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };

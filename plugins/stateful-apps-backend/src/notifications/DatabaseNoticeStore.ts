@@ -3,7 +3,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns } from '../database/appColumns';
+import { appColumns } from '../lib/database/queries';
 import {
   NoticeStore,
   NoticeSubject,

@@ -1,4 +1,10 @@
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { Prunable } from '../history/retention';
+import { Clock, isoTime } from '../lib/clock';
+import { AppStore } from '../state/AppStore';
 
 /** What an owner was told; `undefined` where nothing is open. */
 export type SentNotice = string | undefined;
@@ -39,4 +45,32 @@ export interface NoticeStore {
 
   /** Forgets what was told of apps that were not seen since an instant. */
   prune(before: string): Promise<void>;
+}
+
+/**
+ * Forgets what was told of apps that are gone. Of one that stands it is kept
+ * until it is over, however long that takes: its owners wait to hear so.
+ */
+export class NoticeRetention implements Prunable {
+  readonly #apps: AppStore;
+  readonly #store: NoticeStore;
+  readonly #clock: Clock;
+
+  constructor(options: { apps: AppStore; store: NoticeStore; clock: Clock }) {
+    this.#apps = options.apps;
+    this.#store = options.store;
+    this.#clock = options.clock;
+  }
+
+  async prune(before: string): Promise<void> {
+    const open = await this.#store.load();
+    for (const { view, statefulSet } of this.#apps.records()) {
+      const { ref } = view;
+      const { uid } = statefulSet;
+      if (open.get(stringifyAppRef(ref))?.uid === uid) {
+        await this.#store.see({ ref, uid }, isoTime(this.#clock));
+      }
+    }
+    await this.#store.prune(before);
+  }
 }

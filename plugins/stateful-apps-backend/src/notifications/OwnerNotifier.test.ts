@@ -3,13 +3,12 @@ import { HealthState } from '@stateful-apps/backstage-plugin-common';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';
+import { NoticeRetention, NoticeStore } from './NoticeStore';
+import { Notification } from './NotificationService';
 import { OwnerNotifier } from './OwnerNotifier';
-import { NoticeRetention } from '../notices/NoticeRetention';
-import { NoticeStore } from './NoticeStore';
-import { Notification } from '../notices/NotificationService';
 
 const MINUTE = 60_000;
 

@@ -1,4 +1,9 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  LoggerService,
+  RootConfigService,
+} from '@backstage/backend-plugin-api';
+import { readDurationFromConfig } from '@backstage/config';
+import { durationToMilliseconds } from '@backstage/types';
 import {
   AppRef,
   AppView,
@@ -6,13 +11,14 @@ import {
   Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
-import { AppRecord } from '../state/AppRecord';
-import { AppStore } from '../state/AppStore';
+import { Clock, isoTime } from '../lib/clock';
+import { AppRecord, AppStore } from '../state/AppStore';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
-import { NotificationService } from '../notices/NotificationService';
-import { notifyOwners, Recipients } from './NotificationService';
+import {
+  NotificationService,
+  notifyOwners,
+  Recipients,
+} from './NotificationService';
 
 /** What could not be told is tried again after this time. */
 const RETRY_MS = 10 * 60_000;
@@ -187,4 +193,36 @@ export class OwnerNotifier {
       error,
     );
   }
+}
+
+const ENABLED_KEY = 'statefulApps.notifications.enabled';
+const DELAY_KEY = 'statefulApps.notifications.delay';
+
+/** How long a problem must last before owners are notified, in milliseconds. `undefined` if notifications are disabled. */
+export function readNotificationDelay(
+  config: RootConfigService,
+): number | undefined {
+  if (config.getOptionalBoolean(ENABLED_KEY) === false) return undefined;
+  return durationToMilliseconds(
+    config.has(DELAY_KEY)
+      ? readDurationFromConfig(config, { key: DELAY_KEY })
+      : { minutes: 1 },
+  );
+}
+
+/** Tells owners what the configuration says, and nothing where it says so; the answer ends it. */
+export async function startOwnerNotifications(options: {
+  config: RootConfigService;
+  apps: AppStore;
+  store: NoticeStore;
+  notifications: NotificationService;
+  owners: Recipients;
+  clock: Clock;
+  logger: LoggerService;
+}): Promise<() => void> {
+  const delayMs = readNotificationDelay(options.config);
+  if (delayMs === undefined) return () => {};
+  const keeper = new OwnerNotifier({ ...options, delayMs });
+  await keeper.start();
+  return () => keeper.stop();
 }

@@ -1,4 +1,8 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  createServiceFactory,
+  createServiceRef,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
 import {
   AppRef,
   stringifyAppRef,
@@ -10,7 +14,26 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state/AppStore';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
-import { EventsService } from '../events/eventsServiceRef';
+
+/** What is used of Backstage's events service. */
+interface EventsService {
+  publish(event: { topic: string; eventPayload: unknown }): Promise<void>;
+}
+
+/**
+ * Backstage's events service. Services are found by their id, so that this is
+ * the one of `@backstage/plugin-events-node`, and a backend that has none works
+ * as well.
+ */
+export const eventsServiceRef = createServiceRef<EventsService>({
+  id: 'events.service',
+  defaultFactory: async service =>
+    createServiceFactory({
+      service,
+      deps: {},
+      factory: () => ({ publish: async () => {} }),
+    }),
+});
 
 /**
  * Publishes each change of a verdict: by the replica that was the first to keep

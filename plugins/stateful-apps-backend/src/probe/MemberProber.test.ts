@@ -4,9 +4,9 @@ import {
   ProbeErrorKind,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { ViewerTracker } from './ViewerTracker';
 import { MemberProber } from './MemberProber';
-import { ProbeTarget } from './ProbeTarget';
+import { ProbeTarget } from './probeTargets';
+import { ViewerTracker } from './ViewerTracker';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
 

@@ -5,11 +5,10 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
+import { ProbeTarget } from './probeTargets';
+import { nextProbeTime, ServerProber } from './ServerProber';
 import { ViewerTracker } from './ViewerTracker';
-import { nextProbeTime } from './nextTurn';
-import { ProbeTarget } from './ProbeTarget';
-import { ServerProber } from './ServerProber';
 
 const ACTIVE_PROBE_INTERVAL_MS = 10_000;
 const IDLE_PROBE_INTERVAL_MS = 60_000;

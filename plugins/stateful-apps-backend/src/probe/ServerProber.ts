@@ -1,5 +1,14 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
+
+/** The first turn that is no sooner than `soonest`, of those that come each `interval` from `first` on. */
+export function nextProbeTime(
+  first: number,
+  interval: number,
+  soonest: number,
+): number {
+  return first + Math.ceil((soonest - first) / interval) * interval;
+}
 
 /** A server that is well answers sooner. */
 const SILENT_MS = 1_000;

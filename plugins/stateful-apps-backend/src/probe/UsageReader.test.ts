@@ -2,8 +2,8 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { ViewerTracker } from './ViewerTracker';
 import { UsageReader } from './UsageReader';
+import { ViewerTracker } from './ViewerTracker';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
 const VOLUME = {

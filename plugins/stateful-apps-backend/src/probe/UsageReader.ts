@@ -8,9 +8,9 @@ import {
   GatewayCluster,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { ViewerTracker } from './ViewerTracker';
+import { Clock } from '../lib/clock';
 import { parseNodeStats } from './parseNodeStats';
+import { ViewerTracker } from './ViewerTracker';
 
 const INTERVAL_MS = 60_000;
 /** Nodes are first asked at any time: looked at once a minute only, one would often wait for two. */

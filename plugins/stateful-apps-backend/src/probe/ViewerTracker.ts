@@ -2,7 +2,7 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 
 /** How long a single request keeps an app interesting. */
 const LINGER_MS = 30_000;

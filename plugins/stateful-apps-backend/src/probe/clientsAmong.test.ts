@@ -3,8 +3,8 @@ import {
   PodFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { ViewerTracker } from './ViewerTracker';
 import { MemberProber } from './MemberProber';
+import { ViewerTracker } from './ViewerTracker';
 
 describe('MemberProber.clientsAmong', () => {
   it.each<[string, Partial<ConsulMemberFacts>, string[]]>([

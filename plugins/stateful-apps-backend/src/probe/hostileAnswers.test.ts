@@ -1,4 +1,4 @@
-import { assessApp, AppView } from '@stateful-apps/backstage-plugin-common';
+import { AppView, assessApp } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import {
   GatewayError,
@@ -6,7 +6,7 @@ import {
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
-import { probeMember } from './askMember';
+import { probeMember } from './probeMember';
 
 const ESCAPE = String.fromCharCode(27);
 const ODD = 2;

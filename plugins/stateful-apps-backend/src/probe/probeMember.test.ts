@@ -6,8 +6,8 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { probeMember } from './askMember';
-import { ProbeTarget } from './ProbeTarget';
+import { probeMember } from './probeMember';
+import { ProbeTarget } from './probeTargets';
 
 const SERVER: ProbeTarget = {
   ref: { cluster: 'one', namespace: 'course', name: 'consul' },

@@ -2,15 +2,42 @@ import {
   CONSUL_ENDPOINTS,
   ConsulOperation,
   ConsulProbe,
+  MemberProbe,
   parseConsulAnswer,
+  parseWebPage,
   ProbeError,
+  WebProbe,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
-import { requestOperations } from './askOperations';
-import { toProbeError } from './requestOperations';
-import { ProbeTarget } from './ProbeTarget';
+import { createHash } from 'crypto';
+import { Clock, isoTime } from '../lib/clock';
+import { ProbeTarget } from './probeTargets';
+import { requestOperations, toProbeError } from './requestOperations';
+
+/** Asks one web server for its page. */
+async function probeWeb(
+  gateway: Gateway,
+  clock: Pick<Clock, 'now'>,
+  target: ProbeTarget,
+  signal: AbortSignal,
+): Promise<WebProbe> {
+  const about = { kind: 'web' as const, podUid: target.podUid };
+  const { path = '/' } = target.endpoint;
+  const operations = ['web-page'] as const;
+  const [{ outcome }] = await requestOperations(
+    gateway,
+    target,
+    operations,
+    signal,
+  );
+  if (outcome instanceof Error) {
+    const errors = [toProbeError(outcome, target, `GET ${path}`)];
+    return { ...about, at: isoTime(clock), errors };
+  }
+  const sha256 = createHash('sha256').update(outcome.body).digest('hex');
+  const facts = parseWebPage({ ...outcome, sha256, path });
+  return { ...about, at: isoTime(clock), ...facts };
+}
 
 /** Answered by every server from its own knowledge, with or without a leader. */
 const OPERATIONS: ConsulOperation[] = [
@@ -30,7 +57,7 @@ const LARGE_LIST_BYTES = 8 * 1024 * 1024;
 const SETTLING_MS = 60_000;
 
 /** Asks one Consul server for its own view: everything by one request, and the leader for autopilot's besides. */
-export async function probeConsul(
+async function probeConsul(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
@@ -119,4 +146,21 @@ function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
     ({ stableSince = '' }) =>
       Math.abs(now - Date.parse(stableSince)) < SETTLING_MS,
   );
+}
+
+/** One probe round of one server. Never rejects: what fails is in the probe. */
+export function probeMember(
+  gateway: Gateway,
+  clock: Pick<Clock, 'now'>,
+  target: ProbeTarget,
+  signal: AbortSignal,
+): Promise<MemberProbe> {
+  switch (target.kind) {
+    case 'consul':
+      return probeConsul(gateway, clock, target, signal);
+    case 'web':
+      return probeWeb(gateway, clock, target, signal);
+    default:
+      throw new Error(`No probe for apps of kind ${target.kind}`);
+  }
 }

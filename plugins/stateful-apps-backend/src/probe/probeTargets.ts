@@ -1,9 +1,19 @@
 import {
+  AppEndpoint,
+  AppKindName,
   AppRef,
   PodFacts,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { ProbeTarget } from './ProbeTarget';
+
+/** One pod whose server can be asked. */
+export interface ProbeTarget {
+  ref: AppRef;
+  kind: Exclude<AppKindName, 'other'>;
+  pod: string;
+  podUid: string;
+  endpoint: AppEndpoint;
+}
 
 /** The pods of a set that have a server which can be asked: those that run and have an address. */
 export function probeTargets(

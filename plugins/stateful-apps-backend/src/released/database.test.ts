@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { mockServices } from '@backstage/backend-test-utils';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { BackupCipher } from '../repair/backup/BackupCipher';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';

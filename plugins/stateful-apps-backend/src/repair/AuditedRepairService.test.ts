@@ -1,7 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { RepairService } from './RepairService';
 import { AuditedRepairService } from './AuditedRepairService';
+import { RepairService } from './RepairService';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
 const quorum = { repair: 'quorum' } as const;

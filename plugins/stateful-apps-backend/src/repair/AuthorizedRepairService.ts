@@ -13,10 +13,9 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { RepairCall, RepairService } from './RepairService';
-import { RepairSettings } from './settings/RepairSettings';
-import { repairDisabledReason } from './settings/whyOff';
 import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { RepairCall, RepairService } from './RepairService';
+import { repairDisabledReason, RepairSettings } from './settings';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;

@@ -23,23 +23,24 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { RestoreSource } from '../backups/types';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
+import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../state/AppLookup';
 import { ClusterDirectory } from '../state/sources';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import {
+  BeingRepairedError,
+  planIdOf,
+  requireConsent,
+  requireFresh,
+  requireSameApproval,
+} from './admission';
 import { RepairBackups } from './backup/RepairBackups';
-import { BeingRepairedError } from './BeingRepairedError';
+import { assertClusterAccess } from './clusterAccess';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
 import { NodeLeases } from './NodeLeases';
-import { planIdOf } from './admission';
 import { RepairCall, RepairService } from './RepairService';
-import { requireConsent } from './requireConsent';
-import { requireFresh } from './requireFresh';
-import { assertClusterAccess } from './clusterAccess';
-import { requireSameApproval } from './requireSameApproval';
 
 /** What keeps a plan back, in the words of the guard. */
 function refusalOf({ refusedBy, guards }: RepairPlan): string {

@@ -5,7 +5,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 
 /** Any replica may have repaired something since. */

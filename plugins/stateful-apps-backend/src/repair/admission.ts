@@ -1,8 +1,75 @@
+import { ConflictError, InputError } from '@backstage/errors';
 import {
+  appPagePath,
+  AppRef,
   RepairAction,
+  RepairApproval,
   RepairPlan,
+  RepairRun,
+  stringifyAppRef,
+  whyNoConsent,
 } from '@stateful-apps/backstage-plugin-common';
 import { createHash } from 'node:crypto';
+
+/** Another repair of the app runs. The answer has what leads to it; who may begin a repair may see those that there are. */
+export class BeingRepairedError extends ConflictError {
+  readonly repair: {
+    id: string;
+    approvedBy: string;
+    approvedAt: string;
+    /** From the root of Backstage's app. */
+    page: string;
+  };
+
+  constructor({ id, ref, approvedBy, approvedAt }: RepairRun) {
+    super(
+      `${stringifyAppRef(
+        ref,
+      )} is being repaired already, since ${approvedAt} and approved by ${approvedBy}: repair ${id}. Follow that one, or cancel it first.`,
+    );
+    const page = `${appPagePath(ref)}?repair=${id}`;
+    this.repair = { id, approvedBy, approvedAt, page };
+  }
+}
+
+/** @throws InputError unless somebody knows which app it is, and what it costs. */
+export function requireConsent(
+  { name }: AppRef,
+  plan: Pick<RepairPlan, 'loss'>,
+  approval: RepairApproval,
+): void {
+  const why = whyNoConsent(name, plan, approval);
+  if (why) throw new InputError(why);
+}
+
+/** The replica that made the plan has a clock of its own. */
+const APART_MS = 5 * 60_000;
+
+/**
+ * @param plan - as it is made now: it tells for how long one is valid.
+ * @throws ConflictError where the plan that was approved has expired, or is said
+ * to expire later than any does.
+ */
+export function requireFresh(
+  ref: AppRef,
+  plan: Pick<RepairPlan, 'madeAt' | 'expiresAt'>,
+  approval: Pick<RepairApproval, 'expiresAt'>,
+  now: number,
+): void {
+  const name = stringifyAppRef(ref);
+  const leftMs = Date.parse(approval.expiresAt) - now;
+  if (leftMs <= 0) {
+    throw new ConflictError(
+      `The plan for ${name} has expired: read it again. Nothing was changed.`,
+    );
+  }
+  const validMs = Date.parse(plan.expiresAt) - Date.parse(plan.madeAt);
+  if (leftMs > validMs + APART_MS) {
+    throw new ConflictError(
+      `No plan for ${name} is valid until ${approval.expiresAt}: read it again, and send its own expiresAt. Nothing was changed.`,
+    );
+  }
+}
 
 /**
  * Hashes what an approval covers: the actions, their targets and the accepted
@@ -51,4 +118,28 @@ function normalize(action: RepairAction): unknown {
     default:
       return action;
   }
+}
+
+/**
+ * The repair that an approval has begun before: whoever sends it again has not
+ * got the answer.
+ *
+ * @param before - the repair with the id that was sent.
+ * @throws ConflictError where that is the repair of another approval.
+ */
+export function requireSameApproval(
+  before: RepairRun,
+  approved: { ref: AppRef; planId: string; approvedBy: string },
+): RepairRun {
+  const { ref, planId, approvedBy } = approved;
+  if (
+    stringifyAppRef(before.ref) === stringifyAppRef(ref) &&
+    before.approvedBy === approvedBy &&
+    planIdOf(before.plan) === planId
+  ) {
+    return before;
+  }
+  throw new ConflictError(
+    `Another approval has the id ${before.id} already: send a new one. Nothing was changed.`,
+  );
 }

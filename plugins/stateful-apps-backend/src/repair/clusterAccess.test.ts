@@ -1,5 +1,5 @@
 import { rulesOf } from '../gateway/__testUtils__/rulesOf';
-import { requiredClusterAccess } from './clusterRightsOf';
+import { requiredClusterAccess } from './clusterAccess';
 
 const TYPES = [
   'save-data',

@@ -5,7 +5,7 @@ import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairDependencies } from './execute/RepairRunner';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
-import { RepairSettings } from './settings/RepairSettings';
+import { RepairSettings } from './settings';
 
 type Given = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
   knex: Knex;

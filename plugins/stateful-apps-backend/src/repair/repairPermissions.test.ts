@@ -31,8 +31,8 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
+import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 
 const REPAIRS = '/apps/{cluster}/{namespace}/{name}/repairs';
 const TEAM = 'group:default/team';

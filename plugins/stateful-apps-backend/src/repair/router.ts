@@ -4,12 +4,9 @@ import { pipeline } from 'node:stream/promises';
 import express, { Request } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
+import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
 import { RepairCall, RepairService } from './RepairService';
-import { approvalSchema } from '../router/approvalSchema';
-import { readQuery } from '../lib/http';
-import { appRefFromPath } from '../router/refOf';
-import { repairQuerySchema } from './schemas';
-import { sendUncached } from '../router/sendFresh';
+import { approvalSchema, repairQuerySchema } from './schemas';
 
 const MAX_BODY = '16kb';
 

@@ -1,6 +1,31 @@
 import { Config } from '@backstage/config';
-import { readNamespacesByCluster, withConfigProblems } from '../lib/config';
-import { RepairSettings } from './settings/RepairSettings';
+import {
+  AppRef,
+  matchesNamespace,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  describeNearMiss,
+  readNamespacesByCluster,
+  withConfigProblems,
+} from '../lib/config';
+
+/** `statefulApps.repair`, without the tokens of clusters. */
+export interface RepairSettings {
+  /** Why nothing is repaired, and what to change; left out where something may be. */
+  off?: string;
+  /** The namespaces of each cluster in which apps may be repaired, by the name that plugin-kubernetes has for it. */
+  clusters: ReadonlyMap<string, readonly string[]>;
+  /** Encrypts what repairs save in the database. */
+  backupKey: string;
+  /** Earlier values of `backupKey`; they only decrypt. */
+  previousBackupKeys?: readonly string[];
+  /** Of each thing that is saved. */
+  maxBackupBytes?: number;
+  /** Quota for all repair backups together. */
+  maxTotalBackupBytes?: number;
+  /** IDs of `needs-person` repairs whose backups may expire. */
+  resolvedRepairs?: readonly string[];
+}
 
 const PATH = 'statefulApps.repair';
 
@@ -79,4 +104,19 @@ export function readRepairSettings(
 
 function disabledSettings(reason: string): RepairSettings {
   return { off: reason, clusters: new Map(), backupKey: '' };
+}
+
+/** Why an app cannot be repaired from here, whoever asks; `undefined` where it can. */
+export function repairDisabledReason(
+  { off, clusters }: RepairSettings,
+  ref: AppRef,
+): string | undefined {
+  if (off !== undefined) return off;
+  const { cluster, namespace } = ref;
+  if (matchesNamespace(clusters.get(cluster) ?? [], namespace))
+    return undefined;
+  return `Apps in namespace ${namespace} of cluster ${cluster} are not repaired from here: it is not named in statefulApps.repair.clusters.${describeNearMiss(
+    clusters,
+    ref,
+  )} The commands of the plan can be run by hand.`;
 }

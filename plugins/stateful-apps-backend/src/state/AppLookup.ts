@@ -4,10 +4,8 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppRecord } from './AppRecord';
-import { AppStore } from './AppStore';
-import { ClusterDirectory } from './sources';
-import { InputsSource } from './InputsSource';
+import { AppRecord, AppStore } from './AppStore';
+import { ClusterDirectory, InputsSource } from './sources';
 
 /** Finds apps by name, and says of those that it does not find why. */
 export class AppLookup {

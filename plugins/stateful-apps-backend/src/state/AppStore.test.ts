@@ -2,8 +2,7 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { AppChange } from './AppChange';
-import { AppStore } from './AppStore';
+import { AppChange, AppStore } from './AppStore';
 
 describe('AppStore', () => {
   const clock = new ManualClock();

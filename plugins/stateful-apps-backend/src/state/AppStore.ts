@@ -6,11 +6,76 @@ import {
   stringifyAppRef,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { wholeSeconds } from '../clock/wholeSeconds';
-import { AppChange } from './AppChange';
-import { AppRecord } from './AppRecord';
-import { equalIgnoringTimestamps } from './equalExceptClocks';
+import { Clock, wholeSeconds } from '../lib/clock';
+
+/** What is kept of one app: its newest view, its row, and the set it was made from. */
+export interface AppRecord {
+  view: AppView;
+  summary: AppSummary;
+  /** Revision of the fleet at which the row last changed. */
+  rowRevision: number;
+  /** Labels and annotations of it decide which entities the app belongs to. */
+  statefulSet: StatefulSetFacts;
+}
+
+/** What the subscribers of an `AppStore` are told. */
+export type AppChange =
+  | {
+      type: 'changed';
+      ref: AppRef;
+      revision: number;
+      record: AppRecord;
+      /** Whether the row of the fleet page differs too. */
+      rowChanged: boolean;
+    }
+  | { type: 'removed'; ref: AppRef; revision: number; reason: string };
+
+/** Fields that move with time alone. */
+const CLOCKS: ReadonlySet<string> = new Set([
+  'revision',
+  'asOf',
+  'at',
+  'probedAt',
+  'changedAt',
+]);
+
+/**
+ * Consul's autopilot calls a server unhealthy from 200 ms without contact to
+ * the leader. Below that the number is the jitter of its heartbeats.
+ */
+const CONTACT_THRESHOLD_MS = 200;
+
+/**
+ * Whether two views say the same, whenever they were made. A change of this
+ * kind reaches viewers with the next real one; their ages come from heartbeats.
+ */
+function equalIgnoringTimestamps(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  if (Array.isArray(a) || Array.isArray(b)) {
+    return (
+      Array.isArray(a) &&
+      Array.isArray(b) &&
+      a.length === b.length &&
+      a.every((item, index) => equalIgnoringTimestamps(item, b[index]))
+    );
+  }
+  const left = new Map(Object.entries(a));
+  const right = new Map(Object.entries(b));
+  for (const key of new Set([...left.keys(), ...right.keys()])) {
+    if (CLOCKS.has(key)) continue;
+    if (key === 'lastContactMs') {
+      if (contact(left.get(key)) !== contact(right.get(key))) return false;
+    } else if (!equalIgnoringTimestamps(left.get(key), right.get(key))) {
+      return false;
+    }
+  }
+  return true;
+}
+
+function contact(value: unknown): unknown {
+  return typeof value === 'number' && value < CONTACT_THRESHOLD_MS ? 0 : value;
+}
 
 /** Removals that a reader who comes back can still be told one by one. */
 const MAX_REMOVALS = 1000;

@@ -1,6 +1,6 @@
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { AssessmentScheduler } from './AssessmentScheduler';
 import { SlicedQueue } from '../lib/SlicedQueue';
+import { AssessmentScheduler } from './AssessmentScheduler';
 
 const REF = { cluster: 'one', namespace: 'course', name: 'consul' };
 

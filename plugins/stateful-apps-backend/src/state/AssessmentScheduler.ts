@@ -1,5 +1,5 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 
 /** The least time between two assessments of one app: at most five pushes a second. */

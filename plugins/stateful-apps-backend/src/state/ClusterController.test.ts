@@ -8,16 +8,16 @@ import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { HistoryRecorder } from '../history/HistoryRecorder';
-import { ViewerTracker } from '../probe/ViewerTracker';
+import { SlicedQueue } from '../lib/SlicedQueue';
 import { MemberProber } from '../probe/MemberProber';
 import { UsageReader } from '../probe/UsageReader';
+import { ViewerTracker } from '../probe/ViewerTracker';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { applyEvent } from '../watch/store/applyEvent';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { ClusterWatcher, StoreEvent } from '../watch/types';
 import { AppStore } from './AppStore';
 import { ClusterController } from './ClusterController';
-import { SlicedQueue } from '../lib/SlicedQueue';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'web' };
 

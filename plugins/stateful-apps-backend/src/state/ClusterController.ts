@@ -12,23 +12,21 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { entityRefsOf } from './entityRefsOf';
-import { freshnessFor } from './freshnessFor';
-import { gatherInputs } from './gatherInputs';
 import { HistoryRecorder } from '../history/HistoryRecorder';
+import { Clock } from '../lib/clock';
+import { SlicedQueue } from '../lib/SlicedQueue';
 import { MemberProber } from '../probe/MemberProber';
 import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
-import { AppRecord } from './AppRecord';
-import { AppStore } from './AppStore';
-import { BackupLookup } from './BackupLookup';
-import { hasEssentials } from './clusterStatus';
+import { AppRecord, AppStore } from './AppStore';
 import { AssessmentScheduler } from './AssessmentScheduler';
-import { RepairLookup } from './RepairLookup';
-import { SlicedQueue } from '../lib/SlicedQueue';
+import { hasEssentials } from './clusterStatus';
+import { entityRefsOf } from './entityRefsOf';
+import { freshnessFor } from './freshnessFor';
+import { gatherInputs } from './gatherInputs';
+import { BackupLookup, RepairLookup } from './sources';
 import { unassessedView } from './unassessedView';
 
 /** What is not healthy is looked at again after this time: how long it has been so is part of the verdict. */

@@ -6,24 +6,25 @@ import {
   knownAsOf,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { isoTime } from '../clock/isoTime';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';
-import { probeMember } from '../probe/askMember';
-import { ViewerTracker } from '../probe/ViewerTracker';
+import { Clock, isoTime } from '../lib/clock';
+import { SlicedQueue } from '../lib/SlicedQueue';
 import { MemberProber } from '../probe/MemberProber';
+import { probeMember } from '../probe/probeMember';
 import { UsageReader } from '../probe/UsageReader';
+import { ViewerTracker } from '../probe/ViewerTracker';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
-import { BackupLookup } from './BackupLookup';
-import { ClusterDirectory } from './sources';
 import { ClusterController } from './ClusterController';
 import { clusterStatus } from './clusterStatus';
-import { InputsSource } from './InputsSource';
-import { RepairLookup } from './RepairLookup';
-import { SlicedQueue } from '../lib/SlicedQueue';
+import {
+  BackupLookup,
+  ClusterDirectory,
+  InputsSource,
+  RepairLookup,
+} from './sources';
 
 /** Keeps the apps of every watched cluster in the store, and knows how well each cluster is read. */
 export class FleetController implements ClusterDirectory, InputsSource {

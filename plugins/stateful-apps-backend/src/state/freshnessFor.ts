@@ -5,9 +5,11 @@ import {
   RESOURCES,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { describeUnreadable } from '../watch/describeUnreadable';
 import { WatchedFreshness } from '../watch/types';
-import { UnreadableObject } from '../watch/UnreadableObjects';
+import {
+  describeUnreadable,
+  UnreadableObject,
+} from '../watch/UnreadableObjects';
 
 /** What an app is made of, as far as it can be read. */
 interface AppObjects {

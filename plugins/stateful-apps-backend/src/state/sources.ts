@@ -1,7 +1,31 @@
 import {
+  AppInputs,
   AppRef,
   ClusterStatusView,
+  StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+
+/** Gives assessments the state of an app's backups without waiting for the database. */
+export interface BackupLookup {
+  of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'];
+  /** Reports each app whose state changed. Returns a function that unsubscribes. */
+  subscribe(listener: (ref: AppRef) => void): () => void;
+}
+
+/** Tells what repairs of an app have left behind; nothing until that is known. */
+export type RepairLookup = (
+  ref: AppRef,
+) => Pick<AppInputs, 'savedAt' | 'leftOut'>;
+
+/** Everything that is known of an app at this moment, for what is concluded on demand. */
+export interface InputsSource {
+  /**
+   * As an assessment has it, but with all nodes of the cluster.
+   *
+   * @returns `undefined` where the app is not kept.
+   */
+  inputsOf(ref: AppRef): AppInputs | undefined;
+}
 
 /** What is known of the clusters themselves. */
 export interface ClusterDirectory {

@@ -3,9 +3,9 @@ import {
   AppView,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { isoTime } from '../clock/isoTime';
-import { AppSources } from '../gather/AppSources';
+import { isoTime } from '../lib/clock';
 import { redactObjectNames } from './clusterStatus';
+import { AppSources } from './gatherInputs';
 
 /**
  * What is shown of an app whose assessment throws: its set as it is written,

@@ -4,7 +4,7 @@ import {
   TimelineChange,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelinePosition } from './TimelineStore';
 

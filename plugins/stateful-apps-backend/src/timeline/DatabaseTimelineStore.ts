@@ -4,11 +4,13 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns } from '../database/appColumns';
 import { CommitGroup } from '../lib/database/CommitGroup';
-import { chunkRows } from '../database/inParts';
-import { KeyBatch } from '../lib/database/queries';
-import { readTogether } from '../database/readTogether';
+import {
+  appColumns,
+  chunkRows,
+  KeyBatch,
+  readTogether,
+} from '../lib/database/queries';
 import {
   KnownTimeline,
   MAX_ENTRIES,

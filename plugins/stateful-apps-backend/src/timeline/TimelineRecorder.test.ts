@@ -2,7 +2,7 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { eventually } from '../gateway/__testUtils__/eventually';
-import { openDatabase } from '../database/openDatabase';
+import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelineRecorder, TimelineUpdate } from './TimelineRecorder';
 import { TimelineStore } from './TimelineStore';

@@ -6,8 +6,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { isoTime } from '../clock/isoTime';
-import { openDatabase } from '../database/openDatabase';
+import { isoTime } from '../lib/clock';
+import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';

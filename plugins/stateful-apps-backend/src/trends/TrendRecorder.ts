@@ -6,9 +6,9 @@ import {
   HealthState,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../clock/Clock';
-import { chunkRows } from '../database/inParts';
+import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
+import { chunkRows } from '../lib/database/queries';
 import { AppStore } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
 import {

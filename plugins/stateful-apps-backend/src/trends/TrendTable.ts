@@ -1,9 +1,9 @@
 import { AppRef, TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { Clock } from '../clock/Clock';
-import { appColumns } from '../database/appColumns';
+import { Clock } from '../lib/clock';
 import { CommitGroup } from '../lib/database/CommitGroup';
+import { appColumns } from '../lib/database/queries';
 import { emptyHour, hourOf, HourSamples, mergeHour } from './hourSamples';
 
 interface Row extends AppRef {

@@ -5,11 +5,11 @@ import {
   TrendRange,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { BackupRuns } from '../backups/runs/BackupRuns';
-import { Clock } from '../clock/Clock';
-import { CallAuditor } from '../auth/CallAuditor';
-import { AppAccess } from '../createServices';
 import { CallOptions } from '../apps/StatefulAppsService';
+import { CallAuditor } from '../auth/CallAuditor';
+import { BackupRuns } from '../backups/runs/BackupRuns';
+import { AppAccess } from '../createServices';
+import { Clock } from '../lib/clock';
 import { AppLookup } from '../state/AppLookup';
 import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';

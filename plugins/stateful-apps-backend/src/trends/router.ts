@@ -2,9 +2,8 @@ import { HttpAuthService } from '@backstage/backend-plugin-api';
 import express from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
+import { appRefFromPath, readQuery } from '../lib/http';
 import { TrendsService } from './TrendsService';
-import { readQuery } from '../lib/http';
-import { appRefFromPath } from '../router/refOf';
 
 const querySchema = z
   .object({

@@ -1,6 +1,5 @@
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { sleep } from '../lib/clock';
+import { Clock, sleep } from '../lib/clock';
 
 /**
  * After how long a silence an API server is asked whether it is there. On a

@@ -1,11 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   RESOURCE_NAMES,
+  ResourceFreshness,
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../clock/Clock';
-import { logFreshness } from './logFreshness';
+import { Clock, sleep } from '../lib/clock';
 import { ApiServerHealthCheck } from './ApiServerHealthCheck';
 import {
   ALL_NAMESPACES,
@@ -13,7 +13,6 @@ import {
   resourceFreshness,
 } from './resourceFreshness';
 import { ResourceWatcher } from './ResourceWatcher';
-import { sleep } from '../lib/clock';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
 import {
@@ -26,6 +25,26 @@ import {
   WatchCounters,
   WatchedFreshness,
 } from './types';
+
+/** One line for all resources that changed alike: an outage concerns every one of them. */
+function logFreshness(
+  logger: LoggerService,
+  cluster: string,
+  changed: readonly ResourceFreshness[],
+): void {
+  const groups = new Map<string, ResourceFreshness[]>();
+  for (const freshness of changed) {
+    const key = `${freshness.state} ${freshness.message ?? ''}`;
+    groups.set(key, [...(groups.get(key) ?? []), freshness]);
+  }
+  for (const group of groups.values()) {
+    const [{ state, message }] = group;
+    const names = [...new Set(group.map(({ resource }) => resource))];
+    const text = `Cluster ${cluster}: ${names.join(', ')}: ${state}`;
+    if (state === 'live' || state === 'loading') logger.info(text);
+    else logger.warn(`${text}. ${message ?? ''}`);
+  }
+}
 
 /** Changes that come within this time are told as one. */
 const BATCH_MS = 20;

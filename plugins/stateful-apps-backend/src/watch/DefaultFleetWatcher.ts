@@ -1,18 +1,20 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Config } from '@backstage/config';
 import { toError } from '@backstage/errors';
-import { projectObject } from '@stateful-apps/backstage-plugin-common';
+import {
+  namespaceEntryType,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   Gateway,
   GatewayCluster,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock/Clock';
+import { Clock, sleep } from '../lib/clock';
+import { readNamespacesByCluster } from '../lib/config';
 import { DefaultClusterWatcher } from './DefaultClusterWatcher';
-import { readNamespaces } from './readNamespaces';
 import { RetryPolicy } from './RetryPolicy';
-import { sleep } from '../lib/clock';
 import {
   ClusterChange,
   FleetWatcher,
@@ -21,6 +23,21 @@ import {
   WatchedCluster,
 } from './types';
 import { WatchFailure } from './WatchFailure';
+
+/** `statefulApps.clusters[].namespaces`, by cluster name. Drops patterns and invalid names, which the gateway reports. */
+export function readNamespaces(
+  config: Config,
+): ReadonlyMap<string, readonly string[]> {
+  const clusters = readNamespacesByCluster(
+    config.getOptionalConfigArray('statefulApps.clusters'),
+  );
+  return new Map(
+    [...clusters].map(([name, entries]) => [
+      name,
+      entries.filter(entry => namespaceEntryType(entry) === 'name'),
+    ]),
+  );
+}
 
 const RELIST_MS = 60_000;
 

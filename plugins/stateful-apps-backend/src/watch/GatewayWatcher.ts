@@ -4,12 +4,11 @@ import {
 } from '@backstage/plugin-kubernetes-node';
 import {
   RESOURCE_NAMES,
-  RESOURCES,
   ResourceName,
+  RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { parseWatchEvent } from './watchEvents';
-import { WatchEvent } from './WatchEvent';
+import { parseWatchEvent, WatchEvent } from './watchEvents';
 
 type WatchOptions = NonNullable<
   Parameters<KubernetesWatcher['watchResource']>[1]

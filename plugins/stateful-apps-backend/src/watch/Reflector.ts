@@ -5,20 +5,21 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock } from '../clock/Clock';
-import { describeFailure } from './describeFailure';
-import { describeUnreadable } from './describeUnreadable';
+import { Clock, sleep } from '../lib/clock';
 import { GatewayWatcher } from './GatewayWatcher';
 import { PageReader } from './PageReader';
-import { ReflectorState } from './ReflectorState';
 import { RetryPolicy } from './RetryPolicy';
-import { sleep } from '../lib/clock';
-import { Project, Random, StoreEvent, WatchCounters } from './types';
-import { uidOf } from './uidOf';
-import { UnreadableObjects } from './UnreadableObjects';
+import {
+  Project,
+  Random,
+  ReflectorState,
+  StoreEvent,
+  WatchCounters,
+} from './types';
+import { describeUnreadable, UnreadableObjects } from './UnreadableObjects';
 import { VersionGuard } from './VersionGuard';
-import { WatchEvent, WatchEventError } from './WatchEvent';
-import { WatchFailure } from './WatchFailure';
+import { uidOf, WatchEvent, WatchEventError } from './watchEvents';
+import { describeFailure, WatchFailure } from './WatchFailure';
 
 /** Bookmarks come about every 60 s; without a line in this time the stream may be dead. */
 const STALL_MS = 90_000;

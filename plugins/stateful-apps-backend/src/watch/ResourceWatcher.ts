@@ -1,8 +1,8 @@
 import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
-import { Reflector, ReflectorOptions } from './Reflector';
-import { ReflectorState } from './ReflectorState';
-import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { sleep } from '../lib/clock';
+import { Reflector, ReflectorOptions } from './Reflector';
+import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
+import { ReflectorState } from './types';
 
 /** How often it is tried whether all namespaces may be listed by now. */
 const WIDER_MS = 10 * 60_000;

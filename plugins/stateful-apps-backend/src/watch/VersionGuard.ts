@@ -1,4 +1,4 @@
-import { Clock } from '../clock/Clock';
+import { Clock } from '../lib/clock';
 import { compareResourceVersions } from './store/keys';
 import { WatchFailure } from './WatchFailure';
 

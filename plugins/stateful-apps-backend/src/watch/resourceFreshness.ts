@@ -1,8 +1,26 @@
-import { ResourceName } from '@stateful-apps/backstage-plugin-common';
-import { describeUnreadable } from './describeUnreadable';
-import { ReflectorState } from './ReflectorState';
-import { FreshnessScope, WatchedFreshness } from './types';
-import { worstState } from './worstState';
+import {
+  FreshnessState,
+  ResourceName,
+} from '@stateful-apps/backstage-plugin-common';
+import { FreshnessScope, ReflectorState, WatchedFreshness } from './types';
+import { describeUnreadable } from './UnreadableObjects';
+
+/** Best first. What was never read weighs more than what is old. */
+const ORDER: readonly FreshnessState[] = [
+  'live',
+  'partial',
+  'loading',
+  'stale',
+  'forbidden',
+  'failed',
+];
+
+/** The state of a whole is that of its worst part. `states` has at least one. */
+function worstState(states: readonly ReflectorState[]): ReflectorState {
+  return states.reduce((worst, next) =>
+    ORDER.indexOf(next.state) > ORDER.indexOf(worst.state) ? next : worst,
+  );
+}
 
 /** The key of the reflector that watches all namespaces. */
 export const ALL_NAMESPACES = '';

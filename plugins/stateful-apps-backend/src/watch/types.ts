@@ -5,6 +5,7 @@ import {
   EndpointSliceFacts,
   EventFacts,
   FactsByResource,
+  FreshnessState,
   PersistentVolumeFacts,
   PodFacts,
   ResourceFreshness,
@@ -160,4 +161,17 @@ export interface FleetWatcher {
   listed(): boolean;
   subscribe(listener: (change: ClusterChange) => void): () => void;
   stop(): Promise<void>;
+}
+
+/** How current one reflector's part of a resource is. */
+export interface ReflectorState {
+  state: FreshnessState;
+  /** Milliseconds since the epoch. */
+  since: number;
+  message?: string;
+  missingVerb?: 'list' | 'watch';
+  /** The objects that are left out, when `partial`. */
+  unreadable?: UnreadableObject[];
+  /** The previous state, during the first seconds after a stable watch broke. */
+  beforeReconnect?: ReflectorState;
 }

@@ -1,12 +1,140 @@
 import { stringify } from 'yaml';
-import { Advice, AdviceItem, AppInputs } from '../model';
-import { AdviceCase } from './AdviceCase';
-import { PatchPlan } from './AdviceCheck';
-import { createAdviceCase } from './createCase';
-import { patchCommands } from './patch/patchCommands';
+import { assessConsul } from '../assess/consul/assessConsul';
+import {
+  expectedVoters,
+  outsideServers,
+} from '../assess/consul/outsideServers';
+import { AssessContext, createContext } from '../assess/context';
+import {
+  Advice,
+  ADVICE_SEVERITIES,
+  AdviceCounts,
+  AdviceItem,
+  AdviceReason,
+  AppInputs,
+} from '../model';
+import {
+  AdviceCase,
+  AdviceCheck,
+  AdviceFinding,
+  PatchPlan,
+} from './AdviceCheck';
+import { noDisruptionBudget, notKeptApart } from './checks/availability';
+import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
+import { managedBySource } from './checks/managedBySource';
+import { noPersistence } from './checks/noPersistence';
+import { serviceNotHeadless } from './checks/serviceNotHeadless';
+import { noIndexPage, samePage } from './checks/web';
+import {
+  cannotRejoin,
+  leaderProbe,
+  noBootstrapExpect,
+  probeOnWrongPort,
+  readinessBlocksStart,
+} from './consul/clusterStart';
+import { joinsOtherNamespace } from './consul/joinsOtherNamespace';
+import { doesNotLeave, leaveCannotWork, leaveCutShort } from './consul/leave';
+import { noBackup } from './consul/noBackup';
 import { rollingRestartCommands } from './consul/rollingRestart';
-import { runChecks } from './runChecks';
-import { describeSource } from './source/describeSource';
+import {
+  evenServers,
+  minQuorumZero,
+  wrongBootstrapExpect,
+} from './consul/serverCount';
+import { patchCommands } from './patch';
+import { describeSource, findSource } from './source';
+
+/** The common case, which saves a second assessment each time that advice is counted. */
+function isSelfContained({ inputs, slots }: AssessContext): boolean {
+  const voters = inputs.raft?.servers;
+  return (
+    voters?.every(({ node }) => slots.some(it => it.name === node)) ?? false
+  );
+}
+
+/** @internal */
+function createAdviceCase(inputs: AppInputs): AdviceCase {
+  const context = createContext(inputs);
+  const { set } = context;
+  const found = findSource(set);
+  const outside =
+    set.app.kind === 'consul' && !isSelfContained(context)
+      ? outsideServers(context, assessConsul(context))
+      : [];
+  return {
+    context,
+    set,
+    outside,
+    voters: expectedVoters(context, outside),
+    kind: set.app.kind,
+    ...(set.app.consul && { consul: set.app.consul }),
+    ...(found && { source: found.source }),
+    object: {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      namespace: set.namespace,
+      name: set.name,
+    },
+    name: `StatefulSet/${set.name}`,
+  };
+}
+
+/** All checks; among those of one severity the first stands first. @internal */
+export const ADVICE_CHECKS: readonly AdviceCheck[] = [
+  managedBySource,
+  noPersistence,
+  sharedVolume,
+  leaderProbe,
+  probeOnWrongPort,
+  readinessBlocksStart,
+  noBootstrapExpect,
+  wrongBootstrapExpect,
+  joinsOtherNamespace,
+  cannotRejoin,
+  evenServers,
+  notKeptApart,
+  leaveCannotWork,
+  doesNotLeave,
+  leaveCutShort,
+  noDisruptionBudget,
+  retentionDeletesData,
+  minQuorumZero,
+  noBackup,
+  serviceNotHeadless,
+  noIndexPage,
+  samePage,
+];
+
+/** What all checks found, the gravest first, and which could not be made. @internal */
+function runChecks(subject: AdviceCase): {
+  findings: Array<AdviceFinding & { reason: AdviceReason }>;
+  notChecked: Advice['notChecked'];
+} {
+  const findings: Array<AdviceFinding & { reason: AdviceReason }> = [];
+  const notChecked: Advice['notChecked'] = [];
+  for (const { reason, check } of ADVICE_CHECKS) {
+    const result = check(subject);
+    if (!result) continue;
+    if ('notChecked' in result) {
+      notChecked.push({ reason, why: result.notChecked });
+    } else {
+      findings.push({ reason, ...result });
+    }
+  }
+  const rank = (each: AdviceFinding) =>
+    ADVICE_SEVERITIES.indexOf(each.severity);
+  findings.sort((a, b) => rank(a) - rank(b));
+  return { findings, notChecked };
+}
+
+/** How much `advise` would say, without writing it. Pure; does not throw. @public */
+export function countAdvice(inputs: AppInputs): AdviceCounts {
+  const counts: AdviceCounts = { high: 0, medium: 0, low: 0 };
+  for (const { severity } of runChecks(createAdviceCase(inputs)).findings) {
+    counts[severity] += 1;
+  }
+  return counts;
+}
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
   if (source?.isInferred) {

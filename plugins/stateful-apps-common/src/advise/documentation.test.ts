@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ADVICE_REASONS } from '../model';
-import { ADVICE_CHECKS } from './checks/ADVICE_CHECKS';
+import { ADVICE_CHECKS } from './advise';
 
 const PAGE = join(__dirname, '../../../../docs/advice.md');
 

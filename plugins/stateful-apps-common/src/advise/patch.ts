@@ -1,4 +1,6 @@
+import { quote, shellCommand } from '../lib/shell';
 import { ArgumentFacts, ConsulTraits } from '../model';
+import { AdviceCase, PatchPlan } from './AdviceCheck';
 
 function pointer({ container }: ConsulTraits, path: string): string {
   return `/spec/template/spec/containers/${container}/${path}`;
@@ -31,4 +33,50 @@ export function leaveOnTerminate(consul: ConsulTraits): object[] {
 /** Operation that takes a field of the container away. @internal */
 export function removeField(consul: ConsulTraits, field: string): object {
   return { op: 'remove', path: pointer(consul, field) };
+}
+
+/** Changes the pod template of the set, which has its pods replaced one by one. @internal */
+export function patchTemplate(
+  { object }: AdviceCase,
+  podSpec: object,
+): PatchPlan {
+  return {
+    type: 'strategic',
+    object,
+    body: () => ({ spec: { template: { spec: podSpec } } }),
+    remakes: false,
+  };
+}
+
+/** Changes single fields of the set, by JSON pointer. @internal */
+export function patchFields(
+  { object }: AdviceCase,
+  operations: object[],
+  remakes = false,
+): PatchPlan {
+  return { type: 'json', object, body: () => operations, remakes };
+}
+
+/** The file that a person saves the patch in. */
+const FILE = 'advice.yaml';
+
+/**
+ * The commands that apply a patch. An object whose field Kubernetes does not
+ * change is made anew; the pods of a StatefulSet stay meanwhile.
+ *
+ * @internal
+ */
+export function patchCommands({ type, object, remakes }: PatchPlan): string[] {
+  const { kind, name, namespace } = object;
+  const resource = kind.toLowerCase();
+  const kubectl = shellCommand`kubectl -n ${namespace}`;
+  if (type === 'create') return [`${kubectl} apply -f ${FILE}`];
+  const how = `--type=${type} --patch-file=${FILE}`;
+  if (!remakes) return [`${kubectl} patch ${resource} ${quote(name)} ${how}`];
+  const keepPods = kind === 'StatefulSet' ? ' --cascade=orphan' : '';
+  return [
+    `${kubectl} get ${resource} ${quote(name)} -o yaml > before.yaml`,
+    `kubectl patch --local -f before.yaml ${how} -o yaml > after.yaml`,
+    `kubectl replace --force${keepPods} -f after.yaml`,
+  ];
 }

@@ -1,5 +1,19 @@
-import { updatesAtOnce } from '../assess/identities/updatesAtOnce';
+import { updatesAtOnce } from '../assess/rollout';
+import { quote } from '../lib/shell';
 import { StatefulSetFacts } from '../model';
+import { AdviceCase } from './AdviceCheck';
+
+/** Whether the set is to have several pods; what keeps pods apart or one at a time matters only then. @internal */
+export function isReplicated({ set }: AdviceCase): boolean {
+  return set.replicas > 1;
+}
+
+/** The names of the pods that are wanted, the lowest ordinal first, as words of a shell. @internal */
+export function podNameArguments({ context }: AdviceCase): string {
+  return context.slots
+    .flatMap(({ role, name }) => (role === 'replica' ? [quote(name)] : []))
+    .join(' ');
+}
 
 /** What a change of the pod template does to the pods. @internal */
 export function describeRolloutEffect(set: StatefulSetFacts): string {

@@ -3,8 +3,22 @@ import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../create/marks';
+} from '../create/manifests';
+import { quote } from '../lib/shell';
 import { AdviceSource, Evidence, StatefulSetFacts } from '../model';
+
+const KINDS: Record<Exclude<AdviceSource['tool'], 'Operator'>, string> = {
+  'Argo CD': 'Application',
+  Flux: 'source',
+  Helm: 'release',
+};
+
+/** For example "Argo CD's Application shop". @internal */
+export function describeSource({ tool, name }: AdviceSource): string {
+  if (tool === 'Operator') return name.replace('/', ' ');
+  const owner = tool === 'Flux' ? 'Flux’s' : `${tool}’s`;
+  return `${owner} ${KINDS[tool]} ${name}`;
+}
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';
@@ -110,4 +124,27 @@ export function findSource(
     };
   }
   return undefined;
+}
+
+/**
+ * The line by which a tool leaves alone what it makes.
+ *
+ * @param source - as `findSource` gives it for the set; only Argo CD and Flux have such a command.
+ * @internal
+ */
+export function pauseCommand(
+  { labels }: StatefulSetFacts,
+  { tool, name }: AdviceSource,
+): string {
+  if (tool === 'Argo CD') {
+    // One outside of Argo CD's own namespace is marked as namespace_name.
+    const application = quote(name.replace('_', '/'));
+    return `argocd app set ${application} --sync-policy none`;
+  }
+  const kind = labels['kustomize.toolkit.fluxcd.io/name']
+    ? 'kustomization'
+    : 'helmrelease';
+  const [object, namespace] = name.split('/').reverse();
+  const where = namespace ? ` -n ${quote(namespace)}` : '';
+  return `flux suspend ${kind} ${quote(object)}${where}`;
 }

@@ -1,20 +1,67 @@
-import { AppInputs, AppView, IdentityView } from '../model';
+import { matchesLabels } from '../lib/labels';
+import { AppInputs, AppView, IdentityView, SetView } from '../model';
 import { AppCase } from './checks/app/AppCheck';
-import { assessVerdict } from './appChecks/assessVerdict';
-import { assessConsul } from './consul/assessConsul';
-import { createContext } from './context/createContext';
-import { dnsView } from './identityViews';
-import { latestReplacement } from './identities/latestReplacement';
-import { placeView } from './identities/placeView';
-import { planRollout } from './rollout';
-import { podView } from './identities/podView';
-import { assessIdentity } from './identityChecks/assessIdentity';
+import { assessVerdict } from './checks/app/assessVerdict';
+import { assessIdentity } from './checks/identity/assessIdentity';
 import { IdentityCase } from './checks/identity/IdentityCheck';
+import { assessConsul } from './consul/assessConsul';
+import { AssessContext, createContext } from './context';
+import { hasData } from './contextQueries';
+import {
+  dnsView,
+  latestReplacement,
+  placeView,
+  podView,
+} from './identityViews';
 import { knownAsOf } from './knownAsOf';
-import { setView } from './setView';
+import { apartView } from './placement';
+import { planRollout, Rollout } from './rollout';
 import { leftoverClaims } from './volumes/claimViews';
 import { volumeViews } from './volumes/volumeViews';
 import { assessPages } from './web';
+
+function headlessState(context: AssessContext): SetView['serviceHeadless'] {
+  if (!hasData(context, 'services')) return 'unknown';
+  const { service } = context.inputs;
+  if (!service) return 'missing';
+  return service.headless ? 'yes' : 'no';
+}
+
+/** The StatefulSet as a whole. @internal */
+function setView(context: AssessContext, rollout: Rollout): SetView {
+  const { set, inputs } = context;
+  const view: SetView = {
+    replicas: set.replicas,
+    readyReplicas: set.status.readyReplicas,
+    startOrdinal: set.startOrdinal,
+    service: set.serviceName,
+    serviceHeadless: headlessState(context),
+    budgets: inputs.disruptionBudgets
+      .filter(budget => matchesLabels(budget, set.templateLabels))
+      .map(budget => ({
+        name: budget.name,
+        disruptionsAllowed: budget.disruptionsAllowed,
+      })),
+  };
+  const { podManagementPolicy, updateStrategy } = set;
+  if (podManagementPolicy === 'Parallel') {
+    view.podManagementPolicy = podManagementPolicy;
+  }
+  if (updateStrategy === 'OnDelete') view.updateStrategy = updateStrategy;
+  if (set.partition > 0) view.partition = set.partition;
+  if (Object.values(set.claimRetention).includes('Delete')) {
+    view.claimRetention = { ...set.claimRetention };
+  }
+  const { currentRevision, updateRevision } = set.status;
+  if (currentRevision) view.currentRevision = currentRevision;
+  if (updateRevision && updateRevision !== currentRevision) {
+    view.updateRevision = updateRevision;
+  }
+  if (rollout.sentence) view.rollout = rollout.sentence;
+  const apart = apartView(context);
+  if (apart) view.apart = apart;
+  return view;
+}
 
 /**
  * Concludes from everything that was gathered about one app what it is now.

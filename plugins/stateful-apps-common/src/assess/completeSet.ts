@@ -9,7 +9,7 @@ import {
   ObservedAgent,
   StatefulSetFacts,
 } from '../model';
-import { IdentitySlot } from './context/IdentitySlot';
+import { IdentitySlot } from './context';
 import { observeAgent } from './observeAgent';
 
 /** The official image declares this directory as a `VOLUME`. */

@@ -1,7 +1,7 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
+import { wholeSeconds } from '../lib/format';
 import { AppInputs } from '../model';
 import { assessApp } from './assessApp';
-import { wholeSeconds } from './wholeSeconds';
 
 /** As what a server's answer to each question is kept. */
 const KEPT_AS = new Map([

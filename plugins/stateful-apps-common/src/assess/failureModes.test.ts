@@ -8,8 +8,8 @@ import {
   MemberProbe,
   ResourceName,
 } from '../model';
-import { APP_CHECKS } from './checks/app/assessVerdict';
 import { assessApp } from './assessApp';
+import { APP_CHECKS } from './checks/app/assessVerdict';
 
 /** What each condition is called. */
 const MODES: Record<FixtureName, FailureMode> = {

@@ -1,4 +1,34 @@
-import { ContainerFacts, PodFacts } from '../model';
+import { ContainerFacts, PodFacts, StatefulSetFacts } from '../model';
+import { AssessContext } from './context';
+import { timeSince } from './contextQueries';
+
+/** Kubernetes' `isRunningAndReady`. @internal */
+export function isReady(pod: PodFacts): boolean {
+  return (
+    pod.phase === 'Running' &&
+    pod.conditions.some(
+      condition => condition.type === 'Ready' && condition.status === 'True',
+    )
+  );
+}
+
+/** Ready for `minReadySeconds` at least. @internal */
+export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
+  if (!isReady(pod)) return false;
+  const { minReadySeconds } = context.set;
+  if (minReadySeconds === 0) return true;
+  const ready = pod.conditions.find(condition => condition.type === 'Ready');
+  const since = timeSince(context, ready?.lastTransitionTime);
+  return since !== undefined && since >= minReadySeconds * 1000;
+}
+
+/** Whether the controller has seen the last change of the set: until then the status is of the one before. @internal */
+export function hasJoinedCluster({
+  generation,
+  status,
+}: StatefulSetFacts): boolean {
+  return (status.observedGeneration ?? generation) >= generation;
+}
 
 /** Waiting for these reasons is how every container starts. */
 const STARTING = new Set(['ContainerCreating', 'PodInitializing']);

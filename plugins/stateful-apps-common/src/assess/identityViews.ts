@@ -1,9 +1,62 @@
-import { matchesLabels } from '../labels/matchesLabels';
-import { DnsView } from '../model';
-import { AssessContext } from './context/AssessContext';
-import { hasData } from './context/hasData';
-import { IdentitySlot } from './context/IdentitySlot';
-import { unknownReason } from './context/whyUnknown';
+import { matchesLabels } from '../lib/labels';
+import {
+  DnsView,
+  IdentityChange,
+  PlaceView,
+  PodFacts,
+  PodView,
+  ReplacementView,
+} from '../model';
+import { AssessContext, IdentitySlot } from './context';
+import { hasData, unknownReason } from './contextQueries';
+import { isReady, podReason } from './identityState';
+
+const MESSAGE_LENGTH = 160;
+
+function revisionOf(
+  context: AssessContext,
+  pod: PodFacts,
+): PodView['revision'] {
+  const { currentRevision, updateRevision } = context.set.status;
+  if (pod.revision === undefined) return 'other';
+  if (pod.revision === updateRevision) {
+    return currentRevision === updateRevision ? 'only' : 'update';
+  }
+  return pod.revision === currentRevision ? 'current' : 'other';
+}
+
+function restartsOf(pod: PodFacts): number {
+  const isInitialized = pod.conditions.some(
+    ({ type, status }) => type === 'Initialized' && status === 'True',
+  );
+  return pod.containers
+    .filter(({ init, sidecar }) => !init || sidecar || !isInitialized)
+    .reduce((sum, { restartCount }) => sum + restartCount, 0);
+}
+
+/** @internal */
+export function podView(context: AssessContext, pod: PodFacts): PodView {
+  const { reason, message } = podReason(pod);
+  const view: PodView = {
+    uid: pod.uid,
+    phase: pod.phase,
+    ready: isReady(pod),
+    restarts: restartsOf(pod),
+    revision: revisionOf(context, pod),
+    containers: pod.containers.filter(it => !it.init).map(it => it.name),
+  };
+  if (reason) view.reason = reason;
+  if (message) {
+    view.message =
+      message.length > MESSAGE_LENGTH
+        ? `${message.slice(0, MESSAGE_LENGTH - 1)}…`
+        : message;
+  }
+  if (pod.creationTimestamp) view.createdAt = pod.creationTimestamp;
+  if (pod.deletionTimestamp) view.deletionAt = pod.deletionTimestamp;
+  if (pod.podIP) view.ip = pod.podIP;
+  return view;
+}
 
 /**
  * Why no pod of the set can have a name; `undefined` if one can. The Service
@@ -65,4 +118,64 @@ export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
   }
   const noRecord = whyNoRecord(context, slot);
   return noRecord ? { resolvable: 'no', why: noRecord } : { resolvable: 'yes' };
+}
+
+/** @internal */
+export function placeView(
+  context: AssessContext,
+  pod: PodFacts | undefined,
+): PlaceView | undefined {
+  if (!pod?.nodeName) return undefined;
+  const view: PlaceView = { node: pod.nodeName };
+  const node = context.nodes.get(pod.nodeName);
+  if (!node || !hasData(context, 'nodes')) return view;
+  if (node.zone) view.zone = node.zone;
+  view.nodeReady = node.ready;
+  return view;
+}
+
+function compareClaims(change: IdentityChange): ReplacementView['claim'] {
+  const { claimUids: from } = change.from;
+  const { claimUids: to } = change.to;
+  const names = new Set([...Object.keys(from), ...Object.keys(to)]);
+  if (names.size === 0) {
+    return change.from.hasClaims || change.to.hasClaims ? 'unknown' : 'none';
+  }
+  let result: ReplacementView['claim'] = 'same';
+  for (const name of names) {
+    if (from[name] === undefined || to[name] === undefined) return 'unknown';
+    if (from[name] !== to[name]) result = 'new';
+  }
+  return result;
+}
+
+function compareNodeIds(change: IdentityChange): ReplacementView['nodeId'] {
+  const from = change.from.nodeId;
+  const to = change.to.nodeId;
+  if (from === undefined || to === undefined) return 'unknown';
+  return from === to ? 'same' : 'new';
+}
+
+/** A change of an identity as people see it. @public */
+export function replacementView(change: IdentityChange): ReplacementView {
+  return {
+    at: change.at,
+    fromUid: change.from.podUid,
+    toUid: change.to.podUid,
+    claim: compareClaims(change),
+    nodeId: compareNodeIds(change),
+  };
+}
+
+/** The newest replacement of an identity. @internal */
+export function latestReplacement(
+  history: readonly IdentityChange[],
+  ordinal: number,
+): ReplacementView | undefined {
+  let latest: IdentityChange | undefined;
+  for (const change of history) {
+    if (change.ordinal !== ordinal) continue;
+    if (!latest || change.at >= latest.at) latest = change;
+  }
+  return latest && replacementView(latest);
 }

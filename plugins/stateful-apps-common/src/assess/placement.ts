@@ -1,11 +1,61 @@
-import { SeparationFacts } from '../model';
-import { AssessContext } from './context/AssessContext';
-import { placeOf } from './places/placeOf';
+import { listFirst } from '../lib/format';
+import { ApartView, NodeFacts, SeparationFacts } from '../model';
+import { AssessContext, IdentitySlot } from './context';
+
+/**
+ * The value of a node's label by which pods are kept apart.
+ *
+ * @returns `undefined` where the node has none, and for other labels than those
+ * of the host name, the zone and the region, which are not kept.
+ * @internal
+ */
+export function placeOf(
+  node: Pick<NodeFacts, 'name' | 'hostname' | 'zone' | 'region'>,
+  topologyKey: string,
+): string | undefined {
+  switch (topologyKey) {
+    case 'kubernetes.io/hostname':
+      return node.hostname ?? node.name;
+    case 'topology.kubernetes.io/zone':
+      return node.zone;
+    case 'topology.kubernetes.io/region':
+      return node.region;
+    default:
+      return undefined;
+  }
+}
+
+const KEEPS_OUT = new Set(['NoSchedule', 'NoExecute']);
+
+/**
+ * Whether pods that tolerate nothing can be scheduled on a node.
+ *
+ * @public
+ */
+export function takesPods(node: NodeFacts): boolean {
+  return (
+    node.ready === 'True' &&
+    !node.unschedulable &&
+    !node.taints.some(({ effect }) => KEEPS_OUT.has(effect))
+  );
+}
+
+/** The nodes that several pods of the set are on now, each with their names. @internal */
+export function sharedNodes(
+  slots: readonly IdentitySlot[],
+): Array<[node: string, pods: string[]]> {
+  const byNode = new Map<string, string[]>();
+  for (const { pod, name } of slots) {
+    const node = pod?.nodeName;
+    if (node) byNode.set(node, [...(byNode.get(node) ?? []), name]);
+  }
+  return [...byNode].filter(([, pods]) => pods.length > 1);
+}
 
 type Rule = SeparationFacts['rules'][number];
 
 /** A rule that keeps the pods of a set on different nodes. @internal */
-export interface Separation extends Rule {
+interface Separation extends Rule {
   /** Whether it does so for each of them, as things are. */
   holds: 'yes' | 'no' | 'unknown';
 }
@@ -48,4 +98,47 @@ export function separationOf(context: AssessContext): Separation | undefined {
     rules.find(rule => rule.required) ??
     rules.at(0)
   );
+}
+
+/** As many nodes as fit into a sentence. */
+const NODES = 2;
+
+function whyByChance(rule: Separation | undefined): string {
+  if (!rule) return 'nothing keeps them apart';
+  return rule.required
+    ? `they may where there are fewer places than pods (${rule.by} by ${rule.topologyKey})`
+    : 'they may where there is no other';
+}
+
+/**
+ * Whether one node may take several pods with it.
+ *
+ * @returns `undefined` for a single pod, and where it is not known what keeps
+ * them apart.
+ * @internal
+ */
+export function apartView(context: AssessContext): ApartView | undefined {
+  const { set, slots } = context;
+  if (set.replicas < 2 || !set.separation) return undefined;
+  const rule = separationOf(context);
+  const shared = sharedNodes(slots);
+  if (shared.length > 0) {
+    const nodes = shared
+      .slice(0, NODES)
+      .map(([node, pods]) => `${listFirst(pods)} on ${node}`);
+    const others = shared.length - NODES;
+    const more = others === 1 ? 'one more node' : `${others} more nodes`;
+    if (others > 0) nodes.push(`and likewise on ${more}`);
+    return {
+      verdict: 'shared',
+      sentence: `Lost together with one node: ${nodes.join('; ')}.`,
+    };
+  }
+  if (rule?.holds === 'yes') {
+    return { verdict: 'kept', sentence: 'No two pods may share a node.' };
+  }
+  return {
+    verdict: 'by-chance',
+    sentence: `No two pods share a node now, but ${whyByChance(rule)}.`,
+  };
 }

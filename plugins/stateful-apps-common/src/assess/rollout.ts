@@ -1,9 +1,18 @@
-import { PodFacts, TurnView } from '../model';
-import { AssessContext } from './context/AssessContext';
-import { IdentitySlot } from './context/IdentitySlot';
-import { isAvailable } from './identities/isAvailable';
-import { isReady } from './identities/isReady';
-import { hasJoinedCluster } from './identities/isTakenIn';
+import { PodFacts, StatefulSetFacts, TurnView } from '../model';
+import { AssessContext, IdentitySlot } from './context';
+import { hasJoinedCluster, isAvailable, isReady } from './identityState';
+
+/** The pods that a rolling update replaces together. The controller rounds a percentage down. @internal */
+export function updatesAtOnce({
+  maxUnavailable = '1',
+  replicas,
+}: StatefulSetFacts): number {
+  const value = parseInt(maxUnavailable, 10) || 1;
+  const pods = maxUnavailable.endsWith('%')
+    ? Math.floor((replicas * value) / 100)
+    : value;
+  return Math.max(Math.min(pods, replicas), 1);
+}
 
 /** What the StatefulSet controller does next, as it can be told from outside. @internal */
 export interface Rollout {

@@ -1,6 +1,5 @@
 import { raftAnswersOf } from '../assess/consul/history/raftAnswers';
-import { isAhead } from '../assess/history/isAhead';
-import { isLossAccepted } from '../assess/history/isLossAccepted';
+import { isAhead, isLossAccepted } from '../assess/consul/history/raftMarks';
 import {
   AppInputs,
   AppVerdict,

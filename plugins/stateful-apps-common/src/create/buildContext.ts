@@ -11,7 +11,7 @@ import {
   LABEL_MANAGED_BY,
   LABEL_NAME,
   MANAGED_BY,
-} from './marks';
+} from './manifests';
 
 const ENTITY_REF = /^([^:/]+):([^:/]+)\/([^:/]+)$/;
 const LABEL_LENGTH = 63;

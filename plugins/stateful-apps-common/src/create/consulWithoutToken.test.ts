@@ -1,7 +1,7 @@
 import { loadFixture } from '../__fixtures__';
 import { assessApp } from '../assess/assessApp';
 import { AppView, ConsulProbe } from '../model';
-import { describeProgress } from './progress/describeProgress';
+import { describeProgress } from './progress';
 
 /** What servers with access control tell those who have no token: who leads and who is in raft. */
 function assessed(change: (probe: ConsulProbe) => void = () => {}): AppView {

@@ -1,6 +1,6 @@
 import { buildApp } from './buildApp';
 import { describedEntity } from './describedEntity';
-import { parseNginxInput } from './input/parseNginxInput';
+import { parseNginxInput } from './input/parse';
 
 const entity = {
   owner: 'group:default/guests',

@@ -1,8 +1,8 @@
 import { ANNOTATION_CATALOG_INFO, ANNOTATION_ENTITY } from '../annotations';
 import { EntityDescription, StatefulSetFacts } from '../model';
-import { checkEntityRef } from './checks/checkEntityRef';
+import { checkEntityRef } from './input/checkNames';
 import { fields } from './input/fields';
-import { LABEL_MANAGED_BY, MANAGED_BY } from './marks';
+import { LABEL_MANAGED_BY, MANAGED_BY } from './manifests';
 
 /**
  * The component that a StatefulSet describes, for a catalog where no file in a

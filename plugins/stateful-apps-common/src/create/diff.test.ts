@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { parse } from 'yaml';
 import { buildApp } from './buildApp';
-import { buildSecret } from './buildSecret';
-import { parseConsulInput } from './input/parseConsulInput';
-import { diffObject } from './diff/diffObject';
+import { buildSecret } from './buildObjects';
+import { diffObject } from './diff';
+import { parseConsulInput } from './input/parse';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

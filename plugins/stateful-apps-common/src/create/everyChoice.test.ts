@@ -1,9 +1,6 @@
 import { buildApp } from './buildApp';
-import { ConsulInput } from './input/types';
-import { CreateInput } from './input/CreateInput';
-import { NginxInput } from './input/NginxInput';
-import { parseConsulInput } from './input/parseConsulInput';
-import { parseNginxInput } from './input/parseNginxInput';
+import { parseConsulInput, parseNginxInput } from './input/parse';
+import { ConsulInput, CreateInput, NginxInput } from './input/types';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

@@ -1,6 +1,4 @@
-import { asList } from '../raw/asList';
-import { asName } from '../raw/asName';
-import { asRecord } from '../raw/asRecord';
+import { asList, asName, asRecord } from '../lib/json';
 import { KubernetesObject } from './manifests';
 
 function nameOf(template: unknown): string | undefined {

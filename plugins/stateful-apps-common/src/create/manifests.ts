@@ -8,6 +8,7 @@ import type {
 import type { ObjectMeta } from 'kubernetes-types/meta/v1';
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1';
 import type { Role, RoleBinding } from 'kubernetes-types/rbac/v1';
+import { AppOptions } from '../model';
 
 /** An object of which it is known what it is and what it is called. @public */
 export type NamedObject<T extends { apiVersion?: string; kind?: string }> =
@@ -64,4 +65,29 @@ export type SecretNeed = {
 export interface AppManifests {
   objects: KubernetesObject[];
   secrets: SecretNeed[];
+}
+
+/** Value of the label `app.kubernetes.io/managed-by` on all that is created here. @public */
+export const MANAGED_BY = 'stateful-apps';
+
+/** Label that says by what an object is managed. @public */
+export const LABEL_MANAGED_BY = 'app.kubernetes.io/managed-by';
+
+/** Label that says to which app an object belongs. @public */
+export const LABEL_INSTANCE = 'app.kubernetes.io/instance';
+
+/** Label that says what kind of app it is: `consul` or `nginx`. @public */
+export const LABEL_NAME = 'app.kubernetes.io/name';
+
+/** The images that the pods of an app run, each with its place in the options. @internal */
+export function imagesOf(
+  options: AppOptions,
+): Array<{ path: string[]; image: string }> {
+  const html = options.kind === 'nginx' ? options.html : undefined;
+  return [
+    { path: ['image'], image: options.image },
+    ...(html?.source === 'git'
+      ? [{ path: ['html', 'image'], image: html.image }]
+      : []),
+  ];
 }

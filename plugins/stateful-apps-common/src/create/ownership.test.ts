@@ -1,9 +1,8 @@
 import { buildApp } from './buildApp';
-import { buildSecret } from './buildSecret';
-import { parseConsulInput } from './input/parseConsulInput';
+import { buildSecret } from './buildObjects';
+import { parseConsulInput } from './input/parse';
 import { keepClaimTemplates } from './keepClaimTemplates';
-import { commonOwnership } from './ownership/commonOwnership';
-import { readOwnership } from './ownership';
+import { commonOwnership, readOwnership } from './ownership';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 const entityRef = 'component:default/web';

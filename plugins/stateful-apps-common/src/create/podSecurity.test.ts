@@ -1,8 +1,10 @@
 import released from './__fixtures__/releasedPodTemplates.json';
 import { buildApp } from './buildApp';
-import { parseConsulInput } from './input/parseConsulInput';
-import { parseCreateAppRequest } from './input/parseCreateAppRequest';
-import { parseNginxInput } from './input/parseNginxInput';
+import {
+  parseConsulInput,
+  parseCreateAppRequest,
+  parseNginxInput,
+} from './input/parse';
 
 function build(kind, input) {
   const parse = kind === 'nginx' ? parseNginxInput : parseConsulInput;

@@ -1,8 +1,8 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
 import { assessApp } from '../assess/assessApp';
 import { AppView } from '../model';
-import { describeProgress } from './progress/describeProgress';
 import { formatMembers } from './consul/formatMembers';
+import { describeProgress } from './progress';
 
 function viewOf(name: FixtureName): AppView {
   return assessApp(loadFixture(name), 1);

@@ -1,5 +1,43 @@
 import { AppView, IdentityView, MemberView } from '../model';
-import { StepProgress } from './progress/AppProgress';
+
+/**
+ * What an identity passes on its way, in this order. Identities without a
+ * claim pass no `volume bound`, and only members of Consul `joined` and `voter`.
+ *
+ * @public
+ */
+export type ProgressStep =
+  | 'scheduled'
+  | 'volume bound'
+  | 'started'
+  | 'joined'
+  | 'voter'
+  | 'ready';
+
+/** @public */
+export interface StepProgress {
+  step: ProgressStep;
+  /** `unknown`: it can never be known here, for example where members are not asked. */
+  state: 'passed' | 'waiting' | 'unknown';
+  /** Why it waits or is not known, in one sentence. */
+  why?: string;
+}
+
+/** @public */
+export interface IdentityProgress {
+  ordinal: number;
+  /** Name of its pod. */
+  name: string;
+  /** In order; later ones may have passed while an earlier one waits. */
+  steps: StepProgress[];
+}
+
+/** How far an app has come. @public */
+export interface AppProgress {
+  identities: IdentityProgress[];
+  /** Every identity is ready and waits for nothing. */
+  done: boolean;
+}
 
 /** Why a member can never be known here; `undefined` where it can. */
 function neverKnown(
@@ -35,7 +73,7 @@ function hasJoined(member: MemberView | undefined): boolean {
 }
 
 /** The steps of a server of Consul; none for other apps. @internal */
-export function memberSteps(
+function memberSteps(
   view: AppView,
   identity: IdentityView,
   voters: readonly string[] | undefined,
@@ -75,4 +113,76 @@ export function memberSteps(
   return steps.map(each =>
     each.state === 'unknown' ? { step: each.step, ...byName } : each,
   );
+}
+
+function scheduled({ place, pod, ...identity }: IdentityView): StepProgress {
+  if (place) return { step: 'scheduled', state: 'passed' };
+  const why = identity.waitsFor
+    ? `It waits for ${identity.waitsFor}.`
+    : pod?.message ?? identity.sentence;
+  return { step: 'scheduled', state: 'waiting', why };
+}
+
+function volumeBound({ volumes }: IdentityView): StepProgress[] {
+  const claims = volumes.flatMap(({ claim }) => claim ?? []);
+  if (claims.length === 0) return [];
+  const open = claims.find(({ phase }) => phase !== 'Bound');
+  if (!open) return [{ step: 'volume bound', state: 'passed' }];
+  return [
+    {
+      step: 'volume bound',
+      state: open.phase === 'Unknown' ? 'unknown' : 'waiting',
+      why: `Claim ${open.name} is ${open.phase}${
+        open.why ? `: ${open.why}` : '.'
+      }`,
+    },
+  ];
+}
+
+function started({ pod, sentence }: IdentityView): StepProgress {
+  if (pod?.phase === 'Running') return { step: 'started', state: 'passed' };
+  const reason = [pod?.reason, pod?.message].filter(Boolean).join(': ');
+  return { step: 'started', state: 'waiting', why: reason || sentence };
+}
+
+function ready({ pod, sentence }: IdentityView): StepProgress {
+  return pod?.ready && pod.deletionAt === undefined
+    ? { step: 'ready', state: 'passed' }
+    : { step: 'ready', state: 'waiting', why: sentence };
+}
+
+/**
+ * How far each identity of an app has come, and why it waits. Identities that
+ * are to be removed are not among them.
+ *
+ * @param voters - names of the servers that are known to vote, for those of
+ * which the view cannot tell it; left out where it cannot be known at all.
+ *
+ * @public
+ */
+export function describeProgress(
+  view: AppView,
+  voters?: readonly string[],
+): AppProgress {
+  const identities = view.identities
+    .filter(({ role }) => role === 'replica')
+    .map(identity => ({
+      ordinal: identity.ordinal,
+      name: identity.name,
+      steps: [
+        scheduled(identity),
+        ...volumeBound(identity),
+        started(identity),
+        ...memberSteps(view, identity, voters),
+        ready(identity),
+      ],
+    }));
+  return {
+    identities,
+    done:
+      identities.length >= view.set.replicas &&
+      identities.every(({ steps }) =>
+        steps.every(({ state }) => state !== 'waiting'),
+      ),
+  };
 }

@@ -1,8 +1,8 @@
 import { parseAllDocuments } from 'yaml';
 import { createCases } from './__testUtils__';
 import { buildApp } from './buildApp';
-import { parseConsulInput } from './input/parseConsulInput';
-import { renderYaml } from './render/renderYaml';
+import { parseConsulInput } from './input/parse';
+import { renderYaml } from './render';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

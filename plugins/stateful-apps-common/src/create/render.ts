@@ -1,8 +1,9 @@
 import { LABEL_GOSSIP_KEY } from '../annotations';
 import { quote } from '../lib/shell';
-import { reloadCommand } from './consul/reloadCommand';
+import { reloadCommand } from './consul/secrets';
 import { AppManifests, SecretNeed } from './manifests';
 import { secretCommand } from './secretCommand';
+import { toYaml } from './toYaml';
 
 const PURPOSES: Record<SecretNeed['purpose'], string> = {
   'gossip-key': 'the key with which servers encrypt their gossip',
@@ -74,7 +75,7 @@ function claimNotes({ objects }: AppManifests, path: string): string[] {
 }
 
 /** What a person needs to know to apply the objects. @internal */
-export function renderNotes(manifests: AppManifests, path: string): string {
+function renderNotes(manifests: AppManifests, path: string): string {
   const { name, namespace } = manifests.objects.at(-1)!.metadata;
   const apply = `kubectl apply --server-side --field-manager=stateful-apps -f ${quote(
     path,
@@ -95,4 +96,27 @@ export function renderNotes(manifests: AppManifests, path: string): string {
     ...renewalNotes(manifests.secrets, name),
     '',
   ].join('\n');
+}
+
+/** A file of text. @public */
+export interface RenderedFile {
+  /** Relative, with `/`. */
+  path: string;
+  content: string;
+}
+
+/**
+ * The files of an app for a repository: `<name>.yaml` with its objects in the
+ * order of writing, and `<name>.md` that says how to apply them. There is no
+ * secret in them: for each Secret the second has the command that makes it.
+ *
+ * @public
+ */
+export function renderYaml(manifests: AppManifests): RenderedFile[] {
+  const name = manifests.objects[0].metadata.labels?.app;
+  const path = `${name}.yaml`;
+  return [
+    { path, content: manifests.objects.map(toYaml).join('---\n') },
+    { path: `${name}.md`, content: renderNotes(manifests, path) },
+  ];
 }

@@ -1,6 +1,7 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
 import { splitList } from '../input/text';
-import { StatefulSetFacts } from '../model';
+import { shellCommand } from '../lib/shell';
+import { AppRef, StatefulSetFacts } from '../model';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;
 
@@ -37,4 +38,19 @@ export function pointsBackAt(
     label !== undefined &&
     label.toLowerCase() === `${kind}.${namespace}.${name}`
   );
+}
+
+/**
+ * The line that has a StatefulSet point back at its entities, whose owners then
+ * have rights over it and are told of changes.
+ *
+ * @param entityRefs - all that it shall name, those that it names already among them.
+ * @public
+ */
+export function pointBackCommand(
+  { namespace, name }: AppRef,
+  entityRefs: readonly string[],
+): string {
+  const mark = `${ANNOTATION_ENTITY}=${entityRefs.join(',')}`;
+  return shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${mark}`;
 }

@@ -8,11 +8,25 @@ import {
 import { didYouMean } from '../input/text';
 import { parseLabelSelector } from '../lib/labels';
 import { LabelRequirement } from '../model';
-import { EntityLike } from './EntityLike';
 import {
   parseStatefulSetAnnotation,
   StatefulSetReference,
 } from './parseStatefulSetAnnotation';
+
+/**
+ * What is read of a catalog entity; `Entity` of `@backstage/catalog-model`
+ * fits.
+ *
+ * @public
+ */
+export interface EntityLike {
+  kind: string;
+  metadata: {
+    name: string;
+    namespace?: string;
+    annotations?: Record<string, string>;
+  };
+}
 
 /** What the annotations of an entity ask for. @internal */
 export interface EntitySelection {

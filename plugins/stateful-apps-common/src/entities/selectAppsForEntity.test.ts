@@ -1,7 +1,7 @@
 import {
   selectAppsForEntity,
   StatefulSetCandidate,
-} from './selectAppsForEntity.part';
+} from './selectAppsForEntity';
 
 function candidate(
   cluster: string,

@@ -1,9 +1,20 @@
 import { assessApp } from '../assess/assessApp';
-import { assessConsul } from '../assess/consul/assessConsul';
-import { outsideServers } from '../assess/consul/outsideServers';
-import { createContext } from '../assess/context/createContext';
-import { AppInputs } from '../model';
-import { ForecastCase } from './ForecastCase.part';
+import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
+import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
+import { AssessContext, createContext } from '../assess/context';
+import { AppInputs, AppView, IdentityView } from '../model';
+
+/** What a forecast starts from: the app as it is now. @internal */
+export interface ForecastCase {
+  context: AssessContext;
+  view: AppView;
+  /** The present identities by their ordinals. */
+  identities: ReadonlyMap<number, IdentityView>;
+  /** Consul as the assessment finds it; left out for other kinds. */
+  consul?: ConsulFinding;
+  /** Voters of the same Consul cluster that this StatefulSet does not run. */
+  outside: readonly OutsideServer[];
+}
 
 /** @internal */
 export function createForecastCase(inputs: AppInputs): ForecastCase {

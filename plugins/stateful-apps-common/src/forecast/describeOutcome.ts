@@ -1,12 +1,10 @@
-import { LEAVE_SECONDS } from '../assess/consul/LEAVE_SECONDS';
-import { ForecastOutcome } from '../model';
-import { pluralizeVerb } from './agree';
-import { Simulation } from './simulation/Simulation';
+import { LEAVE_SECONDS } from '../assess/consul/leave';
+import { ForecastOutcome, ForecastQuestion } from '../model';
+import { hasQuorum, quorumOf } from './consul/raftState';
+import { ForecastCase } from './ForecastCase';
 import { keepsData } from './replicaFacts';
-import { joinNames } from './wording';
-import { hasQuorum } from './raft/hasQuorum';
-import { quorumOf } from './raft/quorumOf';
-import { reportNoReturn } from './staysAway';
+import { reportNoReturn, Simulation } from './simulation/Simulation';
+import { joinNames, pluralizeVerb } from './wording';
 
 /** Pods that stay away. */
 function absentees(course: Simulation): string[] {
@@ -150,4 +148,28 @@ export function describeOutcome(
     return [why, ...sentences].join(' ');
   }
   return sentences.join(' ');
+}
+
+/** Why nothing would happen. @internal */
+export function describeNoEffect(
+  { view, context }: ForecastCase,
+  question: ForecastQuestion,
+): string {
+  const { name } = view.ref;
+  switch (question.type) {
+    case 'lose-pods':
+    case 'delete-pods': {
+      const names = question.ordinals.map(ordinal => `${name}-${ordinal}`);
+      return `There is no pod ${joinNames(names)}.`;
+    }
+    case 'lose-node':
+    case 'drain-node':
+      return context.nodes.has(question.node)
+        ? `No pod of ${name} is on ${question.node}.`
+        : `No pod of ${name} is on a node ${question.node}, and no such node is known.`;
+    case 'scale':
+      return `${name} has ${view.set.replicas} replicas already.`;
+    default:
+      return `${name} has no pods.`;
+  }
 }

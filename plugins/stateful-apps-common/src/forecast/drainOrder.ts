@@ -1,4 +1,4 @@
-import { hasData } from '../assess/context/hasData';
+import { hasData } from '../assess/contextQueries';
 import {
   AppInputs,
   DrainOrder,
@@ -6,9 +6,8 @@ import {
   FORECAST_OUTCOMES,
   ForecastOutcome,
 } from '../model';
-import { answerQuestion } from './answerQuestion';
-import { createForecastCase } from './ForecastCase';
-import { ForecastCase } from './ForecastCase.part';
+import { answerQuestion } from './forecast';
+import { createForecastCase, ForecastCase } from './ForecastCase';
 import { joinNames } from './wording';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];

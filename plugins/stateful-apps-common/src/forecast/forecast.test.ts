@@ -10,7 +10,7 @@ import {
   StatefulSetFacts,
 } from '../model';
 import { withTemplate } from './__testUtils__/withTemplate';
-import { forecast } from './forecast.part';
+import { forecast } from './forecast';
 
 const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);

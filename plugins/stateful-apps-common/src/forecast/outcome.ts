@@ -1,7 +1,6 @@
-import { ForecastOutcome } from '../model';
+import { FailureMode, ForecastBlocker, ForecastOutcome } from '../model';
+import { hasQuorum, quorumOf } from './consul/raftState';
 import { Simulation } from './simulation/Simulation';
-import { hasQuorum } from './raft/hasQuorum';
-import { quorumOf } from './raft/quorumOf';
 
 /** Whether the app ends with less than it had: pods, or losses that it bears. */
 function endsWithLess({
@@ -36,4 +35,39 @@ export function classifyOutcome(course: Simulation): ForecastOutcome {
   if (marks.has('narrow') || marks.has('hurried')) return 'at-risk';
   if (endsWithLess(course)) return 'reduced';
   return marks.has('stopped') ? 'interrupted' : 'continues';
+}
+
+const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
+  AntiAffinity: 'PendingByAntiAffinity',
+  NoNode: 'Unschedulable',
+  // Its pod is deleted some minutes later, and nobody can say that it ended.
+  NodeLost: 'TerminatingStuck',
+  PinnedVolume: 'VolumeUnavailable',
+};
+
+/** The verdict that the assessment would then give; `undefined` where it hangs on more than is forecast. @internal */
+export function predictVerdict(
+  { isConsul, replicas, waiting, pods, set }: Simulation,
+  outcome: ForecastOutcome,
+): FailureMode | undefined {
+  switch (outcome) {
+    case 'continues':
+    case 'interrupted':
+      return 'Healthy';
+    case 'reduced': {
+      if (replicas === 0) return 'ScaledToZero';
+      const [blocker] = waiting.values();
+      return blocker ? WAITING[blocker.reason] : 'Healthy';
+    }
+    case 'quorum-lost':
+      return 'QuorumLost';
+    case 'data-lost': {
+      const expected = set.app.bootstrapExpect ?? replicas;
+      return isConsul && pods.size >= expected && replicas > 0
+        ? 'RecreatedEmpty'
+        : undefined;
+    }
+    default:
+      return undefined;
+  }
 }

@@ -2,7 +2,7 @@ import { FixtureName, loadFixture } from '../__fixtures__';
 import { AppObjects } from '../advise/__testUtils__/AppObjects';
 import { AppInputs, StatefulSetFacts } from '../model';
 import { withTemplate } from './__testUtils__/withTemplate';
-import { forecast } from './forecast.part';
+import { forecast } from './forecast';
 
 const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);

@@ -1,5 +1,5 @@
 import { TolerationFacts } from '../model';
-import { tolerates } from './places/tolerates';
+import { tolerates } from './placement';
 
 describe('tolerates', () => {
   const taint = { key: 'gpu', value: 'a', effect: 'NoSchedule' };

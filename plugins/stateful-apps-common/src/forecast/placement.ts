@@ -1,8 +1,94 @@
-import { AssessContext } from '../assess/context/AssessContext';
-import { IdentitySlot } from '../assess/context/IdentitySlot';
-import { placeOf } from '../assess/places/placeOf';
-import { ForecastBlocker, NodeFacts, SeparationFacts } from '../model';
-import { UnschedulableReason } from './places/Place';
+import { AssessContext, IdentitySlot } from '../assess/context';
+import { hasData, unknownReason } from '../assess/contextQueries';
+import { placeOf, takesPods } from '../assess/placement';
+import { identityVolumes } from '../assess/volumes/dataLocation';
+import { isPinnedTo } from '../assess/volumes/nodeAffinity';
+import {
+  ForecastBlocker,
+  NodeFacts,
+  SeparationFacts,
+  TolerationFacts,
+} from '../model';
+import { joinNames } from './wording';
+
+/** Where the next pod of an identity could run. @internal */
+type Placement =
+  | { found: 'yes'; node: string }
+  | { found: 'no'; blocker: ForecastBlocker }
+  | { found: 'unknown'; why: string };
+
+/** Why nodes are no places. @internal */
+type UnschedulableReason = Exclude<Placement, { found: 'yes' }>;
+
+/** Where pods of the set would be, and where none may go. @internal */
+interface Occupancy {
+  /** The nodes of its pods, by ordinal. */
+  pods: ReadonlyMap<number, string>;
+  closed: ReadonlySet<string>;
+}
+
+/** Whether a pod that tolerates this bears a taint. @internal */
+export function tolerates(
+  { key, operator, value, effect }: TolerationFacts,
+  taint: NodeFacts['taints'][number],
+): boolean {
+  return (
+    (key === undefined || key === taint.key) &&
+    (effect === undefined || effect === taint.effect) &&
+    (operator === 'Exists' || value === taint.value)
+  );
+}
+
+/**
+ * The nodes that take pods of the set. The next one tolerates what the last one
+ * does, which a roll-out replaces first.
+ *
+ * @internal
+ */
+function schedulableNodes(
+  { inputs, slots }: AssessContext,
+  closed: ReadonlySet<string>,
+): NodeFacts[] {
+  const last = slots.findLast(({ pod }) => pod)?.pod;
+  const tolerations = last?.tolerations ?? [];
+  return inputs.nodes.filter(node => {
+    const taints = node.taints.filter(
+      taint => !tolerations.some(each => tolerates(each, taint)),
+    );
+    return !closed.has(node.name) && takesPods({ ...node, taints });
+  });
+}
+
+/** The nodes on which the volumes of an identity can be used. @internal */
+function filterByVolumes(
+  context: AssessContext,
+  slot: IdentitySlot,
+  nodes: readonly NodeFacts[],
+): readonly NodeFacts[] | UnschedulableReason {
+  let able = nodes;
+  for (const { claimName } of identityVolumes(context, slot).volumes) {
+    const bound = context.claims.get(claimName ?? '')?.volumeName;
+    const volume = context.persistentVolumes.get(bound ?? '');
+    if (!volume) continue;
+    const { name, pinnedToNodes, pinnedToZones } = volume;
+    able = able.filter(
+      node =>
+        (!pinnedToNodes || isPinnedTo(volume, node)) &&
+        (pinnedToZones?.includes(node.zone ?? '') ?? true),
+    );
+    if (able.length > 0) continue;
+    const where = joinNames(pinnedToNodes ?? pinnedToZones ?? []);
+    return {
+      found: 'no',
+      blocker: {
+        reason: 'PinnedVolume',
+        object: `PersistentVolume/${name}`,
+        sentence: `The volume of ${slot.name} can be used on ${where} only: its pod waits until that takes pods.`,
+      },
+    };
+  }
+  return able;
+}
 
 type Rule = SeparationFacts['rules'][number];
 
@@ -57,7 +143,7 @@ function blockerOf(
  * @param siblings - the node of each of them.
  * @internal
  */
-export function applySeparationRules(
+function applySeparationRules(
   { set, nodes: known }: AssessContext,
   { name }: IdentitySlot,
   nodes: readonly NodeFacts[],
@@ -85,4 +171,48 @@ export function applySeparationRules(
     return { found: 'no', blocker: blockerOf(set.name, name, rule) };
   }
   return able;
+}
+
+/**
+ * Looks for a node for the next pod of an identity: one that takes pods, can
+ * use its volumes and breaks no rule that keeps the pods apart. Room for CPU
+ * and memory and node selectors are not looked at.
+ *
+ * @internal
+ */
+export function findPlacement(
+  context: AssessContext,
+  ordinal: number,
+  { pods, closed }: Occupancy,
+): Placement {
+  if (!hasData(context, 'nodes')) {
+    return { found: 'unknown', why: unknownReason(context, 'nodes') };
+  }
+  const name = `${context.set.name}-${ordinal}`;
+  const slot = { ordinal, name, role: 'replica' as const };
+  const open = schedulableNodes(context, closed);
+  if (open.length === 0) {
+    return {
+      found: 'no',
+      blocker: {
+        reason: 'NoNode',
+        object: `Pod/${name}`,
+        sentence: `No node takes pods: ${name} waits for one.`,
+      },
+    };
+  }
+  // What its pod has now, the next one can have as well.
+  const home = context.slots.find(each => each.ordinal === ordinal)?.pod;
+  const again = open.find(node => node.name === home?.nodeName);
+  if (again) return { found: 'yes', node: again.name };
+
+  const able = filterByVolumes(context, slot, open);
+  if ('found' in able) return able;
+  const siblings = [...pods].flatMap(([other, node]) =>
+    other === ordinal ? [] : [node],
+  );
+  const free = applySeparationRules(context, slot, able, siblings);
+  if ('found' in free) return free;
+  const unused = free.find(node => !siblings.includes(node.name));
+  return { found: 'yes', node: (unused ?? free[0]).name };
 }

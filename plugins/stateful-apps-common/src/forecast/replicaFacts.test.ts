@@ -1,7 +1,7 @@
 import { askedInputs } from '../advise/__testUtils__/askedInputs';
-import { createContext } from '../assess/context/createContext';
+import { createContext } from '../assess/context';
 import { ConsulConfigFacts } from '../model';
-import { leavesGracefully } from './facts/leavesInOrder';
+import { leavesGracefully } from './replicaFacts';
 
 const OFF = { acl: false, minQuorum: 0, leavesOnTerminate: false };
 

@@ -1,7 +1,7 @@
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
 import { assessApp } from '../assess/assessApp';
 import { ForecastOutcome, ForecastQuestion } from '../model';
-import { forecast } from './forecast.part';
+import { forecast } from './forecast';
 
 const lose = (...ordinals: number[]) =>
   ({ type: 'lose-pods', ordinals } as const);

@@ -1,3 +1,12 @@
+/** The verb that agrees with a number of names. @internal */
+export function pluralizeVerb(
+  names: { length: number },
+  one: string,
+  several: string,
+): string {
+  return names.length === 1 ? one : several;
+}
+
 /** As many names as fit into a sentence. */
 const NAMES = 4;
 
@@ -10,4 +19,9 @@ export function joinNames(names: readonly string[]): string {
   return shown.length < 2
     ? shown.join('')
     : `${shown.slice(0, -1).join(', ')} and ${shown[shown.length - 1]}`;
+}
+
+/** The statement that replicas lose their data. @internal */
+export function describeDataLoss(names: readonly string[]): string {
+  return `The data that ${joinNames(names)} had on disk is lost.`;
 }

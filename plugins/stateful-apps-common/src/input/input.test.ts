@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { parseBackupSchedule } from '../backups/schedule';
-import { parseConsulInput } from '../create/input/parseConsulInput';
-import { explainMissingApps } from '../entities/selectAppsForEntity';
+import { parseConsulInput } from '../create/input/parse';
 import { pointsBackAt } from '../entities/entityLink';
 import { findAnnotationErrors } from '../entities/readAnnotations';
-import { selectAppsForEntity } from '../entities/selectAppsForEntity.part';
+import {
+  explainMissingApps,
+  selectAppsForEntity,
+} from '../entities/selectAppsForEntity';
 import { matchesNamespace, parseNamespaceList } from './namespaces';
 import { didYouMean, normalizeQuantity } from './text';
 

@@ -1,16 +1,21 @@
 import { FactsByResource, ResourceName } from '../model';
-import { projectClaim } from './project/storage';
-import { projectControllerRevision } from './projectors/projectControllerRevision';
-import { projectDisruptionBudget } from './projectors/projectDisruptionBudget';
-import { projectEndpointSlice } from './project/services';
-import { projectEvent } from './projectors/projectEvent';
-import { projectNode } from './project/cluster';
-import { projectPersistentVolume } from './projectors/projectPersistentVolume';
+import {
+  projectDisruptionBudget,
+  projectEvent,
+  projectNode,
+} from './project/cluster';
+import { projectPersistentVolume } from './project/persistentVolume';
 import { projectPod } from './project/pod';
-import { projectService } from './projectors/projectService';
-import { projectStatefulSet } from './project/statefulSet';
-import { projectStorageClass } from './projectors/projectStorageClass';
-import { projectVolumeAttachment } from './projectors/projectVolumeAttachment';
+import { projectEndpointSlice, projectService } from './project/services';
+import {
+  projectControllerRevision,
+  projectStatefulSet,
+} from './project/statefulSet';
+import {
+  projectClaim,
+  projectStorageClass,
+  projectVolumeAttachment,
+} from './project/storage';
 
 type Projectors = {
   readonly [R in ResourceName]: (

@@ -1,4 +1,4 @@
-import { matchesLabels } from '../labels/matchesLabels';
+import { matchesLabels } from '../lib/labels';
 import { NodeFacts, PersistentVolumeFacts } from '../model';
 
 /**

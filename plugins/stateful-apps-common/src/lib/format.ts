@@ -7,3 +7,16 @@ export function listFirst(names: readonly string[]): string {
   const first = names.slice(0, SHOWN).join(', ');
   return more > 0 ? `${first} and ${more} more` : first;
 }
+
+/** `a`, `a and b`, `a, b and c`. @internal */
+export function listNames(names: readonly string[]): string {
+  const [last, ...others] = [...names].reverse();
+  return others.length > 0
+    ? `${others.reverse().join(', ')} and ${last}`
+    : last ?? '';
+}
+
+/** An instant (ISO 8601) without its fraction of a second. @internal */
+export function wholeSeconds(instant: string): string {
+  return instant.replace(/\.\d+/, '');
+}

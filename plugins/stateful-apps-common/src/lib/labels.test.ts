@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-import { matchesLabels } from '../labels/matchesLabels';
-import { parseLabelSelector } from './labels';
+import { matchesLabels, parseLabelSelector } from './labels';
 
 function matches(selector: string, labels: Record<string, string>): boolean {
   const { requirements, error } = parseLabelSelector(selector);

@@ -1,4 +1,4 @@
-import { escapeMarkdown } from '../raw/escapeMarkdown';
+import { escapeMarkdown } from './text';
 
 describe('escapeMarkdown', () => {
   it.each([

@@ -1,4 +1,7 @@
-import { detachString } from '../raw/copyOf';
+/** A slice keeps the whole text it was cut from in memory; a copy does not. @internal */
+export function detachString(text: string): string {
+  return JSON.parse(JSON.stringify(text)) as string;
+}
 
 const UNUSUAL = /[\p{Cc}\p{Bidi_C}\p{Cs}\u2028\u2029]/u;
 const ESCAPE = String.fromCharCode(27);
@@ -43,4 +46,17 @@ export function cleanText(text: string, limit: number): string {
     .replace(LONE_SURROGATES, '\ufffd')
     .replace(BIDI_CONTROLS, showCodePoint);
   return cut(cleaned, limit);
+}
+
+/** Text that stays text where Markdown is read, whatever stands in it. @public */
+export function escapeMarkdown(text: string): string {
+  return (
+    text
+      .replace(/&/g, '&amp;')
+      .replace(/</g, '&lt;')
+      .replace(/[\\`*_[\]|~]/g, '\\$&')
+      // At the start of a line, these begin a heading, a quote or a list.
+      .replace(/^( {0,3})([#>+=-])/gm, '$1\\$2')
+      .replace(/^( {0,3}\d{1,9})([.)])(?=\s|$)/gm, '$1\\$2')
+  );
 }

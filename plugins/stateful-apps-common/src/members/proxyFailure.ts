@@ -1,7 +1,11 @@
-import { ProbeError, ProbeErrorKind } from '../model';
-import { asRecord } from '../raw/asRecord';
-import { asSentence } from '../raw/asSentence';
+import { asRecord, asSentence } from '../lib/json';
 import { cleanText } from '../lib/text';
+import { ProbeError, ProbeErrorKind } from '../model';
+
+/** A body as text; bytes are taken for UTF-8, wrong ones become U+FFFD. @internal */
+export function bodyText(body: Uint8Array | string): string {
+  return typeof body === 'string' ? body : new TextDecoder().decode(body);
+}
 
 const TLS_PATTERN =
   /\btls: |x509: |HTTP request to an HTTPS server|HTTP response to HTTPS client/;

@@ -1,3 +1,5 @@
+import { AppView, IdentityView } from './view';
+
 /**
  * Names one app: one StatefulSet of one cluster.
  *
@@ -31,4 +33,17 @@ export function parseAppId(id: string): AppRef {
     );
   }
   return { cluster, namespace, name };
+}
+
+/**
+ * The DNS name of an identity, without the cluster's domain. Where the set
+ * names no governing Service, it is the pod's own name, which does not resolve.
+ *
+ * @public
+ */
+export function dnsNameOf(
+  { ref, set }: Pick<AppView, 'ref' | 'set'>,
+  { name }: Pick<IdentityView, 'name'>,
+): string {
+  return set.service ? `${name}.${set.service}.${ref.namespace}.svc` : name;
 }

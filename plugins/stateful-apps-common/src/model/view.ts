@@ -1,5 +1,5 @@
-import { BackupStatus } from './backup';
 import { AdviceCounts } from './advice';
+import { BackupStatus } from './backup';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
 import { AppRef } from './ref';

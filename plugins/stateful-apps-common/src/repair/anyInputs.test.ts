@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
-import { isAhead } from '../assess/history/isAhead';
+import { isAhead } from '../assess/consul/history/raftMarks';
 import {
   AppInputs,
   ConsulProbe,
@@ -11,9 +11,9 @@ import {
   RepairRun,
 } from '../model';
 import { approvedRun, onEmptyDir, quorumLostInputs } from './__testUtils__';
-import { pinsOf } from './transitions/pins';
 import { nextMove } from './nextMove';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
+import { pinsOf } from './transitions/pins';
 
 const lost = quorumLostInputs();
 const bases = [

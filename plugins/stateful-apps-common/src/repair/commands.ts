@@ -1,11 +1,51 @@
 import { LeftoverMember } from '../assess/consul/leave';
-import { AssessContext } from '../assess/context/AssessContext';
-import { IdentitySlot } from '../assess/context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../assess/context';
 import { locateData } from '../assess/volumes/dataLocation';
-import { quote, shellCommand } from '../lib/shell';
-import { dataVolumeOf } from './facts/dataVolumeOf';
-import { isOnLostNode } from './facts/isOnLostNode';
-import { isClaimRecreated } from './consul/facts/serverState';
+import {
+  execCommand,
+  patchSpecCommand,
+  quote,
+  shellCommand,
+} from '../lib/shell';
+import { StatefulSetFacts } from '../model';
+import {
+  dataVolumeOf,
+  isClaimRecreated,
+  isOnLostNode,
+} from './consul/facts/serverState';
+
+/** The line that shows the pods of an app with their nodes, and the claims. @internal */
+export function showPodsCommand({ namespace }: StatefulSetFacts): string {
+  return shellCommand`kubectl -n ${namespace} get pods,pvc -o wide`;
+}
+
+/** The line that shows all that a StatefulSet says of itself. @internal */
+export function showStatefulSetCommand({
+  namespace,
+  name,
+}: StatefulSetFacts): string {
+  return shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`;
+}
+
+/** The line that keeps a roll-out from all pods below an ordinal, or lets it go on. @internal */
+export function partitionCommand(
+  set: StatefulSetFacts,
+  partition: number,
+): string {
+  return patchSpecCommand(set, {
+    updateStrategy: { rollingUpdate: { partition } },
+  });
+}
+
+/** Where they are gone already, nothing is changed. */
+const FREE = JSON.stringify({
+  spec: { claimRef: { uid: null, resourceVersion: null } },
+});
+
+/** The line that takes the uid of the former claim off a volume, so that the next one of its name is bound to it. @internal */
+export function releaseVolumeCommand(name: string): string {
+  return shellCommand`kubectl patch pv ${name} --type=merge -p ${FREE}`;
+}
 
 /**
  * The line by which a person gives up what servers have, so that none of them
@@ -61,4 +101,18 @@ export function discardDataCommand(
     ...remove(`${kubectl} delete pod`, pods),
   ];
   return lines.join(' && ') || undefined;
+}
+
+/**
+ * The line by which a person tells gossip that a member is gone for good.
+ *
+ * @param pod - of a server that answers.
+ * @internal
+ */
+export function leaveCommand(
+  set: StatefulSetFacts,
+  pod: string,
+  member: string,
+): string {
+  return execCommand(set, pod, `consul force-leave ${quote(member)}`);
 }

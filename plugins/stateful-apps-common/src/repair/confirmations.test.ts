@@ -1,7 +1,7 @@
-import { AppInputs, StatefulSetFacts } from '../model';
 import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
+import { AppInputs, StatefulSetFacts } from '../model';
 import { quorumLostInputs } from './__testUtils__/quorumLostInputs';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const MINUTE = 60_000;
 const TRACKING = 'argocd.argoproj.io/tracking-id';

@@ -4,7 +4,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from './__testUtils__';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const inputs = quorumLostInputs();
 

@@ -1,6 +1,6 @@
 import { nextHistory } from '../assess/history';
-import { AppInputs, IdentityIncarnation } from '../model';
 import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
+import { AppInputs, IdentityIncarnation } from '../model';
 import {
   LOST_AT,
   LOST_IDS,
@@ -8,7 +8,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from './__testUtils__';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 /** Addresses that the lost servers have in raft. */
 const HOSTS = { 1: '10.244.2.9', 2: '10.244.1.10' } as const;

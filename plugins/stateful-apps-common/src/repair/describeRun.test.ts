@@ -1,7 +1,7 @@
 import { RepairRun } from '../model';
 import { approvedRun, onEmptyDir, quorumLostInputs } from './__testUtils__';
 import { describeRun } from './describeRun';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const raft = {
   highest: {

@@ -1,7 +1,7 @@
 import { assessApp } from '../assess/assessApp';
 import { AppInputs, PersistentVolumeFacts } from '../model';
 import { onClaims, quorumLostInputs, withoutServer } from './__testUtils__';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const KUBECTL = 'kubectl -n common-fixtures';
 

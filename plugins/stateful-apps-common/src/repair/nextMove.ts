@@ -1,18 +1,23 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
-import { awaitNext } from './transitions/awaitNext';
-import { startedChanges } from './moves/begunChanges';
-import { checkPlanDrift } from './transitions/checkBasis';
-import { abortEarly, isAborting } from './transitions/abort';
-import { abortHalfway } from './moves/endHalfway';
-import { hasTimedOut } from './moves/hasWaited';
-import { isForwardOnly } from './moves/isForwardOnly';
-import { isUntouched } from './moves/isUntouched';
-import { mayHaveLeader } from './transitions/progress';
-import { requireOperator } from './moves/needsPerson';
-import { undoAndAbort } from './moves/takeBack';
-import { unfinishedWork } from './moves/unfinishedWork';
-import { whoReturned } from './transitions/whoReturned';
 import { nextRestoreMove } from './restore/nextRestoreMove';
+import {
+  abortEarly,
+  abortHalfway,
+  isAborting,
+  undoAndAbort,
+} from './transitions/abort';
+import { awaitNext } from './transitions/awaitNext';
+import { checkPlanDrift } from './transitions/checkBasis';
+import { requireOperator } from './transitions/instructions';
+import {
+  hasTimedOut,
+  isForwardOnly,
+  isUntouched,
+  mayHaveLeader,
+  startedChanges,
+  unfinishedWork,
+} from './transitions/progress';
+import { whoReturned } from './transitions/whoReturned';
 
 /** No action takes longer; one without an outcome by then will not have one. */
 const ACTION_MS = 10 * 60_000;

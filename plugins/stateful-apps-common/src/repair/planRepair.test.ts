@@ -1,6 +1,6 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
-import { AppInputs, RepairGuard } from '../model';
 import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
+import { AppInputs, RepairGuard } from '../model';
 import {
   LOST_AT,
   LOST_IDS,
@@ -9,7 +9,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from './__testUtils__/quorumLostInputs';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const inputs = quorumLostInputs();
 const SURVIVOR_ID = 'bf6f273b-d69b-895d-c96f-ec0f7e4a9369';

@@ -1,10 +1,13 @@
-import { AppInputs, RepairPlan, RepairStrategy } from '../model';
+import { AppInputs, RepairPlan, RepairRequest, RepairStrategy } from '../model';
 import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
-import { checkGuards } from './guards/checkGuards';
+import { checkGuards } from './consul/guards/checkGuards';
+import {
+  restartInPlaceSteps,
+  saveAndRebuildSteps,
+} from './consul/steps/strategies';
 import { estimateDataLoss } from './dataLoss';
+import { planOperation } from './operations/planOperation';
 import { planWithoutSteps } from './planWithoutSteps';
-import { restartInPlaceSteps } from './steps/restartInPlace';
-import { saveAndRebuildSteps } from './consul/steps/strategies';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':
@@ -28,7 +31,7 @@ const UNTOUCHED: Record<RepairStrategy, string[]> = {
  * @returns `undefined` for an app that is not Consul.
  * @internal
  */
-export function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
+function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const facts = gatherRepairFacts(inputs);
   if (!facts) return undefined;
   const { survivors } = facts;
@@ -60,4 +63,24 @@ export function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),
     ...(updateRevision && { revision: updateRevision }),
   };
+}
+
+/**
+ * How an app is repaired, or changed with the same care: the guards, and the
+ * steps unless one of them does not pass.
+ *
+ * Pure; does not throw.
+ *
+ * @returns `undefined` where the request makes no sense for this app, and for a
+ * restore, which `planRestore` plans from its backup.
+ * @public
+ */
+export function planRepair(
+  inputs: AppInputs,
+  request: RepairRequest = { repair: 'quorum' },
+): RepairPlan | undefined {
+  if (request.repair === 'restore') return undefined;
+  return request.repair === 'quorum'
+    ? planQuorumRecovery(inputs)
+    : planOperation(inputs, request);
 }

@@ -1,7 +1,7 @@
 import { DetectedApp } from '../model';
 import { onEmptyDir, quorumLostInputs } from './__testUtils__';
 import { consulRightsOf } from './consul/aclPermissions';
-import { planRepair } from './planRepair.part';
+import { planRepair } from './planRepair';
 
 const inputs = quorumLostInputs();
 

@@ -1,5 +1,51 @@
-import { TimelineEntry } from '../model';
-import { Observation } from './Observation';
+import {
+  AppInputs,
+  AppView,
+  PodFacts,
+  ResourceName,
+  TimelineEntry,
+} from '../model';
+
+/** An app at one moment: what was gathered, and what was concluded from it. @internal */
+export interface Observation {
+  inputs: AppInputs;
+  view: AppView;
+  /** Pods of the set by their ordinal. */
+  pods: ReadonlyMap<number, PodFacts>;
+}
+
+/**
+ * An entry together with the mark that made it. Whoever else sees the same
+ * change finds the same mark with the same value, and needs not tell it again.
+ *
+ * @public
+ */
+export interface TimelineChange {
+  /** Name of the mark among `TimelineMarks`. */
+  mark: string;
+  /** Its value from now on; left out where it is gone. */
+  value?: string;
+  entry: TimelineEntry;
+}
+
+/**
+ * What was last seen of everything that a timeline follows, by its name: which
+ * pod an identity has, who leads, what state a claim is in. Its entries are
+ * plain texts, so that they can be stored.
+ *
+ * @public
+ */
+export type TimelineMarks = ReadonlyMap<string, string>;
+
+/** Whether what is known of a resource is whole and of now. @internal */
+export function isKnown(
+  { freshness }: AppInputs,
+  resource: ResourceName,
+): boolean {
+  return freshness.some(
+    item => item.resource === resource && item.state === 'live',
+  );
+}
 
 /** A value that is another one than before. @internal */
 export interface TrackChange {

@@ -1,7 +1,6 @@
 import { evidence } from '../assess/checks/check';
 import { AppView, ClaimFacts } from '../model';
-import { isKnown } from './isKnown';
-import { EntryDraft, Track, TrackChange } from './Track';
+import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
   return `${uid} ${phase} ${volumeName}`;

@@ -2,7 +2,7 @@ import { FixtureName, loadFixture } from '../__fixtures__';
 import { assessApp } from '../assess/assessApp';
 import { AppInputs, ConsulProbe } from '../model';
 import { nextTimeline } from './nextTimeline';
-import { TimelineMarks } from './TimelineMarks';
+import { TimelineMarks } from './Track';
 
 const START = Date.parse('2026-11-22T15:00:00.000Z');
 

@@ -1,9 +1,31 @@
 import { AppInputs, AppView, PodFacts } from '../model';
-import { Observation } from './Observation';
-import { TimelineChange } from './TimelineChange';
-import { TimelineMarks } from './TimelineMarks';
-import { Track } from './Track';
-import { TRACKS } from './tracks/TRACKS';
+import { setTrack, verdictTrack } from './appTracks';
+import { claimTrack } from './claimTrack';
+import {
+  leaderTrack,
+  memberTrack,
+  nodeIdTrack,
+  voterTrack,
+} from './consul/tracks';
+import { cordonTrack, nodeTrack, placeTrack } from './nodeTracks';
+import { podTrack, restartTrack } from './podTracks';
+import { Observation, TimelineChange, TimelineMarks, Track } from './Track';
+
+/** All that a timeline follows: causes before what follows from them, for what is seen at one instant. @internal */
+const TRACKS: readonly Track[] = [
+  setTrack,
+  nodeTrack,
+  cordonTrack,
+  podTrack,
+  placeTrack,
+  restartTrack,
+  claimTrack,
+  memberTrack,
+  nodeIdTrack,
+  voterTrack,
+  leaderTrack,
+  verdictTrack,
+];
 
 /** What one observation adds to the timeline. @public */
 export interface NextTimeline {

@@ -1,8 +1,7 @@
 import { evidence } from '../assess/checks/check';
 import { listFirst } from '../lib/format';
 import { AppView, NodeFacts } from '../model';
-import { isKnown } from './isKnown';
-import { Track } from './Track';
+import { isKnown, Track } from './Track';
 
 const SENTENCES: Record<NodeFacts['ready'], string> = {
   True: 'is ready again',
@@ -42,6 +41,62 @@ export const nodeTrack: Track = {
           node.readySince,
         ),
       ],
+    };
+  },
+};
+
+const CLOSED = 'cordoned';
+
+/** Whether the nodes of its pods take new ones: the first sign of a drain. @internal */
+export const cordonTrack: Track = {
+  name: 'cordon',
+  read({ inputs }) {
+    if (!isKnown(inputs, 'nodes')) return undefined;
+    return new Map(
+      inputs.nodes.map(({ name, unschedulable }) => [
+        name,
+        unschedulable ? CLOSED : 'open',
+      ]),
+    );
+  },
+  describe({ subject, from, to }) {
+    const isClosed = to === CLOSED;
+    if (!to || (!from && !isClosed)) return undefined;
+    return {
+      lane: 'cluster',
+      reason: isClosed ? 'NodeCordoned' : 'NodeUncordoned',
+      sentence: isClosed
+        ? `The node ${subject} is cordoned: it takes no new pods.`
+        : `The node ${subject} takes new pods again.`,
+      evidence: [
+        evidence(`Node/${subject}`, 'spec.unschedulable', String(isClosed)),
+      ],
+    };
+  },
+};
+
+/** The node that each identity is on. @internal */
+export const placeTrack: Track = {
+  name: 'place',
+  read({ inputs, view, pods }) {
+    if (!isKnown(inputs, 'pods')) return undefined;
+    return new Map(
+      view.identities.map(({ ordinal }) => [
+        String(ordinal),
+        pods.get(ordinal)?.nodeName,
+      ]),
+    );
+  },
+  describe({ subject, from, to }, { view }) {
+    const identity = view.identities.find(it => String(it.ordinal) === subject);
+    if (!identity || !from || !to) return undefined;
+    const { ordinal, name } = identity;
+    return {
+      lane: 'identity',
+      ordinal,
+      reason: 'PodMoved',
+      sentence: `${name} is on ${to} now, and was on ${from}.`,
+      evidence: [evidence(`Pod/${name}`, 'spec.nodeName', to)],
     };
   },
 };

@@ -1,5 +1,4 @@
-import { sealed } from './sealed';
-import { unsealed } from './checksum';
+import { sealed, unsealed } from './checksum';
 
 async function* chunksOf(bytes: Buffer, size: number) {
   for (let at = 0; at < bytes.length; at += size) {

@@ -1,6 +1,5 @@
 import { GatewayError } from './GatewayError';
-import { packOutcomes } from './packOutcomes';
-import { unpackOutcomes } from './outcomes';
+import { packOutcomes, unpackOutcomes } from './outcomes';
 
 describe('packed outcomes', () => {
   const body = (text: string) => new Uint8Array(Buffer.from(text));

@@ -1,6 +1,71 @@
 import { MemberOutcome } from './Gateway';
-import { GatewayError } from './GatewayError';
-import { gatewayErrorOf } from './gatewayErrorOf';
+import { GatewayError, GatewayErrorReason } from './GatewayError';
+import { GatewayErrorBody } from './protocol';
+
+/** What the gateway says of a failure; `gatewayErrorOf` reads it. @internal */
+export function gatewayErrorBody(failure: GatewayError): GatewayErrorBody {
+  const { reason, message, status, retryAfterMs } = failure;
+  return { error: { reason, message, status, retryAfterMs } };
+}
+
+const REASONS: Readonly<Record<GatewayErrorReason, true>> = {
+  unauthorized: true,
+  forbidden: true,
+  'not-found': true,
+  gone: true,
+  throttled: true,
+  timeout: true,
+  'too-large': true,
+  unreachable: true,
+  untrusted: true,
+  'gateway-missing': true,
+  unreadable: true,
+  'server-error': true,
+  conflict: true,
+  invalid: true,
+  malformed: true,
+};
+
+/** The failure that `error` of a `GatewayErrorBody` tells; undefined for everything else. @internal */
+export function gatewayErrorOf(error: unknown): GatewayError | undefined {
+  if (typeof error !== 'object' || !error) return undefined;
+  const { reason, message, status, retryAfterMs } = error as Record<
+    string,
+    unknown
+  >;
+  return isReason(reason)
+    ? new GatewayError(reason, String(message ?? ''), {
+        status: numberOrUndefined(status),
+        retryAfterMs: numberOrUndefined(retryAfterMs),
+      })
+    : undefined;
+}
+
+function isReason(value: unknown): value is GatewayErrorReason {
+  return typeof value === 'string' && Object.hasOwn(REASONS, value);
+}
+
+function numberOrUndefined(value: unknown): number | undefined {
+  return typeof value === 'number' ? value : undefined;
+}
+
+/**
+ * One line of JSON that tells of each outcome the status, the type and the
+ * size, or the failure; behind it the answers' bodies as they are, one after the
+ * other. `unpackOutcomes` reads it.
+ *
+ * @internal
+ */
+export function packOutcomes(outcomes: readonly MemberOutcome[]): Uint8Array {
+  const bodies: Uint8Array[] = [];
+  const heads = outcomes.map(outcome => {
+    if (outcome instanceof GatewayError) return gatewayErrorBody(outcome);
+    const { status, contentType, body } = outcome;
+    bodies.push(body);
+    return { status, contentType, bytes: body.length };
+  });
+  return Buffer.concat([Buffer.from(`${JSON.stringify(heads)}\n`), ...bodies]);
+}
 
 const LINE_END = 10;
 

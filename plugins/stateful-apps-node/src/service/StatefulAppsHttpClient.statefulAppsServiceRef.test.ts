@@ -7,8 +7,8 @@ import {
   startTestBackend,
 } from '@backstage/backend-test-utils';
 import { NotFoundError } from '@backstage/errors';
+import { statefulAppsServiceRef } from './StatefulAppsHttpClient';
 import { StatefulAppsService } from './StatefulAppsService';
-import { statefulAppsServiceRef } from './statefulAppsServiceRef';
 
 // A whole backend starts.
 jest.setTimeout(60_000);

@@ -1,6 +1,9 @@
 import {
   AuthService,
   BackstageCredentials,
+  coreServices,
+  createServiceFactory,
+  createServiceRef,
   DiscoveryService,
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
@@ -25,8 +28,11 @@ import {
   SentAppView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { BackupsService } from './BackupsService';
-import { ListAppsQuery, StatefulAppsService } from './StatefulAppsService';
+import {
+  BackupsService,
+  ListAppsQuery,
+  StatefulAppsService,
+} from './StatefulAppsService';
 
 interface CallOptions {
   credentials: BackstageCredentials;
@@ -38,7 +44,7 @@ interface WriteOptions extends CallOptions {
 }
 
 /** Speaks HTTP to the backend plugin. @internal */
-export class StatefulAppsHttpClient implements StatefulAppsService {
+class StatefulAppsHttpClient implements StatefulAppsService {
   readonly #discovery: DiscoveryService;
   readonly #auth: AuthService;
 
@@ -214,3 +220,14 @@ function pathOf(ref: AppRef): string {
 function repairPathOf(ref: AppRef, id: string): string {
   return `${pathOf(ref)}/repairs/${encodeURIComponent(id)}`;
 }
+
+/** Reads stateful apps from another backend plugin. @public */
+export const statefulAppsServiceRef = createServiceRef<StatefulAppsService>({
+  id: 'stateful-apps.client',
+  defaultFactory: async service =>
+    createServiceFactory({
+      service,
+      deps: { auth: coreServices.auth, discovery: coreServices.discovery },
+      factory: deps => StatefulAppsHttpClient.create(deps),
+    }),
+});

@@ -4,6 +4,8 @@ import {
   AppListView,
   AppRef,
   AppView,
+  BackupRun,
+  BackupsView,
   ConsulMembersView,
   ConsulVotersView,
   CreateAppRequest,
@@ -14,13 +16,47 @@ import {
   DescribedEntitiesView,
   HealthState,
   PreflightReport,
+  Rehearsal,
   RepairApproval,
   RepairPlanView,
   RepairRequest,
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { BackupsService } from './BackupsService';
+
+/**
+ * Backups of Consul apps. A restore is a repair: see `getRepairPlan` and
+ * `approveRepair` of {@link StatefulAppsService}.
+ *
+ * @public
+ */
+export interface BackupsService {
+  /** The backups of an app with their latest rehearsals, newest first. */
+  list(
+    ref: AppRef,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<BackupsView>;
+
+  /** Starts a backup and returns without waiting for it. */
+  create(
+    ref: AppRef,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<BackupRun>;
+
+  /** The current state of one attempt to take a backup. */
+  getRun(
+    ref: AppRef,
+    runId: string,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<BackupRun>;
+
+  /** Starts a trial restore into a scratch pod and returns without waiting for it. */
+  rehearse(
+    ref: AppRef,
+    backupId: string,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<Rehearsal>;
+}
 
 /** Which apps to list. Values of one field are alternatives; fields narrow each other. @public */
 export interface ListAppsQuery {

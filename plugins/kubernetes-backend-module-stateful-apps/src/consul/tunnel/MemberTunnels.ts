@@ -6,23 +6,29 @@ import { createHash } from 'node:crypto';
 import http, { IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
-import { ConsulAccess } from '../../clusters/ConsulAccess';
-import { CredentialUse } from '../../config/CredentialSource';
-import { resolveTextSetting } from '../../config/secretSetting';
-import { TextSetting } from '../../clusters/TextSetting';
 import { ApiServerClient } from '../../apiServer/ApiServerClient';
-import { MemberProxyResponse, MemberProxyRequest } from '../../apiServer/podProxy';
-import { buildUrl } from '../../apiServer/paths';
-import { ConsulApi, ConsulRequest } from '../../upstream/consul/ConsulApi';
-import { exchange } from '../../apiServer/exchange';
-import { memberPaths } from '../../upstream/memberPaths';
 import { readBody } from '../../apiServer/body';
+import { exchange } from '../../apiServer/exchange';
 import { requirePod } from '../../apiServer/objects';
+import { buildUrl } from '../../apiServer/paths';
+import {
+  memberPaths,
+  MemberProxyRequest,
+  MemberProxyResponse,
+} from '../../apiServer/podProxy';
+import { ConsulAccess } from '../../config/consulAccess';
+import { CredentialUse } from '../../config/CredentialSource';
+import { resolveTextSetting, TextSetting } from '../../config/secretSetting';
+import { ConsulApi, ConsulRequest } from '../api';
 import { explainFailure, TunnelEndpoints } from './explainFailure';
-import { openPodStream } from '../../upstream/tunnel/openPodStream';
-import { requireSecureTransport } from '../../upstream/tunnel/requireSafe';
-import { secureStream, TlsIdentity } from '../../upstream/tunnel/secureStream';
-import { TunnelAgent, TunnelRequestOptions } from './TunnelAgent';
+import { openPodStream } from './PodStream';
+import {
+  requireSecureTransport,
+  secureStream,
+  TlsIdentity,
+  TunnelAgent,
+  TunnelRequestOptions,
+} from './TunnelAgent';
 
 /** Until a connection to a member stands, whoever waits for it. */
 const OPEN_TIMEOUT_MS = 10_000;

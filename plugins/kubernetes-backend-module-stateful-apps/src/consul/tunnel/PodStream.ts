@@ -1,8 +1,13 @@
+import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Duplex } from 'node:stream';
 import { WebSocket } from 'ws';
-import { truncateMessage } from '../../upstream/cutWords';
-import { frameToBuffer } from '../../upstream/frameOf';
+import { frameToBuffer, truncateMessage } from '../../apiServer/body';
+import { Connection } from '../../apiServer/connection';
+import { errorFromResponse } from '../../apiServer/errors';
+import { unreachableError } from '../../apiServer/exchange';
+import { webSocketUrl } from '../../apiServer/paths';
+import { CredentialUse } from '../../config/CredentialSource';
 
 /** Kubernetes' channels of the first forwarded port; each begins with the port's number. */
 const DATA = 0;
@@ -13,7 +18,7 @@ const PORT_BYTES = 2;
  * A connection to a port of a pod, over the WebSocket of Kubernetes'
  * port-forward; with what Node's HTTP agent wants of a socket besides.
  */
-export class PodStream extends Duplex {
+class PodStream extends Duplex {
   /** Bytes of each channel that are not yet data. */
   readonly #head = new Map([
     [DATA, PORT_BYTES],
@@ -91,4 +96,55 @@ export class PodStream extends Duplex {
       this.socket.pause();
     }
   }
+}
+
+const PROTOCOL = 'v4.channel.k8s.io';
+/** Above what TLS and Kubernetes put into one frame. */
+const MAX_FRAME_BYTES = 1024 * 1024;
+
+/** A port of a pod. */
+export interface PodPort {
+  cluster: ClusterDetails;
+  namespace: string;
+  pod: string;
+  port: number;
+  /** The credential to name in errors. Default: `probe`. */
+  use?: CredentialUse;
+}
+
+/**
+ * Opens Kubernetes' port-forward to one port. client-node's `PortForward`
+ * cannot be told to give up a handshake, and keeps to itself why the API server
+ * refuses one.
+ */
+export function openPodStream(
+  connection: Connection,
+  { cluster, namespace, pod, port, use = 'probe' }: PodPort,
+  timeoutMs: number,
+): Promise<PodStream> {
+  const path = ['api', 'v1', 'namespaces', namespace, 'pods', pod];
+  const url = webSocketUrl(connection, [...path, 'portforward'], {
+    ports: String(port),
+  });
+  return new Promise((resolve, reject) => {
+    const socket = new WebSocket(url, PROTOCOL, {
+      headers: connection.headers,
+      ...connection.tls,
+      handshakeTimeout: timeoutMs,
+      maxPayload: MAX_FRAME_BYTES,
+      perMessageDeflate: false,
+    });
+    const fail = (error: unknown) => {
+      reject(unreachableError(error, cluster));
+      socket.terminate();
+    };
+    socket.on('unexpected-response', (_request, response) => {
+      errorFromResponse(response, { cluster, use }).then(fail, fail);
+    });
+    socket.on('error', fail);
+    socket.once('open', () => {
+      socket.off('error', fail);
+      resolve(new PodStream(socket));
+    });
+  });
 }

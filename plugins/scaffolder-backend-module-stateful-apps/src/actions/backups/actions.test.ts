@@ -5,9 +5,9 @@ import {
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
+import { backendError } from '../../__testUtils__/backendError';
 import { createHealthyHarness } from '../../__testUtils__/createHealthyHarness';
 import { renderTemplateValues } from '../../__testUtils__/renderTemplateValues';
-import { backendError } from '../../__testUtils__/backendError';
 
 const BACKUP = 'stateful-apps:consul:backup';
 const RESTORE = 'stateful-apps:consul:restore';

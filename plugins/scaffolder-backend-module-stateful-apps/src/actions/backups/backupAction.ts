@@ -2,10 +2,9 @@ import { ResponseError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
+import { appRefShape, parseInput } from '../../lib/input';
+import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
-import { appRefShape } from '../../lib/input';
-import { parseInput } from '../../input/parseInput';
-import { Clock } from '../../wait/Clock';
 import { backupExamples } from './examples';
 import { loadBackups, runJob, timeoutField } from './steps';
 

@@ -1,11 +1,10 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { ActionDependencies } from '../ActionDependencies';
+import { appRefShape, parseInput } from '../../lib/input';
 import { runOnce } from '../../lib/runOnce';
-import { appRefShape } from '../../lib/input';
-import { parseInput } from '../../input/parseInput';
-import { Clock } from '../../wait/Clock';
+import { Clock } from '../../lib/wait';
+import { ActionDependencies } from '../ActionDependencies';
 import { rehearseExamples } from './examples';
 import {
   backupIdField,

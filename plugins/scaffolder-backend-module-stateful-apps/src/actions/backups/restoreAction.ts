@@ -10,19 +10,20 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { ActionDependencies } from '../ActionDependencies';
-import { runOnce } from '../../lib/runOnce';
-import { appRefShape } from '../../lib/input';
-import { parseInput } from '../../input/parseInput';
-import { callApps } from '../../log/callApps';
-import { awaitApproval } from '../../repair/awaitApproval';
+import { awaitApproval } from '../../lib/awaitRepair';
+import { callApps } from '../../lib/errors';
 import { followRepair } from '../../lib/followRepair';
-import { plannedRepair } from '../../lib/repair';
-import { RepairContext } from '../../repair/RepairContext';
-import { repairPath } from '../../repair/repairPath';
-import { requireDone } from '../../repair/requireDone';
-import { logPlan } from '../../repair/tellPlan';
-import { Clock } from '../../wait/Clock';
+import { appRefShape, parseInput } from '../../lib/input';
+import {
+  logPlan,
+  plannedRepair,
+  RepairContext,
+  repairPath,
+  requireDone,
+} from '../../lib/repair';
+import { runOnce } from '../../lib/runOnce';
+import { Clock } from '../../lib/wait';
+import { ActionDependencies } from '../ActionDependencies';
 import { restoreExamples } from './examples';
 import {
   backupIdField,

@@ -9,12 +9,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
+import { callApps, explainError, isTransient } from '../../lib/errors';
+import { RepairContext } from '../../lib/repair';
 import { requireConsul } from '../../lib/requireConsul';
 import { runOnce } from '../../lib/runOnce';
-import { callApps } from '../../log/callApps';
-import { explainError } from '../../log/explainError';
-import { RepairContext } from '../../repair/RepairContext';
-import { isTransient } from '../../wait/mayPass';
 import { pollUntil } from '../../lib/wait';
 
 const POLL_MS = 1_000;

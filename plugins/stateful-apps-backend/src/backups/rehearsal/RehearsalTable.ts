@@ -2,7 +2,7 @@ import { ConflictError } from '@backstage/errors';
 import { AppRef, Rehearsal } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
-import { appColumns } from '../../database/appColumns';
+import { appColumns } from '../../lib/database/queries';
 
 interface Row extends AppRef {
   id: string;

@@ -8,7 +8,7 @@ import {
   keyRecord,
   streamOf,
 } from '../../__testUtils__/snapshots';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { Rehearsals } from './Rehearsals';
 
 jest.setTimeout(60_000);

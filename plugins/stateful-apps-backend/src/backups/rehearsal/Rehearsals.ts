@@ -12,9 +12,8 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
-import { Clock } from '../../clock/Clock';
-import { RepairSettings } from '../../repair/settings/RepairSettings';
-import { sleep } from '../../lib/clock';
+import { Clock, sleep } from '../../lib/clock';
+import { RepairSettings } from '../../repair/settings';
 import { BackupRepository } from '../types';
 import { RehearsalTable } from './RehearsalTable';
 import { rehearse } from './rehearse';

@@ -5,7 +5,7 @@ import { createWorld, startPracticeCluster } from 'practice-cluster';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
 import { streamOf } from '../../__testUtils__/snapshots';
 import { startGateway } from '../../gateway/__testUtils__/startGateway';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { Rehearsals } from './Rehearsals';
 
 jest.setTimeout(100_000);

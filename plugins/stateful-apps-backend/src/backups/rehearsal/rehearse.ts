@@ -10,9 +10,8 @@ import {
   RepairGateway,
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
+import { Clock, sleep } from '../../lib/clock';
 import { PodObject } from '../../repair/actions/pods';
-import { sleep } from '../../lib/clock';
 import { digestSnapshot } from '../snapshot/contents';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository } from '../types';

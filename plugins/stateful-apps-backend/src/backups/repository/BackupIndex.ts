@@ -1,8 +1,7 @@
 import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
-import { appColumns } from '../../database/appColumns';
+import { Clock, isoTime } from '../../lib/clock';
+import { appColumns } from '../../lib/database/queries';
 
 /**
  * Only `verified` backups are listed. `saving` and `deleting` record the

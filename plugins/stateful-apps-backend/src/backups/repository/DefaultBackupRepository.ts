@@ -6,9 +6,8 @@ import {
   expiredBackups,
   RetentionPolicy,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
-import { appColumns } from '../../database/appColumns';
+import { Clock, isoTime } from '../../lib/clock';
+import { appColumns } from '../../lib/database/queries';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository, NewBackup, SnapshotSummary } from '../types';
 import { BackupFiles, BadBackupFileError } from './BackupFiles';

@@ -1,6 +1,5 @@
 import { Knex } from 'knex';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { Clock, isoTime } from '../../lib/clock';
 import { LocalBackupStore } from '../stores/readBackupStore';
 
 const TABLE = 'backup_directories';

@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
+import { Clock } from '../../lib/clock';
 import { BackupFiles, storeError } from './BackupFiles';
 import { BackupIndex } from './BackupIndex';
 import { Keyring, KEYS_SETTING } from './Keyring';

@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
 import { ConfigReader } from '@backstage/config';
 import { identityToRecipient } from 'age-encryption';
-import { createBackupStorage } from './createBackupStorage';
 import { readBackupStore } from '../stores/readBackupStore';
 import { testKey } from './__testUtils__/keys';
+import { createBackupStorage } from './createBackupStorage';
 import { Keyring } from './Keyring';
 
 const KEY = testKey(1);

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
-import { Clock } from '../../clock/Clock';
+import { Clock } from '../../lib/clock';
 import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
 import { BackupRepository } from '../types';
 import { BackupFiles } from './BackupFiles';

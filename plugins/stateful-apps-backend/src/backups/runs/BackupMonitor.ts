@@ -8,10 +8,13 @@ import {
   Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../clock/Clock';
-import { NotificationService } from '../../notices/NotificationService';
-import { notifyOwners, Recipients } from '../../notifications/NotificationService';
-import { AppRecord } from '../../state/AppRecord';
+import { Clock } from '../../lib/clock';
+import {
+  NotificationService,
+  notifyOwners,
+  Recipients,
+} from '../../notifications/NotificationService';
+import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';

@@ -9,10 +9,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { Clock, isoTime } from '../../lib/clock';
 import { AppLookup } from '../../state/AppLookup';
-import { AppRecord } from '../../state/AppRecord';
+import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { BackupRuns, StoredRun } from './BackupRuns';

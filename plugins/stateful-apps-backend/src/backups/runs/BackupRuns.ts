@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
-import { appColumns } from '../../database/appColumns';
+import { appColumns } from '../../lib/database/queries';
 import { SetKey } from './BackupStates';
 
 const TABLE = 'backup_runs';

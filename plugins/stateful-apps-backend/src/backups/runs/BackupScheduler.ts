@@ -6,12 +6,10 @@ import {
   stringifyAppRef,
   survivingServers,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { Clock, isoTime } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
-import { AppRecord } from '../../state/AppRecord';
-import { AppStore } from '../../state/AppStore';
-import { InputsSource } from '../../state/InputsSource';
+import { AppRecord, AppStore } from '../../state/AppStore';
+import { InputsSource } from '../../state/sources';
 import { Rehearsals } from '../rehearsal/Rehearsals';
 import {
   BackupSettings,

@@ -1,7 +1,6 @@
 import { Knex } from 'knex';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
-import { AppRecord } from '../../state/AppRecord';
+import { Clock, isoTime } from '../../lib/clock';
+import { AppRecord } from '../../state/AppStore';
 
 const TABLE = 'backup_states';
 

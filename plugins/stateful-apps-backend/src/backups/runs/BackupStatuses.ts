@@ -5,7 +5,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
-import { BackupLookup } from '../../state/BackupLookup';
+import { BackupLookup } from '../../state/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';
 
 type Known = Omit<NonNullable<AppInputs['backups']>, 'isScheduled'>;

@@ -5,11 +5,10 @@ import {
   survivingServers,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
 import { BackupGateway, OpenSnapshot } from '../../gateway/BackupGatewayClient';
+import { Clock, sleep } from '../../lib/clock';
 import { probeTargets } from '../../probe/probeTargets';
 import { AppLookup } from '../../state/AppLookup';
-import { sleep } from '../../lib/clock';
 
 /** Consul refuses snapshots briefly during an election or a Raft configuration change. */
 const RETRY_DELAYS_MS = [500, 1000, 2000, 4000];

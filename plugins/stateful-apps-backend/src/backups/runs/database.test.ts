@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { BackupRuns } from './BackupRuns';
 import { BackupStates } from './BackupStates';
 

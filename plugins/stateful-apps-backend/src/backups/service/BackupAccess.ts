@@ -11,10 +11,9 @@ import {
   statefulAppsSnapshotDownloadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppOwners } from '../../auth/owners';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
-import { AppRecord } from '../../state/AppRecord';
-import { AppStore } from '../../state/AppStore';
+import { AppOwners } from '../../auth/owners';
+import { AppRecord, AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
 

@@ -17,13 +17,11 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { Clock, isoTime } from '../../lib/clock';
 import { TooManyOpenError } from '../../lib/errors';
 import { AppLookup } from '../../state/AppLookup';
-import { AppRecord } from '../../state/AppRecord';
-import { AppStore } from '../../state/AppStore';
-import { InputsSource } from '../../state/InputsSource';
+import { AppRecord, AppStore } from '../../state/AppStore';
+import { InputsSource } from '../../state/sources';
 import { diffSnapshots } from '../diffSnapshots';
 import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupStorage } from '../repository/createBackupStorage';

@@ -18,7 +18,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { streamOf } from '../../__testUtils__/snapshots';
-import { isoTime } from '../../clock/isoTime';
+import { isoTime } from '../../lib/clock';
 import {
   APP,
   filesOf,

@@ -3,12 +3,18 @@ import {
   KeyUsageFlags,
   KeyUsagesExtension,
   SubjectKeyIdentifierExtension,
+  X509Certificate,
   X509CertificateGenerator,
 } from '@peculiar/x509';
-import { CertificatePair } from './CertificatePair';
-import { generateKeyPair, SIGNATURE, writeKey } from './keys';
-import { subjectOf } from './subjectOf';
-import { validity } from './validity';
+import {
+  CertificatePair,
+  generateKeyPair,
+  isWithinDays,
+  SIGNATURE,
+  subjectOf,
+  validity,
+  writeKey,
+} from './keys';
 
 /** An authority outlives its servers' certificates many times over, as a new one has to reach every server and client at once. */
 const DAYS = 3650;
@@ -50,5 +56,31 @@ export async function createAuthority(options: {
   return {
     certificate: `${certificate.toString('pem')}\n`,
     privateKey: await writeKey(crypto, keys.privateKey),
+  };
+}
+
+/** The time of a server's certificate: nearer to its end, an authority cuts it short. */
+const EXPIRY_WARNING_DAYS = 365;
+
+/**
+ * What is to be said of an authority that stands: why it cannot be used, or
+ * that it soon cannot.
+ */
+export function checkAuthority(
+  certificate: string,
+  now: number,
+): { problem?: string; warning?: string } {
+  let end: Date;
+  try {
+    end = new X509Certificate(certificate).notAfter;
+  } catch (error) {
+    return { problem: `its certificate cannot be read: ${error}` };
+  }
+  if (isWithinDays(end, now, 0)) {
+    return { problem: `the authority ended at ${end.toISOString()}` };
+  }
+  if (!isWithinDays(end, now, EXPIRY_WARNING_DAYS)) return {};
+  return {
+    warning: `ends at ${end.toISOString()}, and every certificate by it with it. It is never replaced by itself: plan to make the cluster anew, or to give all servers and clients another authority.`,
   };
 }

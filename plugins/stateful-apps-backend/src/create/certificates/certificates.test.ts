@@ -2,10 +2,9 @@ import { X509Certificate } from 'crypto';
 import { once } from 'events';
 import { AddressInfo } from 'net';
 import tls from 'tls';
-import { CertificatePair } from './CertificatePair';
 import { createAuthority } from './authority';
-import { issueServerCertificate } from './serverCertificate';
-import { renewalReason } from './reasonToRenew';
+import { CertificatePair } from './keys';
+import { issueServerCertificate, renewalReason } from './serverCertificate';
 
 const NOW = Date.now();
 const DAY_MS = 86_400_000;

@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { CronTime } from 'cron';
-import { clusterErrorMessage } from '../gather/messageOf';
+import { clusterErrorMessage } from './clusterReads';
 
 /** Whether the requested backup schedule could run; `undefined` if none is requested. */
 export async function checkBackups(

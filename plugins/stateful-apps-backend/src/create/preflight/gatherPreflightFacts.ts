@@ -1,31 +1,123 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import {
+  ANNOTATION_ORIGIN_LOCATION,
+  RELATION_OWNED_BY,
+} from '@backstage/catalog-model';
+import { stringifyError } from '@backstage/errors';
+import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppManifests,
   AppRef,
+  CatalogFacts,
   CreateAppRequest,
+  isOurs,
+  Known,
+  KubernetesObject,
   listNeededObjects,
   listNeededRights,
   matchesNamespace,
   NeededRight,
   ObjectRef,
+  PodFacts,
   PreflightFacts,
+  projectObject,
   StandingObject,
+  TriedChange,
 } from '@stateful-apps/backstage-plugin-common';
-import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { AuthService } from '@backstage/backend-plugin-api';
-import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  CreateGateway,
+  GatewayError,
+} from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../../state/AppStore';
 import { WatchedCluster } from '../../watch/types';
 import { OwnerFilter } from '../AppCreationService';
-import { CreateSettings } from '../settings/CreateSettings';
-import { gatewayRef } from '../write/objectRefs';
+import { CreateSettings } from '../settings';
+import {
+  desiredObject,
+  gatewayRef,
+  objectRef,
+  readKubeObject,
+} from '../write/objects';
 import { checkBackups } from './checkBackups';
-import { knownObjects } from '../gather/knownObjects';
-import { clusterErrorMessage } from '../gather/messageOf';
-import { readComponent } from '../gather/readComponent';
-import { readNamespace } from './clusterReads';
-import { readPods } from '../gather/readPods';
+import {
+  clusterErrorMessage,
+  knownObjects,
+  readNamespace,
+} from './clusterReads';
 import { tryAdmission } from './tryAdmission';
-import { dryRunChange } from '../gather/tryChange';
+
+/**
+ * What the catalog has by this name. It is asked in the backend's own name: an
+ * entity that the user may not see holds the name as well.
+ */
+async function readComponent(
+  { catalog, auth }: { catalog: CatalogService; auth: AuthService },
+  entityRef: string,
+): Promise<CatalogFacts> {
+  try {
+    const credentials = await auth.getOwnServiceCredentials();
+    const entity = await catalog.getEntityByRef(entityRef, { credentials });
+    if (!entity) return { state: 'absent' };
+    const { metadata, relations = [] } = entity;
+    return {
+      state: 'present',
+      owners: relations
+        .filter(({ type }) => type === RELATION_OWNED_BY)
+        .map(({ targetRef }) => targetRef.toLowerCase()),
+      origin: metadata.annotations?.[ANNOTATION_ORIGIN_LOCATION] ?? '',
+    };
+  } catch (error) {
+    return { state: 'unknown', message: stringifyError(error) };
+  }
+}
+
+/**
+ * The pods that carry the label by which the app will find its own. They are
+ * asked for, as the watches keep none of Deployments and DaemonSets.
+ */
+async function readPods(
+  gateway: CreateGateway,
+  { cluster, namespace, name }: AppRef,
+  signal: AbortSignal | undefined,
+): Promise<Known<PodFacts>> {
+  try {
+    const found = await gateway.listObjects(
+      { cluster, resource: 'pods', namespace, labels: { app: name } },
+      { signal },
+    );
+    return {
+      known: true,
+      items: found.flatMap(raw => projectObject('pods', raw) ?? []),
+    };
+  } catch (error) {
+    return { known: false, message: clusterErrorMessage(error) };
+  }
+}
+
+/** Asks the API server what it would make of an object of ours that stands; `undefined` for others. */
+async function dryRunChange(
+  gateway: CreateGateway,
+  { cluster, name: app }: { cluster: string; name: string },
+  object: KubernetesObject | undefined,
+  found: unknown,
+): Promise<TriedChange | undefined> {
+  if (!object || !isOurs(found, app)) return undefined;
+  try {
+    const standing = readKubeObject(found);
+    const after = await gateway.applyObject(
+      gatewayRef(cluster, objectRef(object)),
+      desiredObject(object, standing),
+      { dryRun: true },
+    );
+    return { after };
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+    const { reason, message } = error;
+    const refused =
+      reason === 'conflict' || reason === 'invalid' ? reason : 'other';
+    return { refused, message };
+  }
+}
 
 /** What a preflight draws on. */
 export interface PreflightSources {

@@ -11,9 +11,8 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { KubeObject, readKubeObject } from '../write/KubeObject';
-import { desiredObject } from '../write/objects';
-import { clusterErrorMessage } from '../gather/messageOf';
+import { desiredObject, KubeObject, readKubeObject } from '../write/objects';
+import { clusterErrorMessage } from './clusterReads';
 
 type StatefulSet = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
 

@@ -10,21 +10,25 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
-import { CertificatePair } from '../certificates/CertificatePair';
-import { checkAuthority } from '../certificates/checkAuthority';
-import { renewalReason } from '../certificates/reasonToRenew';
-import { KubeObject, readKubeObject } from '../write/KubeObject';
-import { gatewayRef } from '../write/objectRefs';
-import { requireManaged } from '../write/requireOurs';
-import { createOnly } from '../write/objects';
-import { WriteProblem } from '../write/WriteProblem';
-import { generateSecretValues } from './values';
-import { readSecretValues } from './readSecretValues';
-import { secretObject } from './objects';
-import { secretRef } from './secretRef';
-import { SecretValues } from './SecretValues';
-import { redactSecretValues } from './withoutValues';
+import { Clock } from '../../lib/clock';
+import { checkAuthority } from '../certificates/authority';
+import { CertificatePair } from '../certificates/keys';
+import { renewalReason } from '../certificates/serverCertificate';
+import { WriteProblem } from '../write/errors';
+import {
+  createOnly,
+  gatewayRef,
+  KubeObject,
+  readKubeObject,
+} from '../write/objects';
+import { requireManaged } from '../write/preconditions';
+import { secretObject, secretRef } from './objects';
+import {
+  generateSecretValues,
+  readSecretValues,
+  redactSecretValues,
+  SecretValues,
+} from './values';
 
 interface Kept {
   change: ObjectChange;

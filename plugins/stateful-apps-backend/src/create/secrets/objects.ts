@@ -1,9 +1,15 @@
 import {
   buildSecret,
+  ObjectRef,
   SecretNeed,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
-import { SecretValues } from './SecretValues';
+import { SECRET_KEYS, SecretValues } from './values';
+
+/** A Secret as answers name it. */
+export function secretRef({ namespace, name }: SecretNeed): ObjectRef {
+  return { apiVersion: 'v1', kind: 'Secret', namespace, name };
+}
 
 /** A Secret as it is written: immutable, but for the certificate that is renewed. */
 export function secretObject(
@@ -14,4 +20,10 @@ export function secretObject(
     ...buildSecret(need, values),
     ...(need.purpose !== 'server-certificate' && { immutable: true }),
   };
+}
+
+/** A Secret that is only shown: no key is made for it. */
+export function placeholderSecret(need: SecretNeed): SecretObject {
+  const values = SECRET_KEYS[need.purpose].map(key => [key, 'not made yet']);
+  return secretObject(need, Object.fromEntries(values));
 }

@@ -3,7 +3,19 @@ import {
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { WriteProblem } from './WriteProblem';
+
+/** Why an object is not written or deleted, and what to do about it. */
+export class WriteProblem extends Error {
+  readonly object: ObjectRef;
+  readonly next: string;
+
+  constructor(object: ObjectRef, message: string, next: string) {
+    super(message);
+    this.name = 'WriteProblem';
+    this.object = object;
+    this.next = next;
+  }
+}
 
 /** Where a creation or deletion ended, why, and what to do. */
 export interface WriteFailure {

@@ -1,8 +1,69 @@
 import {
   keepClaimTemplates,
   KubernetesObject,
+  ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { KubeObject } from './KubeObject';
+import {
+  GatewayError,
+  GatewayObjectRef,
+  WRITABLE_RESOURCES,
+} from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod';
+
+const schema = z.looseObject({
+  metadata: z.looseObject({
+    name: z.string(),
+    namespace: z.string().optional(),
+    uid: z.string(),
+    labels: z.record(z.string(), z.string()).optional(),
+    annotations: z.record(z.string(), z.string()).optional(),
+  }),
+});
+
+/** An object as the API server has it, of which only what is looked at is known. */
+export type KubeObject = z.infer<typeof schema>;
+
+/** @throws GatewayError where this is no object. */
+export function readKubeObject(raw: unknown): KubeObject {
+  const result = schema.safeParse(raw);
+  if (result.success) return result.data;
+  const { path, message } = result.error.issues[0];
+  throw new GatewayError(
+    'malformed',
+    `The API server answers with something that is no object: ${path.join(
+      '.',
+    )}: ${message}`,
+  );
+}
+
+/** What every object says of itself. */
+interface NamedObject {
+  apiVersion: string;
+  kind: string;
+  metadata: { namespace?: string; name: string };
+}
+
+/** An object as answers name it. */
+export function objectRef({
+  apiVersion,
+  kind,
+  metadata,
+}: NamedObject): ObjectRef {
+  const { namespace, name } = metadata;
+  return { apiVersion, kind, ...(namespace && { namespace }), name };
+}
+
+/** An object as the gateway names it. */
+export function gatewayRef(
+  cluster: string,
+  { kind, namespace, name }: Pick<ObjectRef, 'kind' | 'namespace' | 'name'>,
+): GatewayObjectRef {
+  const definition = Object.values(WRITABLE_RESOURCES).find(
+    it => it.kind === kind,
+  );
+  if (!definition) throw new Error(`Objects of kind ${kind} are not written`);
+  return { cluster, resource: definition.name, namespace, name };
+}
 
 /**
  * No object has this version: Kubernetes starts to count above it. With it an

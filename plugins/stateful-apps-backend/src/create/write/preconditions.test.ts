@@ -5,8 +5,8 @@ import {
   parseNginxInput,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
-import { placeholderSecret } from '../secrets/imagineSecret';
-import { objectRef } from './objectRefs';
+import { placeholderSecret } from '../secrets/objects';
+import { objectRef } from './objects';
 import { requireValid } from './preconditions';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

@@ -1,11 +1,12 @@
 import {
+  isOurs,
   KubernetesObject,
   nameObject,
   ObjectRef,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
-import { PodDisruptionBudget } from 'kubernetes-models/policy/v1';
 import { StatefulSet } from 'kubernetes-models/apps/v1';
+import { PodDisruptionBudget } from 'kubernetes-models/policy/v1';
 import {
   Role,
   RoleBinding,
@@ -16,7 +17,22 @@ import {
   Service,
   ServiceAccount,
 } from 'kubernetes-models/v1';
-import { WriteProblem } from './WriteProblem';
+import { WriteProblem } from './errors';
+import { KubeObject } from './objects';
+
+/** Looked at again right before each write: between the preflight and now somebody else may have come. */
+export function requireManaged(
+  object: ObjectRef,
+  standing: KubeObject,
+  app: string,
+): void {
+  if (isOurs(standing, app)) return;
+  throw new WriteProblem(
+    object,
+    `${nameObject(object)} is not of the app ${app}, and is left as it is.`,
+    `Rename or remove it if nobody needs it, or choose another name for the app; then ask again.`,
+  );
+}
 
 const MODELS: Record<
   (KubernetesObject | SecretObject)['kind'],
@@ -52,4 +68,17 @@ export function requireValid(
       'Correct what is asked for.',
     );
   }
+}
+
+/** Looked at before each write, and never during one: what a write that is broken off has done is not known. */
+export function requireWanted(
+  object: ObjectRef,
+  signal: AbortSignal | undefined,
+): void {
+  if (!signal?.aborted) return;
+  throw new WriteProblem(
+    object,
+    'Whoever asked for it went away before this object.',
+    'Nothing is wrong with it.',
+  );
 }

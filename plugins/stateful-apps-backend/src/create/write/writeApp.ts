@@ -4,22 +4,43 @@ import {
   CreateAppResult,
   diffObject,
   KubernetesObject,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
   nameObject,
   ObjectChange,
   ObjectRef,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
-import { placeholderSecret } from '../secrets/imagineSecret';
+import { Clock } from '../../lib/clock';
+import { placeholderSecret, secretRef } from '../secrets/objects';
 import { SecretProvisioner } from '../secrets/SecretProvisioner';
-import { secretRef } from '../secrets/secretRef';
 import { explainFailure } from './errors';
-import { objectRef } from './objectRefs';
-import { requireValid } from './preconditions';
-import { requireWanted } from './requireWanted';
-import { writeNamespace } from './writeNamespace';
+import { createOnly, gatewayRef, objectRef } from './objects';
+import { requireValid, requireWanted } from './preconditions';
 import { writeObject } from './writeObject';
+
+/** Makes a namespace that does not exist; one that does is never written. */
+async function writeNamespace(options: {
+  gateway: CreateGateway;
+  cluster: string;
+  name: string;
+  dryRun: boolean;
+}): Promise<ObjectChange> {
+  const { gateway, cluster, name, dryRun } = options;
+  const namespace = {
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name, labels: { [LABEL_MANAGED_BY]: MANAGED_BY } },
+  };
+  const object = objectRef(namespace);
+  const after = await gateway.applyObject(
+    gatewayRef(cluster, object),
+    createOnly(namespace),
+    { dryRun },
+  );
+  return { object, change: 'created', diff: diffObject(undefined, after) };
+}
 
 const GO_ON =
   'What was written before it stands: ask again to go on, or delete the app to remove it.';

@@ -8,11 +8,15 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { KubeObject, readKubeObject } from './KubeObject';
-import { gatewayRef, objectRef } from './objectRefs';
-import { requireManaged } from './requireOurs';
-import { desiredObject } from './objects';
-import { WriteProblem } from './WriteProblem';
+import { WriteProblem } from './errors';
+import {
+  desiredObject,
+  gatewayRef,
+  KubeObject,
+  objectRef,
+  readKubeObject,
+} from './objects';
+import { requireManaged } from './preconditions';
 
 interface WriteObjectOptions {
   gateway: CreateGateway;

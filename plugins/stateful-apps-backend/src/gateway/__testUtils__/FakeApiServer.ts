@@ -1,7 +1,7 @@
 import {
   RESOURCE_NAMES,
-  RESOURCES,
   ResourceName,
+  RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
 import http from 'node:http';
 import { AddressInfo, Socket } from 'node:net';

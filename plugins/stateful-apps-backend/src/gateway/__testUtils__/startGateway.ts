@@ -1,8 +1,8 @@
 import {
   BackendFeature,
+  coreServices,
   createBackendModule,
   createBackendPlugin,
-  coreServices,
 } from '@backstage/backend-plugin-api';
 import { createBackend } from '@backstage/backend-defaults';
 import { mockServices, startTestBackend } from '@backstage/backend-test-utils';

@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
-import { isSqlite } from '../../database/isSqlite';
+import { isSqlite } from './openDatabase';
 
 /** What one commit takes, so that others who write do not wait long. */
 const MOST = 30;

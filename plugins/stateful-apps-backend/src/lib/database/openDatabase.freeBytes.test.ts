@@ -1,8 +1,7 @@
 import fs from 'node:fs/promises';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
-import { freeBytes } from './openDatabase';
-import { isInMemory } from '../../database/isInMemory';
+import { freeBytes, isInMemory } from './openDatabase';
 
 const MIB = 1024 ** 2;
 

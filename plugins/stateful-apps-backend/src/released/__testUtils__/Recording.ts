@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { BACKUP_KEY } from '../../__testUtils__/startChain';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseRepairBackups } from '../../repair/backup/DatabaseRepairBackups';
 import { ReleasedDriver, Strategy } from './ReleasedDriver';
 

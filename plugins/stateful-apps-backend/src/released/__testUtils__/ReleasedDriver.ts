@@ -5,12 +5,12 @@ import {
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { PracticeClusterStage, startPracticeCluster } from 'practice-cluster';
-import { startChain } from '../../__testUtils__/startChain';
 import { OutputRecorder } from '../../__testUtils__/OutputRecorder';
-import { clockServiceRef } from '../../clock/clockServiceRef';
+import { startChain } from '../../__testUtils__/startChain';
 import { RepairGatewayClient } from '../../gateway/RepairGatewayClient';
-import { repairGatewayServiceRef } from '../../clusters/repairGatewayServiceRef';
-import { notificationServiceRef } from '../../notices/notificationServiceRef';
+import { repairGatewayServiceRef } from '../../gateway/serviceRefs';
+import { clockServiceRef } from '../../lib/clock';
+import { notificationServiceRef } from '../../notifications/NotificationService';
 
 const TURN_MS = 50;
 

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { RestoreSource } from '../../backups/types';
-import { Clock } from '../../clock/Clock';
+import { Clock } from '../../lib/clock';
 import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
 

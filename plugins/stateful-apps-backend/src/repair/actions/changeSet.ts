@@ -1,8 +1,27 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { mergePatchOf } from './mergePatchOf';
-import { objectRef } from './objectRef';
+import { isDeepStrictEqual } from 'node:util';
+import { ActionContext, ActionHandler } from './ActionContext';
+import { objectRef } from './pods';
 import { retryFor } from './retryFor';
+
+type Json = Record<string, unknown>;
+
+/** The JSON merge patch that makes one object of another: lists are replaced as a whole, and what is gone is `null`. */
+function mergePatchOf(from: Json, to: Json): Json {
+  const patch: Json = {};
+  for (const key of new Set([...Object.keys(from), ...Object.keys(to)])) {
+    const [before, after] = [from[key], to[key]];
+    if (isDeepStrictEqual(before, after)) continue;
+    if (isObject(before) && isObject(after)) {
+      patch[key] = mergePatchOf(before, after);
+    } else patch[key] = after ?? null;
+  }
+  return patch;
+}
+
+function isObject(value: unknown): value is Json {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 

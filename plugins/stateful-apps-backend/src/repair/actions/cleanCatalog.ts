@@ -1,9 +1,7 @@
 import { ActionHandler } from './ActionContext';
-import { lacksToken } from './lacksToken';
-import { runInServer } from './runIn';
-import { currentServer } from './servers';
+import { UnfinishedError } from './errors';
 import { retryFor } from './retryFor';
-import { UnfinishedError } from './UnfinishedError';
+import { currentServer, lacksToken, runInServer } from './servers';
 
 const DELETE_MS = 60_000;
 

@@ -1,7 +1,15 @@
 import { ActionHandler } from './ActionContext';
-import { deleteIfExists } from './deleteIfThere';
-import { isOutcomeUnknown } from './errors';
-import { ActionUndoneError } from './TakenBackError';
+import { ActionUndoneError, isOutcomeUnknown } from './errors';
+import { deleteIfExists } from './pods';
+
+export const deleteClaim: ActionHandler<'delete-claim'> = async (
+  { claim, claimUid },
+  context,
+) => {
+  const ref = { resource: 'persistentvolumeclaims', name: claim } as const;
+  await deleteIfExists(context, ref, { uid: claimUid });
+  return `Claim ${claim} goes with the pod that uses it.`;
+};
 
 /** In the order of the plan; where the first one is refused, all stand. */
 export const deletePods: ActionHandler<'delete-pods'> = async (

@@ -1,7 +1,7 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairBackups } from '../backup/DatabaseRepairBackups';
 
 const inputs = quorumLostInputs();

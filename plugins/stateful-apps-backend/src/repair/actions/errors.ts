@@ -1,8 +1,19 @@
+import { CustomErrorBase } from '@backstage/errors';
 import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
-import { UnconfirmedError } from '../journal/UnconfirmedError';
+import { UnconfirmedError } from '../journal/RepairJournal';
+
+/** An action failed, and left nothing changed. */
+export class ActionUndoneError extends CustomErrorBase {
+  name = 'ActionUndoneError' as const;
+}
+
+/** Nothing has failed, but this is left to a person; the repair goes on without it. */
+export class UnfinishedError extends CustomErrorBase {
+  name = 'UnfinishedError' as const;
+}
 
 const REASONS: ReadonlySet<GatewayErrorReason> = new Set([
   'timeout',

@@ -1,10 +1,8 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { consulApiOf } from './apiOf';
-import { runInServer } from './runIn';
-import { targetOf } from './targetOf';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { retryFor } from './retryFor';
+import { consulApiOf, runInServer, targetOf } from './servers';
 
 /** A server that is busy answers the next question. */
 const ANSWER_MS = 15_000;

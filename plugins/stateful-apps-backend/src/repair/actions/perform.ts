@@ -4,21 +4,19 @@ import { reconcileNodes } from '../restore/reconcileNodes';
 import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { forceLeave, removePeer, transferLeader } from './operator';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { changeSet } from './changeSet';
-import { deleteClaim } from './deleteClaim';
-import { deletePods } from './deleteObjects';
 import { cleanCatalog } from './cleanCatalog';
-import { verifyCopy } from './verifyCopy';
+import { deleteClaim, deletePods } from './deleteObjects';
+import { forceLeave, removePeer, transferLeader } from './operator';
 import { reconnectClients } from './reconnectClients';
 import { recoverPeers } from './recoverPeers';
-import { removeRescue } from './removeRescue';
+import { removeRescue } from './rescuePod';
 import { restoreSnapshot } from './restoreSnapshot';
-import { saveData } from './saveData';
-import { saveSnapshot } from './saveSnapshot';
+import { saveData, saveSnapshot } from './saveData';
 import { blockClients, unblockClients } from './selectClients';
 import { verify } from './verify';
+import { verifyCopy } from './verifyCopy';
 
 const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'save-data': saveData,

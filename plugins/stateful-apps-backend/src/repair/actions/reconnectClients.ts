@@ -1,11 +1,11 @@
 import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
 import { RegisteredAgent } from '@stateful-apps/backstage-plugin-node';
-import { LockLostError } from '../journal/OvertakenError';
+import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext, ActionHandler } from './ActionContext';
+import { UnfinishedError } from './errors';
 import { restoreTarget } from './restorePath';
-import { runInServer } from './runIn';
 import { retryFor } from './retryFor';
-import { UnfinishedError } from './UnfinishedError';
+import { runInServer } from './servers';
 
 /**
  * An agent accepts a server's name at a new address 30 s after it saw the old

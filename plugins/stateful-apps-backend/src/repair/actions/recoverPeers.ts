@@ -1,22 +1,56 @@
 import {
   RepairAction,
+  RepairRun,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
+import { runAll, runAllSettled } from '../../lib/async';
 import { sleep } from '../../lib/clock';
-import { LockLostError } from '../journal/OvertakenError';
-import { UnconfirmedError } from '../journal/UnconfirmedError';
+import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
 import { ActionContext, ActionHandler } from './ActionContext';
-import { arePeersStaged } from './arePeersStaged';
-import { runAll } from './atOnce';
-import { hasReadPeers } from './hasReadPeers';
-import { runInServer } from './runIn';
-import { runAllSettled } from './settle';
-import { stillRunning } from './stillRunning';
-import { ActionUndoneError } from './TakenBackError';
-import { targetOf } from './targetOf';
+import { ActionUndoneError } from './errors';
+import { stillRunning } from './pods';
 import { retryFor } from './retryFor';
-import { unstagePeers } from './unstagePeers';
+import { runInServer, targetOf } from './servers';
+
+/**
+ * Whether every server was given its `peers.json` and removal has not begun.
+ * A file that is missing then was read by Consul.
+ */
+export function arePeersStaged({ steps }: RepairRun): boolean {
+  const codes = steps.flatMap(({ notes }) => notes.map(({ code }) => code));
+  return (
+    codes.lastIndexOf('peers-staged') > codes.lastIndexOf('peers-unstaged')
+  );
+}
+
+/**
+ * Whether Consul has started again by the `peers.json` that it was given. The
+ * API server may hear of that much later: until then its pod shows the container
+ * of before, and what is run in that one gets into the new one.
+ */
+export async function hasReadPeers(
+  context: ActionContext,
+  server: ServerPin,
+): Promise<boolean> {
+  const { run, hold } = context;
+  const command = { command: 'read-peers', fence: hold.fence } as const;
+  return (
+    (await runInServer(context, targetOf(run.ref, server), command)) === ''
+  );
+}
+
+/** Takes `peers.json` away again, before Consul reads it. */
+export function unstagePeers(
+  context: ActionContext,
+  servers: readonly ServerPin[],
+): Promise<void> {
+  const { run, hold } = context;
+  const command = { command: 'unstage-peers', fence: hold.fence } as const;
+  return runAll(servers, server =>
+    runInServer(context, targetOf(run.ref, server), command),
+  );
+}
 
 /** A kubelet looks once a second whether a container has ended. */
 const NOTICE_MS = 2_000;

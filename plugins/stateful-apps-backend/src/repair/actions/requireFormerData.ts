@@ -3,9 +3,9 @@ import {
   RepairTarget,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
+import { runAll } from '../../lib/async';
 import { ActionContext } from './ActionContext';
-import { runAll } from './atOnce';
-import { runInServer } from './runIn';
+import { runInServer } from './servers';
 
 /**
  * That all servers have the same does not tell that it is what was there before

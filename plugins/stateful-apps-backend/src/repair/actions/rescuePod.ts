@@ -1,5 +1,7 @@
 import { AppRef, ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { PodObject } from './pods';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { ActionHandler } from './ActionContext';
+import { objectRef, PodObject, readPod } from './pods';
 
 /** On the pod of a rescue, with the id of its repair; nothing selects it. */
 export const LABEL_RESCUE = 'stateful-apps.io/rescue';
@@ -85,3 +87,29 @@ export function rescuePod(
     },
   };
 }
+
+/** Only a pod that a rescue made. */
+export const removeRescue: ActionHandler<'remove-rescue'> = async (
+  { rescuePod: name },
+  context,
+) => {
+  const { gateway, signal } = context;
+  const pod = await readPod(context, name);
+  if (!pod) return `There is no pod ${name} any more.`;
+  const { uid, labels } = pod.metadata;
+  if (!labels?.[LABEL_RESCUE]) {
+    throw new Error(`Pod ${name} was not made by a repair, and stays.`);
+  }
+  try {
+    await gateway.deleteObject(objectRef(context, 'pods', name), {
+      uid,
+      gracePeriodSeconds: 1,
+      signal,
+    });
+  } catch (error) {
+    if (!(error instanceof GatewayError && error.reason === 'not-found')) {
+      throw error;
+    }
+  }
+  return `Pod ${name} was removed.`;
+};

@@ -1,9 +1,9 @@
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { backupNames } from './backupNames';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { restoreTarget, restoreThrough } from './restorePath';
-import { runInServer } from './runIn';
 import { retryFor } from './retryFor';
+import { backupNames } from './saveData';
+import { runInServer } from './servers';
 
 /** The cluster is empty until then: a new one may change its leader or restart a server meanwhile. */
 const RESTORE_MS = 180_000;

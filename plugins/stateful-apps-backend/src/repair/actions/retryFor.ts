@@ -1,5 +1,5 @@
 import { sleep } from '../../lib/clock';
-import { LockLostError } from '../journal/OvertakenError';
+import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
 
 const PAUSE_MS = 1_000;

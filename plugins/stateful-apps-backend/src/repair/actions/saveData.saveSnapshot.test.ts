@@ -1,8 +1,8 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { pinOf } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { pinOf } from '../../__testUtils__/repairPlans';
 
 const inputs = quorumLostInputs();
 const server = pinOf(inputs, 0);

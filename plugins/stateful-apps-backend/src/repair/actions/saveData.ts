@@ -2,14 +2,60 @@ import {
   RepairBackup,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { consulApiOf } from './apiOf';
-import { runAll } from './atOnce';
-import { backupNames } from './backupNames';
-import { saveVerified } from './keep';
-import { readDiskSpace, requireDiskSpace, requireSpaceForBackup } from './diskSpace';
-import { runInServer } from './runIn';
-import { targetOf } from './targetOf';
+import {
+  GatewayError,
+  RepairTarget,
+  ServerContent,
+} from '@stateful-apps/backstage-plugin-node';
+import { runAll } from '../../lib/async';
+import { checkArchive } from '../backup/archive';
+import { ActionContext, ActionHandler } from './ActionContext';
+import {
+  readDiskSpace,
+  requireDiskSpace,
+  requireSpaceForBackup,
+} from './diskSpace';
+import { consulApiOf, runInServer, targetOf } from './servers';
+
+/** How the files of a server are named that a repair saves. */
+export const backupNames = {
+  data: ({ pod }: ServerPin) => `${pod}-data.tar.gz`,
+  staleSnapshot: ({ pod }: ServerPin) => `${pod}-stale.snap`,
+  /** Consistent, from the copy. */
+  snapshot: ({ pod }: ServerPin) => `${pod}.snap`,
+};
+
+/**
+ * Saves what a server sends, and verifies it by reading it back. Only a verified
+ * copy is listed and replaces an earlier one.
+ *
+ * @throws Error if the copy cannot be read back or is not what was expected.
+ */
+export async function saveVerified(
+  { gateway, backups, hold, signal, note }: ActionContext,
+  from: { target: RepairTarget; content: ServerContent },
+  as: { name: string; expected: Parameters<typeof checkArchive>[1] },
+): Promise<RepairBackup> {
+  const { name, expected } = as;
+  const bytes = gateway.save(from.target, from.content, { signal });
+  const saved = await backups.save(hold, name, bytes, async stored => {
+    try {
+      await checkArchive(stored, expected);
+    } catch (cause) {
+      throw new Error(
+        `${name} failed verification and was discarded. ${
+          (cause as Error).message
+        }`,
+        { cause },
+      );
+    }
+  });
+  const size = Math.ceil(saved.bytes / 1024);
+  await note(
+    `Saved and read back: ${name}, ${size} KiB, SHA-256 ${saved.sha256}.`,
+  );
+  return saved;
+}
 
 /** Copies of the data, and what each server has applied, as far as it gives it. */
 export const saveData: ActionHandler<'save-data'> = async (
@@ -49,7 +95,7 @@ export const saveData: ActionHandler<'save-data'> = async (
   return `The data of ${names} are in Backstage's database, encrypted, for a week.`;
 };
 
-export function saveCopy(
+function saveCopy(
   server: ServerPin,
   context: ActionContext,
 ): Promise<RepairBackup> {
@@ -90,3 +136,36 @@ async function saveApplied(
     );
   }
 }
+
+/** Where access control is on, Consul wants a token for it that the configuration does not have; the files need none. */
+export const saveSnapshot: ActionHandler<'save-snapshot'> = async (
+  { server },
+  context,
+) => {
+  const { ref } = context.run;
+  const target = {
+    ...targetOf(ref, server),
+    ...consulApiOf(ref, context.inputs()),
+  };
+  const name = backupNames.snapshot(server);
+  await requireSpaceForBackup(
+    context,
+    server.pod,
+    await readDiskSpace(context, target),
+  );
+  try {
+    await saveVerified(
+      context,
+      { target, content: 'snapshot' },
+      { name, expected: 'snapshot' },
+    );
+  } catch (error) {
+    if (!(error instanceof GatewayError && error.reason === 'invalid')) {
+      throw error;
+    }
+    await context.note(`Consul gives no snapshot: ${error.message}`);
+    await saveCopy(server, context);
+    return `The data of ${server.pod} are in Backstage's database, encrypted, for a week.`;
+  }
+  return "A snapshot of all data is in Backstage's database, encrypted, for a week.";
+};

@@ -1,6 +1,6 @@
 import { LABEL_HELD } from '@stateful-apps/backstage-plugin-common';
 import { ActionHandler } from './ActionContext';
-import { objectRef } from './objectRef';
+import { objectRef } from './pods';
 
 /** No pod has the label that is asked for besides while clients are held. */
 const select =

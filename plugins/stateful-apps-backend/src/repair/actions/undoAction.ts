@@ -4,14 +4,11 @@ import {
   ServerPin,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
-import { LockLostError } from '../journal/OvertakenError';
+import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
-import { arePeersStaged } from './arePeersStaged';
-import { hasReadPeers } from './hasReadPeers';
-import { readPod } from './pods';
-import { runsAsPinned } from './runsAsPinned';
+import { readPod, runsAsPinned } from './pods';
+import { arePeersStaged, hasReadPeers, unstagePeers } from './recoverPeers';
 import { retryFor } from './retryFor';
-import { unstagePeers } from './unstagePeers';
 
 const TAKE_BACK_MS = 60_000;
 

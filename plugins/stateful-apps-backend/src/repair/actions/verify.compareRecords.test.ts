@@ -1,4 +1,4 @@
-import { compareRecords } from './compareRecords';
+import { compareRecords } from './verify';
 
 describe('compareRecords', () => {
   const seen = (...lines: string[]) =>

@@ -9,12 +9,12 @@ import {
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
 import { approvedRun } from '../../__testUtils__/approvedRun';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import {
   inOrder,
   planOf,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 jest.setTimeout(60_000);

@@ -1,17 +1,63 @@
 import { usesAcls } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { runAll } from './atOnce';
-import { compareRecords } from './compareRecords';
-import { lacksAccess } from './lacksAccess';
+import { runAll } from '../../lib/async';
+import { ActionContext, ActionHandler } from './ActionContext';
+import { UnfinishedError } from './errors';
+import { stillRunning } from './pods';
+import { unstagePeers } from './recoverPeers';
 import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
-import { runInServer } from './runIn';
-import { currentServers } from './servers';
-import { stillRunning } from './stillRunning';
 import { retryFor } from './retryFor';
-import { UnfinishedError } from './UnfinishedError';
-import { unstagePeers } from './unstagePeers';
+import { currentServers, lacksAccess, runInServer } from './servers';
+
+/** What a server has printed for `digest-records`: of each kind the index, and behind it the digest of what it had there. */
+type RecordLines = ReadonlySet<string>;
+
+/**
+ * - `same`, `different`: what two servers had at one index.
+ * - `apart`: they were seen at no index together.
+ * - `untold`: one of them does not tell all that it has.
+ */
+type Comparison = 'same' | 'different' | 'apart' | 'untold';
+
+/**
+ * Compares what two servers have of each kind of records. Where they had the
+ * same once, they have from then on: raft gives both the same entries.
+ */
+export function compareRecords(
+  one: RecordLines,
+  other: RecordLines,
+): Map<string, Comparison> {
+  const [first, second] = [byKind(one), byKind(other)];
+  return new Map(
+    [...first].map(([kind, lines]) => [
+      kind,
+      compare(lines, second.get(kind) ?? []),
+    ]),
+  );
+}
+
+function byKind(lines: RecordLines): Map<string, string[]> {
+  const kinds = new Map<string, string[]>();
+  for (const line of lines) {
+    const [kind, at] = line.split(/: ?/);
+    const before = kinds.get(kind) ?? [];
+    kinds.set(kind, at ? [...before, at] : before);
+  }
+  return kinds;
+}
+
+function compare(one: string[], other: string[]): Comparison {
+  if (one.length === 0 || other.length === 0) return 'untold';
+  const indexes = new Set(one.map(indexOf));
+  const common = other.filter(line => indexes.has(indexOf(line)));
+  if (common.length === 0) return 'apart';
+  return common.some(line => one.includes(line)) ? 'same' : 'different';
+}
+
+function indexOf(line: string): string {
+  return line.split(' ')[0];
+}
 
 /** A server may just be catching up, and servers whose clients write all the time have to be seen at one index. */
 const AGREE_MS = 45_000;

@@ -1,19 +1,14 @@
 import { cleanText, ServerPin } from '@stateful-apps/backstage-plugin-common';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { readArchive } from '../backup/archive';
-import { ActionHandler, ActionContext } from './ActionContext';
-import { backupNames } from './backupNames';
-import { saveVerified } from './keep';
-import { objectRef } from './objectRef';
-import { PodObject, readPod } from './pods';
-import { removeRescue } from './removeRescue';
-import { RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
-import { checkRestorePath } from './restorePath';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { readDiskSpace, requireDiskSpace } from './diskSpace';
-import { runInServer } from './runIn';
-import { currentServers } from './servers';
-import { targetOf } from './targetOf';
+import { objectRef, PodObject, readPod } from './pods';
+import { removeRescue, RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
+import { checkRestorePath } from './restorePath';
 import { retryFor } from './retryFor';
+import { backupNames, saveVerified } from './saveData';
+import { currentServers, runInServer, targetOf } from './servers';
 
 const START_MS = 120_000;
 const LEAD_MS = 60_000;

@@ -1,6 +1,6 @@
 import { KeyWrite, RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { runInServer } from './runIn';
+import { runInServer } from './servers';
 
 /** Consul's default limits for one transaction. */
 const MAX_OPERATIONS = 64;

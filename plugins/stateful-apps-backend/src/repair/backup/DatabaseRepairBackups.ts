@@ -1,15 +1,30 @@
-import { createHash, randomUUID } from 'node:crypto';
 import { toError } from '@backstage/errors';
 import { RepairBackup } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { createHash, randomUUID } from 'node:crypto';
+import { Clock, isoTime } from '../../lib/clock';
 import { freeBytes } from '../../lib/database/openDatabase';
 import { RepairHold } from '../journal/RepairJournal';
 import { withRepairLock } from '../journal/withRepairLock';
 import { BackupCipher, keyIdOf } from './BackupCipher';
-import { inChunks } from './inChunks';
 import { RepairBackups } from './RepairBackups';
+
+/** Bytes in pieces of one size; the last one is smaller, or empty where there are none at all. */
+async function* inChunks(
+  bytes: AsyncIterable<Uint8Array>,
+  size: number,
+): AsyncGenerator<{ chunk: Buffer; isLast: boolean }> {
+  let rest = Buffer.alloc(0);
+  for await (const more of bytes) {
+    rest = Buffer.concat([rest, more]);
+    // What is exactly one piece may still be the last one.
+    while (rest.length > size) {
+      yield { chunk: rest.subarray(0, size), isLast: false };
+      rest = rest.subarray(size);
+    }
+  }
+  yield { chunk: rest, isLast: true };
+}
 
 interface BackupRow {
   id: string;

@@ -5,10 +5,10 @@ import fc from 'fast-check';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData, consulSnapshot } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 import { RepairTraces } from '../RepairTraces';
-import { checkArchive } from './checkArchive';
+import { checkArchive } from './archive';
 import { DatabaseRepairBackups } from './DatabaseRepairBackups';
 
 const KEY = 'a key that only the configuration has';

@@ -4,8 +4,8 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { openDatabase } from '../../database/openDatabase';
-import { saveVerified } from '../actions/keep';
+import { openDatabase } from '../../lib/database/openDatabase';
+import { saveVerified } from '../actions/saveData';
 import { createRepairs } from '../createRepairs';
 import { readRepairSettings } from '../settings';
 

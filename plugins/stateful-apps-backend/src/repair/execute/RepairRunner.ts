@@ -10,26 +10,28 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock } from '../../clock/Clock';
-import { isoTime } from '../../clock/isoTime';
+import { Clock, isoTime, sleep } from '../../lib/clock';
 import { ViewerTracker } from '../../probe/ViewerTracker';
-import { InputsSource } from '../../state/InputsSource';
+import { InputsSource } from '../../state/sources';
 import { TimelineRecorder } from '../../timeline/TimelineRecorder';
-import { sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
-import { isOutcomeUnknown } from '../actions/errors';
+import {
+  ActionUndoneError,
+  isOutcomeUnknown,
+  UnfinishedError,
+} from '../actions/errors';
 import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
-import { ActionUndoneError } from '../actions/TakenBackError';
-import { UnfinishedError } from '../actions/UnfinishedError';
+import { planIdOf } from '../admission';
 import { RepairBackups } from '../backup/RepairBackups';
-import { LockLostError } from '../journal/OvertakenError';
-import { RepairJournal } from '../journal/RepairJournal';
-import { UnconfirmedError } from '../journal/UnconfirmedError';
+import {
+  LockLostError,
+  RepairJournal,
+  UnconfirmedError,
+} from '../journal/RepairJournal';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { NodeLeases } from '../NodeLeases';
-import { planIdOf } from '../admission';
 
 const PAUSE_MS = 1_000;
 

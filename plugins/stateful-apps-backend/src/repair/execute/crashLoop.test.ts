@@ -2,8 +2,8 @@ import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';
-import { rebuildFrom } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { rebuildFrom } from '../../__testUtils__/repairPlans';
 
 const inputs = quorumLostInputs();
 

@@ -6,12 +6,12 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import {
   pinOf,
   rebuildFrom,
   recoverInPlace,
 } from '../../__testUtils__/repairPlans';
-import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 const inputs = quorumLostInputs();

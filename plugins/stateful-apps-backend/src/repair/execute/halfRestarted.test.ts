@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { recoverInPlace } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { recoverInPlace } from '../../__testUtils__/repairPlans';
 
 const inputs = quorumLostInputs();
 const { peers, actions } = recoverInPlace(inputs);

@@ -1,6 +1,6 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 import { RepairDependencies } from './RepairRunner';
 

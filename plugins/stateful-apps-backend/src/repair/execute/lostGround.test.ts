@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 import { RepairDependencies } from './RepairRunner';
 

@@ -1,7 +1,7 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { rebuildFrom, RESCUE_POD } from '../../__testUtils__/repairPlans';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
+import { rebuildFrom, RESCUE_POD } from '../../__testUtils__/repairPlans';
 
 const inputs = quorumLostInputs();
 const REBUILD = rebuildFrom(inputs);

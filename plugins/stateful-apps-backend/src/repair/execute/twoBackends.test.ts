@@ -2,7 +2,7 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { ChildBackend, ClusterCall } from '../../__testUtils__/ChildBackend';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
 
 const inputs = quorumLostInputs();

@@ -5,7 +5,7 @@ import {
   quorumLostInputs,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { openDatabase } from '../../database/openDatabase';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseRepairJournal } from './DatabaseRepairJournal';
 
 const AT = '2026-11-22T14:38:00.000Z';

@@ -6,7 +6,7 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { appColumns } from '../../database/appColumns';
+import { appColumns } from '../../lib/database/queries';
 import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';
 import { RepairRow, StepRow, toRow, toRun, toStepRow } from './rows';
 import { withRepairLock } from './withRepairLock';

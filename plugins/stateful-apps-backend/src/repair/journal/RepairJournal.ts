@@ -1,9 +1,23 @@
+import { CustomErrorBase } from '@backstage/errors';
 import {
   AppRef,
   RepairRun,
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
+
+/** Another process works on the repair by now: whoever gets this does nothing more. */
+export class LockLostError extends CustomErrorBase {
+  name = 'LockLostError' as const;
+}
+
+/**
+ * Whether a repair is still ours, or has done all of a step, cannot be told at
+ * this moment. It is looked at, and tried again.
+ */
+export class UnconfirmedError extends CustomErrorBase {
+  name = 'UnconfirmedError' as const;
+}
 
 /** Who works on a repair. */
 export interface RepairHold {

@@ -6,7 +6,7 @@ import {
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { appColumns } from '../../database/appColumns';
+import { appColumns } from '../../lib/database/queries';
 
 /**
  * The first release stored these notes without a code. The sentences are a

@@ -1,7 +1,6 @@
 import { Knex } from 'knex';
-import { isSqlite } from '../../database/isSqlite';
-import { LockLostError } from './OvertakenError';
-import { RepairHold } from './RepairJournal';
+import { isSqlite } from '../../lib/database/openDatabase';
+import { LockLostError, RepairHold } from './RepairJournal';
 import { RepairRow } from './rows';
 
 /**

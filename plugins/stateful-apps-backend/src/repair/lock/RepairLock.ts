@@ -2,15 +2,14 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Clock } from '../../clock/Clock';
-import { LockLostError } from '../journal/OvertakenError';
+import { Clock } from '../../lib/clock';
 import {
+  LockLostError,
   OpenRepair,
   RepairHold,
   RepairJournal,
 } from '../journal/RepairJournal';
-import { ClusterLease } from './ClusterLease';
-import { LEASE_SECONDS } from './leaseObject';
+import { ClusterLease, LEASE_SECONDS } from './ClusterLease';
 
 const BEAT_MS = 3_000;
 

@@ -9,8 +9,8 @@ import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
 import { ActionContext } from '../actions/ActionContext';
-import { currentServers } from '../actions/servers';
 import { retryFor } from '../actions/retryFor';
+import { currentServers } from '../actions/servers';
 
 /** Long enough for an election, or for Consul to finish a change of its Raft configuration. */
 export const LEADER_RETRY_MS = 30_000;

@@ -4,7 +4,7 @@ import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { ActionHandler } from '../actions/ActionContext';
 import { checkRestorePath } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
-import { LockLostError } from '../journal/OvertakenError';
+import { LockLostError } from '../journal/RepairJournal';
 import {
   digestLive,
   errorSentence,

@@ -6,12 +6,12 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isIP, isIPv6 } from 'node:net';
-import { ActionHandler, ActionContext } from '../actions/ActionContext';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { UnfinishedError } from '../actions/errors';
 import { readPod } from '../actions/pods';
 import { reconnectAgents } from '../actions/reconnectClients';
-import { runInServer } from '../actions/runIn';
 import { retryFor } from '../actions/retryFor';
-import { UnfinishedError } from '../actions/UnfinishedError';
+import { runInServer } from '../actions/servers';
 import { LEADER_RETRY_MS, openBackup, pickServer } from './backupSource';
 
 type CatalogNode = SnapshotDigest['nodes'][number];

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { expectDescribed } from '../../__testUtils__/openApi';
 import { RepairGatewayClient } from '../../gateway/RepairGatewayClient';
-import { repairGatewayServiceRef } from '../../clusters/repairGatewayServiceRef';
+import { repairGatewayServiceRef } from '../../gateway/serviceRefs';
 
 jest.setTimeout(300_000);
 

@@ -2,12 +2,11 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { isOutcomeUnknown } from '../actions/errors';
+import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
 import { restoreThrough } from '../actions/restorePath';
-import { ActionUndoneError } from '../actions/TakenBackError';
 import { retryFor } from '../actions/retryFor';
 import { writeKeys } from '../actions/writeKeys';
-import { LockLostError } from '../journal/OvertakenError';
+import { LockLostError } from '../journal/RepairJournal';
 import {
   errorSentence,
   LEADER_RETRY_MS,

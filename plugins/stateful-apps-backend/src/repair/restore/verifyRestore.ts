@@ -6,10 +6,10 @@ import {
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
-import { isoTime } from '../../clock/isoTime';
+import { isoTime } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { objectRef } from '../actions/objectRef';
-import { UnfinishedError } from '../actions/UnfinishedError';
+import { UnfinishedError } from '../actions/errors';
+import { objectRef } from '../actions/pods';
 import {
   digestLive,
   errorSentence,

@@ -6,11 +6,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { DefaultClusterWatcher } from '../DefaultClusterWatcher';
-import { ClusterChange, Project, WatchedFreshness } from '../types';
 import { eventually } from '../../gateway/__testUtils__/eventually';
 import { FakeApiServer } from '../../gateway/__testUtils__/FakeApiServer';
 import { startGateway } from '../../gateway/__testUtils__/startGateway';
+import { DefaultClusterWatcher } from '../DefaultClusterWatcher';
+import { ClusterChange, Project, WatchedFreshness } from '../types';
 
 type Stack = Awaited<ReturnType<typeof startGateway>>;
 

@@ -8,9 +8,8 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ClusterStore } from '../types';
-import { claimPrefixesOf } from './claimStemsOf';
 import { EventLog } from './EventLog';
-import { objectKey } from './objectKey';
+import { claimPrefixesOf, objectKey } from './keys';
 import { StoreIndexes } from './StoreIndexes';
 
 type Facts = FactsByResource[ResourceName];

@@ -1,5 +1,5 @@
 import { EventFacts } from '@stateful-apps/backstage-plugin-common';
-import { Index } from './Index';
+import { Index } from './StoreIndexes';
 
 /** Events kept per object. */
 const MAX_PER_OBJECT = 200;

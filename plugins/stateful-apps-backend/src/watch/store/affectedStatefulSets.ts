@@ -6,7 +6,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { DefaultClusterStore } from './DefaultClusterStore';
-import { objectKey } from './objectKey';
+import { objectKey } from './keys';
 
 type Finders = {
   [R in ResourceName]: (

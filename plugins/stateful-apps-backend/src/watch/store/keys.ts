@@ -1,3 +1,21 @@
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
+
+/** A key that no other namespace and name give: `/` is in neither. */
+export function objectKey(namespace: string | undefined, name: string): string {
+  return `${namespace ?? ''}/${name}`;
+}
+
+/** What stands before the ordinal in the names of the claims that a set's templates give. */
+export function claimPrefixesOf({
+  namespace,
+  name,
+  claimTemplates,
+}: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>): string[] {
+  return claimTemplates.map(template =>
+    objectKey(namespace, `${template.name}-${name}`),
+  );
+}
+
 const DECIMAL = /^[1-9]\d{0,30}$/;
 
 /**

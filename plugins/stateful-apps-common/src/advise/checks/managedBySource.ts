@@ -1,7 +1,5 @@
 import { AdviceCheck } from '../AdviceCheck';
-import { describeSource } from '../source/describeSource';
-import { findSource } from '../source';
-import { pauseCommand } from '../source/pauseCommand';
+import { describeSource, findSource, pauseCommand } from '../source';
 
 /** Argo CD, Flux or Helm has the manifest; whatever is changed in the cluster is not in it. @internal */
 export const managedBySource: AdviceCheck = {

@@ -1,11 +1,17 @@
 import { evidence } from '../../assess/checks/check';
-import { coveringMount, hiddenMount } from '../../assess/volumes/coveringMount';
+import { coveringMount, hiddenMount } from '../../assess/volumes/dataLocation';
 import { DataDirectory } from '../../model';
-import { AdviceCase } from '../AdviceCase';
-import { AdviceCheck, AdviceFinding, PatchPlan } from '../AdviceCheck';
-import { formatServerCount } from '../countServers';
-import { replacePodsCommand } from '../replacePods';
-import { voterCheckCommands } from '../voteCommands';
+import {
+  AdviceCase,
+  AdviceCheck,
+  AdviceFinding,
+  PatchPlan,
+} from '../AdviceCheck';
+import {
+  replacePodsCommand,
+  voterCheckCommands,
+} from '../consul/rollingRestart';
+import { formatServerCount } from '../consul/serverCount';
 
 /** Sources that are made for a pod and go with it. */
 const OF_THE_POD = new Set(['emptyDir', 'ephemeral', 'csi', 'gitRepo']);

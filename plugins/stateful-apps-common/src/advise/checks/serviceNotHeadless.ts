@@ -1,6 +1,5 @@
 import { evidence } from '../../assess/checks/check';
-import { hasData } from '../../assess/context/hasData';
-import { unknownReason } from '../../assess/context/whyUnknown';
+import { hasData, unknownReason } from '../../assess/contextQueries';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** A governing Service with an address of its own. @internal */

@@ -1,9 +1,8 @@
 import { evidence } from '../../assess/checks/check';
 import { ArgumentFacts, ConsulTraits } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
+import { changeArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
-import { changeArgument } from '../patch';
-import { patchFields } from '../patch/patchSet';
 
 /** The same words, looking in the set's own namespace. */
 function corrected({ value }: ArgumentFacts, namespace: string): string {

@@ -4,8 +4,7 @@ import {
 } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { quote, shellCommand } from '../../lib/shell';
-import { AdviceCase } from '../AdviceCase';
-import { AdviceCheck } from '../AdviceCheck';
+import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { snapshotJob } from './snapshotJob';
 
 /** One snapshot by hand, for want of a way that a CronJob could take. */

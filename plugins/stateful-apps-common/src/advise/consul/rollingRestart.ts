@@ -1,10 +1,75 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
-import { missingAccess } from '../../assess/consul/missingAccess';
-import { patchSpecCommand } from '../../shell/mergeSpec';
-import { AdviceCase } from '../AdviceCase';
-import { PatchPlan } from '../AdviceCheck';
-import { replacePodsCommand } from '../replacePods';
-import { voterCheckCommands } from '../voteCommands';
+import { missingAccess } from '../../assess/consul/serverView';
+import {
+  execCommand,
+  patchSpecCommand,
+  quote,
+  shellCommand,
+} from '../../lib/shell';
+import { AdviceCase, PatchPlan } from '../AdviceCheck';
+import { podNameArguments } from '../replicaHelpers';
+
+const LIST_PEERS = 'consul operator raft list-peers';
+
+/**
+ * Whether the server of the pod `$1` votes where it is now, and no server of before
+ * does in its place. One that has its data again is listed at its former
+ * address until the leader takes it in.
+ */
+function votes({ set, voters }: AdviceCase, directory: string): string {
+  const nodeId = quote(`${directory}/node-id`);
+  const script = [
+    `peers=$(${LIST_PEERS})`,
+    `echo "$peers" | grep -q "$(cat ${nodeId}) .*[[ ]\${1:?}[]:].* true "`,
+    `[ "$(echo "$peers" | grep -c " true ")" -eq ${voters} ]`,
+  ].join(' && ');
+  const address = shellCommand`$(kubectl -n ${set.namespace} get pod $1 -o jsonpath={.status.podIP})`;
+  return execCommand(set, '$1', `sh -c ${quote(script)} - "${address}"`);
+}
+
+/**
+ * The lines by which Consul's servers are asked from within whether they vote.
+ * The first defines the shell function `votes POD`, the second `all_vote`,
+ * which fails with a sentence, and the last one calls that. Other apps have none.
+ *
+ * @param directory - where the data lie.
+ * @internal
+ */
+export function voterCheckCommands(
+  subject: AdviceCase,
+  directory: string,
+): string[] {
+  if (subject.kind !== 'consul') return [];
+  const refuse =
+    'echo "No server may go now: $each does not vote, or raft has other voters than these pods." >&2; return 1';
+  return [
+    `votes() { ${votes(subject, directory)}; }`,
+    `all_vote() { for each in ${podNameArguments(
+      subject,
+    )}; do if ! votes $each; then ${refuse}; fi; done; }`,
+    'all_vote',
+  ];
+}
+
+/**
+ * The line that deletes the pods of a StatefulSet one after another, each once
+ * the one before is back. The lowest ordinal goes first: a StatefulSet makes no
+ * pod anew behind one that it cannot bring into line with its claims. No server
+ * of Consul goes unless all vote, as the quorum may rest on it: `voteCommands`
+ * have to come before.
+ *
+ * @internal
+ */
+export function replacePodsCommand(subject: AdviceCase): string {
+  const kubectl = shellCommand`kubectl -n ${subject.set.namespace}`;
+  const pods = podNameArguments(subject);
+  const inTurn = (isBack: string) =>
+    `for pod in ${pods}; do ${kubectl} delete pod $pod || exit; until ${isBack}; do sleep 2; done; done`;
+  // The others may know a server at its new address later than it does itself.
+  return subject.kind === 'consul'
+    ? `(all_vote && ${inTurn('votes $pod && all_vote')})`
+    : `(${inTurn(`${kubectl} wait --for=condition=Ready pod/$pod`)})`;
+}
 
 /** Whether Kubernetes replaces pods once this is applied, and makes no more of them. */
 function changesPods({ type, object, body }: PatchPlan): boolean {

@@ -11,9 +11,9 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { loadFixture } from '../../__fixtures__';
 import { buildApp } from '../../create/buildApp';
-import { parseConsulInput } from '../../create/input/parseConsulInput';
-import { AppInputs } from '../../model';
+import { parseConsulInput } from '../../create/input/parse';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
+import { AppInputs } from '../../model';
 import { AppObjects } from '../__testUtils__/AppObjects';
 import { advise } from '../advise';
 

@@ -1,11 +1,10 @@
 import type { CronJob } from 'kubernetes-types/batch/v1';
 import type { PersistentVolumeClaim, PodSpec } from 'kubernetes-types/core/v1';
-import { serverContainer } from '../../assess/context/serverContainer';
-import { CONSUL_PATHS } from '../../create/consul/CONSUL_PATHS';
-import { AppEndpoint } from '../../model';
+import { serverContainer } from '../../assess/contextQueries';
+import { CONSUL_PATHS } from '../../create/consul/layout';
 import { quote } from '../../lib/shell';
-import { AdviceCase } from '../AdviceCase';
-import { PatchPlan } from '../AdviceCheck';
+import { AppEndpoint } from '../../model';
+import { AdviceCase, PatchPlan } from '../AdviceCheck';
 
 /** Names of CronJobs end at 52 characters. */
 const NAME_LENGTH = 42;

@@ -1,5 +1,27 @@
-import { Evidence } from '../../model';
-import { wholeSeconds } from '../wholeSeconds';
+import { wholeSeconds } from '../../lib/format';
+import { Evidence, Verdict } from '../../model';
+
+/**
+ * One entry of an ordered list of checks. The first that gives a verdict has
+ * the last word; their order is the documentation.
+ *
+ * @internal
+ */
+export type Check<T, V extends Verdict = Verdict> = (
+  subject: T,
+) => V | undefined;
+
+/** The verdict of the first check that has one. @internal */
+export function firstVerdict<T, V extends Verdict>(
+  checks: ReadonlyArray<Check<T, V>>,
+  subject: T,
+): V | undefined {
+  for (const check of checks) {
+    const verdict = check(subject);
+    if (verdict) return verdict;
+  }
+  return undefined;
+}
 
 const VALUE_LENGTH = 200;
 

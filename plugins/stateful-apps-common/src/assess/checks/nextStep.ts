@@ -1,10 +1,44 @@
 import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
-import { DetectedApp, NextStep } from '../../model';
+import { wholeSeconds } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { isReady } from '../identities/isReady';
-import { operatorStep } from './personStep';
+import { DetectedApp, NextStep } from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { isReady } from '../identityState';
+
+/**
+ * What is expected next.
+ *
+ * @param since - since when it is under way, ISO 8601.
+ * @param forMs - how long it mostly takes from then on.
+ * @internal
+ */
+export function nextStep(
+  sentence: string,
+  since?: string,
+  forMs?: number,
+): NextStep {
+  const start = since === undefined ? NaN : Date.parse(since);
+  if (Number.isNaN(start)) return { sentence };
+  const next: NextStep = { sentence, since: toSeconds(start) };
+  if (forMs !== undefined) next.by = toSeconds(start + forMs);
+  return next;
+}
+
+function toSeconds(instant: number): string {
+  return wholeSeconds(new Date(instant).toISOString());
+}
+
+/** What a person has to do; it waits for that, however long it takes. @internal */
+export function operatorStep(sentence: string, command?: string): NextStep {
+  return command === undefined ? { sentence } : { sentence, command };
+}
+
+/** What a person has to do where somebody keeps us from asking a member. @internal */
+export function accessStep(): NextStep {
+  return operatorStep(
+    'Give us the right, the token or the certificate that it asks for; until then it is not known to be well.',
+  );
+}
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
 

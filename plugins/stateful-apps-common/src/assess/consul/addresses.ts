@@ -1,3 +1,5 @@
+import { ServerView } from './serverView';
+
 /** `host:port`, with brackets around an IPv6 host: `10.244.1.7:8300`, `[fd00::7]:8300`. */
 const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/;
 
@@ -11,4 +13,27 @@ const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/;
 export function hostOf(address: string): string | undefined {
   const [, bracketed, plain] = HOST_AND_PORT.exec(address) ?? [];
   return bracketed ?? plain;
+}
+
+/** The host by which the other servers reach a server: its pod's IP, or that of a node or Service. @internal */
+export function advertisedHost({
+  slot,
+  probe,
+}: ServerView): string | undefined {
+  const { address, nodeId, members } = probe;
+  return (
+    address ??
+    members?.find(member => nodeId && member.nodeId === nodeId)?.address ??
+    slot.pod?.podIP
+  );
+}
+
+/**
+ * Whether a Consul node has the name of an identity: by itself, or as the first
+ * part of a DNS name, as servers have it that are called by their host's.
+ *
+ * @internal
+ */
+export function matchesNodeName(node: string, identity: string): boolean {
+  return node === identity || node.startsWith(`${identity}.`);
 }

@@ -1,24 +1,26 @@
 import { MemberView, QuorumView } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { isLive } from '../context/isLive';
-import { unknownReason } from '../context/whyUnknown';
-import { toServerView } from './serverView';
-import { buildRoster } from './roster';
-import { ServerStatus } from './Fate';
-import { classifyServer } from './serverStatus';
-import { findPartitioned } from './reachability';
-import { findLeader, LeaderFinding } from './leader';
-import { findUnanswered, UnansweredRequests } from './findUnanswered';
-import { isHiddenByAcl } from './isHidden';
-import { keptLeadershipWithout } from './isLeadingWithout';
-import { hasReplacementVoter } from './isSucceeded';
+import { AssessContext } from '../context';
+import { isLive, unknownReason } from '../contextQueries';
+import { findLeader, keptLeadershipWithout, LeaderFinding } from './leader';
 import { memberView } from './memberView';
-import { QuorumFinding, quorumView } from './quorumView';
-import { raftConfiguration } from './raftConfiguration';
-import { raftPeers } from './raftPeers';
-import { recordedConfiguration } from './recordedConfiguration';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
+import { QuorumFinding, quorumView } from './quorum';
+import {
+  raftConfiguration,
+  raftPeers,
+  recordedConfiguration,
+} from './raftConfiguration';
+import {
+  findPartitioned,
+  findUnanswered,
+  UnansweredRequests,
+} from './reachability';
+import { buildRoster, RosterEntry } from './roster';
+import {
+  classifyServer,
+  hasReplacementVoter,
+  ServerStatus,
+} from './serverStatus';
+import { isHiddenByAcl, ServerView, toServerView } from './serverView';
 
 /** Consul as a whole: members, leader, quorum. @internal */
 export interface ConsulFinding {

@@ -1,5 +1,5 @@
 import { MemberView } from '../../model';
-import { GossipObservation } from './GossipWord';
+import { GossipObservation } from './roster';
 
 type Gossip = MemberView['gossip'];
 type Observation = [ordinal: number, word: GossipObservation];

@@ -1,13 +1,13 @@
 import { ConsulProbe, Evidence } from '../../model';
 import { evidence } from '../checks/check';
-import { AssessContext } from '../context/AssessContext';
-import { serverContainer } from '../context/serverContainer';
-import { timeSince } from '../context/timeSince';
+import { AssessContext } from '../context';
+import { serverContainer, timeSince } from '../contextQueries';
+import { isReady } from '../identityState';
 import { dnsView } from '../identityViews';
-import { isReady } from '../identities/isReady';
 import { THRESHOLDS } from '../thresholds';
+import { ConsulFinding } from './assessConsul';
 import { joinFix, JoinTarget, joinTargets } from './joinTargets';
-import { ServerView } from './ServerView.part';
+import { ServerView } from './serverView';
 
 /** A host that cannot be checked from here gets one more attempt at the default `retry-interval`. */
 const THREE_ATTEMPTS_MS = 65_000;
@@ -220,4 +220,27 @@ export function diagnoseIsolation(
   }
   const reasons = others.map(target => whyUseless(context, own, target));
   return reasons.every(Boolean) ? { ...reasons[0]!, ...found } : undefined;
+}
+
+/**
+ * Whether empty servers do not come to form a cluster, though as many of them
+ * have run for minutes as wait for each other. Where one is missing or has just
+ * started, the others wait for it.
+ *
+ * @internal
+ */
+export function failsToForm(
+  context: AssessContext,
+  { views, empty }: ConsulFinding,
+): boolean {
+  if (!empty) return false;
+  const { replicas, app } = context.set;
+  const ages = views
+    .map(({ slot }) => {
+      const { startedAt } = serverContainer(context, slot) ?? {};
+      return timeSince(context, startedAt) ?? 0;
+    })
+    .sort((a, b) => b - a);
+  const last = ages[(app.bootstrapExpect ?? replicas) - 1] ?? 0;
+  return last > THRESHOLDS.notInRaft;
 }

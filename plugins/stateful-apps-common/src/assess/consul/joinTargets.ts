@@ -1,5 +1,4 @@
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../context';
 import { observeAgent } from '../observeAgent';
 
 /**

@@ -1,11 +1,9 @@
 import { NodeFacts, PodVolumeFacts } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { isLive } from '../context/isLive';
-import { identityVolumes } from '../volumes/identityVolumes';
-import { isPinnedTo } from '../volumes/isPinnedTo';
-import { locateData } from '../volumes/dataLocation';
-import { lastSeenWith } from './lastSeenWith';
+import { AssessContext, IdentitySlot } from '../context';
+import { isLive } from '../contextQueries';
+import { identityVolumes, locateData } from '../volumes/dataLocation';
+import { isPinnedTo } from '../volumes/nodeAffinity';
+import { lastSeenWith } from './formerServers';
 
 /**
  * Whether what a server wrote outlives its container, or its pod too, so that

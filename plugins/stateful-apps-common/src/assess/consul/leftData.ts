@@ -1,11 +1,9 @@
 import { ClaimedData, Evidence } from '../../model';
 import { evidence } from '../checks/check';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { claimedDirectory } from '../volumes/claimedDirectory';
-import { identityVolumes } from '../volumes/identityVolumes';
+import { AssessContext, IdentitySlot } from '../context';
+import { claimedDirectory, identityVolumes } from '../volumes/dataLocation';
+import { lastSeenWith } from './formerServers';
 import { claimKeepsData, isReachable } from './keepsData';
-import { lastSeenWith } from './lastSeenWith';
 
 /** What a lost server has left behind. @internal */
 export interface LeftoverData {

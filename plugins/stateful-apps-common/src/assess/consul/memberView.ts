@@ -1,7 +1,7 @@
+import { wholeSeconds } from '../../lib/format';
 import { MemberView } from '../../model';
-import { wholeSeconds } from '../wholeSeconds';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
+import { RosterEntry } from './roster';
+import { ServerView } from './serverView';
 
 /** What the views together say, as far as one member needs it. @internal */
 export interface MemberContext {

@@ -1,10 +1,8 @@
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../context';
 import { THRESHOLDS } from '../thresholds';
-import { advertisedHost } from './advertisedHost';
-import { leaderSilence } from './leaderSilence';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
+import { advertisedHost } from './addresses';
+import { RosterEntry } from './roster';
+import { leaderSilence, ServerView } from './serverView';
 
 /**
  * After this time nobody calls a server alive that was killed with its pod. It

@@ -1,5 +1,8 @@
 import { RaftServerFacts } from '../../model';
-import { ServerView } from './ServerView.part';
+import { AssessContext } from '../context';
+import { isAccessDenied } from '../probeAccess';
+import { hostOf } from './addresses';
+import { ServerView } from './serverView';
 
 /** The raft configuration to count by, and who told it. @internal */
 export interface RaftConfiguration {
@@ -42,4 +45,41 @@ export function raftConfiguration(
   return best?.probe.raftServers
     ? { servers: best.probe.raftServers, from: best }
     : undefined;
+}
+
+/**
+ * The raft configuration as it was last told, where nobody is left who tells
+ * it: no server runs, those that do are empty or wait for a leader, or they
+ * are too slow to answer. What is kept from us is not made up for by what we
+ * remember.
+ *
+ * @internal
+ */
+export function recordedConfiguration(
+  context: AssessContext,
+  views: readonly ServerView[],
+): RaftConfiguration | undefined {
+  const { raft } = context.inputs;
+  if (!raft || isAccessDenied(context)) return undefined;
+  if (views.some(({ probe }) => probe.leader)) return undefined;
+  return {
+    servers: raft.servers.map(server => ({ ...server, leader: false })),
+  };
+}
+
+/**
+ * Hosts of the servers in raft, voters or not, as the server tells that knows
+ * the most of them. Asked without a token, this is all that is told of raft.
+ *
+ * @internal
+ */
+export function raftPeers(views: readonly ServerView[]): ReadonlySet<string> {
+  let most = new Set<string>();
+  for (const { probe } of views) {
+    const { peers = [] } = probe;
+    if (peers.length <= most.size) continue;
+    const hosts = new Set(peers.map(hostOf).filter(host => host !== undefined));
+    if (hosts.size > most.size) most = hosts;
+  }
+  return most;
 }

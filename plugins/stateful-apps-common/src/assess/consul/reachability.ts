@@ -1,10 +1,9 @@
+import { ProbeError } from '../../model';
+import { isAccessError } from '../probeAccess';
 import { countQuorum } from './quorum';
-import { entriesBehind } from './replication';
-import { isLeaderless } from './isLeaderless';
-import { leaderSilence } from './leaderSilence';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
-import { trailingLogs } from './trailingLogs';
+import { entriesBehind, trailingLogs } from './replication';
+import { RosterEntry } from './roster';
+import { isLeaderless, leaderSilence, ServerView } from './serverView';
 
 /** By its own word, by the address at which the others look for it, or by what it lacks. */
 function isCutOff(
@@ -51,4 +50,40 @@ export function findPartitioned(
       : [],
   );
   return new Set(cutOff.slice(0, canLose ?? 0));
+}
+
+/** What a server was asked and has not answered. @internal */
+export interface UnansweredRequests extends ServerView {
+  error: ProbeError;
+}
+
+/**
+ * What is missing to count the quorum by, once for each server: of those that
+ * answer the raft configuration, of the others what they were asked first. What
+ * somebody keeps from us goes before what did not come: it does not pass.
+ *
+ * @param silent - servers that were asked and answered nothing.
+ * @internal
+ */
+export function findUnanswered(
+  views: readonly ServerView[],
+  silent: readonly ServerView[],
+): UnansweredRequests[] {
+  const asked = [
+    ...views.map(view => ({
+      ...view,
+      error: view.probe.errors.find(({ endpoint }) =>
+        endpoint.includes('/raft/configuration'),
+      ),
+    })),
+    ...silent.map(view => ({
+      ...view,
+      error: view.probe.errors.find(isAccessError) ?? view.probe.errors[0],
+    })),
+  ];
+  return asked
+    .flatMap(({ error, ...view }) => (error ? [{ ...view, error }] : []))
+    .sort(
+      (a, b) => Number(isAccessError(b.error)) - Number(isAccessError(a.error)),
+    );
 }

@@ -1,4 +1,4 @@
-import { ServerView } from './ServerView.part';
+import { ServerView } from './serverView';
 
 /**
  * Entries by which the log of a server is shorter than that of the leader, who
@@ -13,4 +13,11 @@ export function entriesBehind(
   const endOf = (id: string | undefined) =>
     probe.raftServers?.find(server => server.nodeId === id)?.lastIndex;
   return (endOf(probe.nodeId) ?? 0) - (endOf(nodeId) ?? Infinity);
+}
+
+const CONSUL_DEFAULT = 250;
+
+/** The entries that a healthy follower may lack: the leader's `autopilot.max_trailing_logs`. @internal */
+export function trailingLogs(leader: ServerView | undefined): number {
+  return leader?.probe.config?.maxTrailingLogs ?? CONSUL_DEFAULT;
 }

@@ -1,15 +1,37 @@
 import { ConsulMemberFacts, RaftServerFacts } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../context';
+import { hostOf, matchesNodeName } from './addresses';
+import { wasSeenIn } from './formerServers';
 import { AgreedGossip, agreedGossip } from './gossip';
-import { hostOf } from './addresses';
-import { isHiddenByAcl } from './isHidden';
-import { matchesNodeName } from './isNamedAs';
 import { keepsRaftData } from './keepsData';
 import { RaftConfiguration } from './raftConfiguration';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
-import { wasSeenIn } from './wasSeenIn';
+import { isHiddenByAcl, ServerView } from './serverView';
+
+/** What one server's gossip says of one node. @internal */
+export interface GossipObservation {
+  status: ConsulMemberFacts['status'];
+  /** Address at which that server knows the node, without the port. */
+  address: string;
+  /** When the server said so, milliseconds since the epoch. */
+  at: number;
+}
+
+/** Everything that the views say about one Consul node. @internal */
+export interface RosterEntry {
+  nodeId?: string;
+  name: string;
+  /** Address in gossip, without the port. */
+  address?: string;
+  role: 'server' | 'client';
+  build?: string;
+  /** What gossip says of it, by the ordinal of the server that says so. */
+  words: Map<number, GossipObservation>;
+  gossip: AgreedGossip;
+  /** Its line in the raft configuration. */
+  raft?: RaftServerFacts;
+  /** Identity whose present pod runs it. */
+  slot?: IdentitySlot;
+}
 
 /** Stands until all views are laid side by side. */
 const NO_GOSSIP: AgreedGossip = { status: 'unknown', seenAliveBy: [] };

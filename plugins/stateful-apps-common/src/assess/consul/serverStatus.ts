@@ -1,17 +1,30 @@
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { isLive } from '../context/isLive';
-import { seenSince } from '../contextQueries';
-import { serverContainer } from '../context/serverContainer';
-import { timeSince } from '../context/timeSince';
+import { AssessContext, IdentitySlot } from '../context';
+import {
+  isLive,
+  seenSince,
+  serverContainer,
+  timeSince,
+} from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
-import { ServerStatus } from './Fate';
+import { advertisedHost, hostOf } from './addresses';
 import { formerIdentity } from './formerServers';
 import { keepsRaftData } from './keepsData';
 import { leftoverData } from './leftData';
 import { outlivesPod } from './outlivesPod';
-import { RosterEntry } from './RosterEntry';
-import { ServerView } from './ServerView.part';
+import { RosterEntry } from './roster';
+import { ServerView } from './serverView';
+
+/**
+ * What has become of a server.
+ *
+ * - `alive`: it answers, or the others reach it.
+ * - `away`: it does not run now, and its data stand: it can come back as itself.
+ * - `gone`: it will not come back, and its data neither.
+ * - `unknown`: nobody can tell.
+ *
+ * @internal
+ */
+export type ServerStatus = 'alive' | 'away' | 'gone' | 'unknown';
 
 /**
  * What has become of a raft server by now.
@@ -146,5 +159,28 @@ function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
   return (
     age !== undefined &&
     (age > THRESHOLDS.firstAnswer || context.inputs.probingOff !== undefined)
+  );
+}
+
+/**
+ * Whether another server votes in place of one that is gone. Raft sends to
+ * addresses, not to node ids: one that starts anew without data, at the same
+ * address, follows the leader as its predecessor did.
+ *
+ * @internal
+ */
+export function hasReplacementVoter(
+  views: readonly ServerView[],
+  { raft, nodeId }: RosterEntry,
+): boolean {
+  const host = raft && hostOf(raft.address);
+  const successor = views.find(view => host && advertisedHost(view) === host);
+  if (!successor?.probe.leader || successor.probe.nodeId === nodeId) {
+    return false;
+  }
+  const leader = hostOf(successor.probe.leader);
+  return views.some(
+    view =>
+      advertisedHost(view) === leader && view.probe.raft?.state === 'Leader',
   );
 }

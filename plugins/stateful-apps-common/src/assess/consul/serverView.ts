@@ -1,11 +1,19 @@
-import { ConsulProbe } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { serverContainer } from '../context/serverContainer';
-import { timeSince } from '../context/timeSince';
-import { notProbedReason } from '../context/whyNotAsked';
+import { CONSUL_ENDPOINTS } from '../../members/consul/CONSUL_ENDPOINTS';
+import {
+  ConsulCommandAccess,
+  ConsulProbe,
+  StatefulSetFacts,
+} from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { serverContainer, timeSince } from '../contextQueries';
+import { notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
-import { ServerView } from './ServerView.part';
+
+/** What one server of the set said about itself and the others, recently enough to count. @internal */
+export interface ServerView {
+  slot: IdentitySlot;
+  probe: ConsulProbe;
+}
 
 function answeredAnything(probe: ConsulProbe): boolean {
   return (
@@ -62,4 +70,52 @@ export function toServerView(
     };
   }
   return { view: { slot, probe } };
+}
+
+const SELF = CONSUL_ENDPOINTS['consul-agent-self'];
+
+/** Whether a server that answers does not tell us who it is: only `status/*` is told to those who prove nothing. @internal */
+export function isHiddenByAcl({ probe }: ServerView): boolean {
+  return (
+    probe.nodeId === undefined &&
+    probe.errors.some(({ endpoint }) => endpoint.endsWith(SELF))
+  );
+}
+
+/** Whether a server has no leader: by its word on it, by its vote for itself, or as it has heard none since its start. @internal */
+export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {
+  if (leader === '' || raft?.state === 'Candidate') return true;
+  return (
+    leader === undefined &&
+    raft?.state === 'Follower' &&
+    raft.lastContactMs === undefined
+  );
+}
+
+/** Milliseconds for which a follower has not heard its leader, where that is too long. @internal */
+export function leaderSilence({ probe }: ServerView): number | undefined {
+  const contact = probe.raft?.lastContactMs ?? 0;
+  return probe.raft?.state === 'Follower' && contact > THRESHOLDS.leaderContact
+    ? contact
+    : undefined;
+}
+
+/**
+ * What a command of Consul in a server's container lacks to be answered; empty
+ * where nothing is known to be missing.
+ *
+ * @param given - what the command has.
+ * @internal
+ */
+export function missingAccess(
+  { app }: StatefulSetFacts,
+  given: ConsulCommandAccess | undefined,
+): Array<keyof ConsulCommandAccess> {
+  const needed = {
+    token: app.consul?.acl === true,
+    httpsAddress: app.endpoint?.scheme === 'https',
+  };
+  return (['token', 'httpsAddress'] as const).filter(
+    what => needed[what] && given?.[what] === 'no',
+  );
 }

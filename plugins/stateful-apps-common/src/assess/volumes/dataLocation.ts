@@ -1,9 +1,113 @@
-import { DataDirectory, PodVolumeFacts, VolumeMountFacts } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
+import {
+  ClaimedData,
+  DataDirectory,
+  PodVolumeFacts,
+  VolumeMountFacts,
+} from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
 import { observeAgent } from '../observeAgent';
-import { coveringMount, hiddenMount } from './coveringMount';
-import { identityVolumes } from './identityVolumes';
+
+function withSlash(path: string): string {
+  return path.endsWith('/') ? path : `${path}/`;
+}
+
+function isWithin(path: string, directory: string): boolean {
+  return withSlash(path).startsWith(withSlash(directory));
+}
+
+/** The deepest mount at or above the data directory. */
+function deepestMount(
+  mounts: readonly VolumeMountFacts[],
+  data: DataDirectory,
+): VolumeMountFacts | undefined {
+  // Consul's data is its `raft` subdirectory, which may have a mount of its own.
+  const path = `${withSlash(data.path)}raft`;
+  return mounts
+    .filter(
+      it => it.container === data.container && isWithin(path, it.mountPath),
+    )
+    .sort(
+      (a, b) => withSlash(b.mountPath).length - withSlash(a.mountPath).length,
+    )
+    .at(0);
+}
+
+/** The mount above the data directory that the image's `VOLUME` hides, or may hide. @internal */
+export function hiddenMount(
+  mounts: readonly VolumeMountFacts[],
+  data: DataDirectory,
+): VolumeMountFacts | undefined {
+  const { imageVolume } = data;
+  if (!imageVolume || !isWithin(data.path, imageVolume.path)) return undefined;
+  const mount = deepestMount(mounts, data);
+  return mount && !isWithin(mount.mountPath, imageVolume.path)
+    ? mount
+    : undefined;
+}
+
+/** The mount that holds the data, unless the data is certain to be in memory or in the container. @internal */
+export function coveringMount(
+  mounts: readonly VolumeMountFacts[],
+  data: DataDirectory,
+): VolumeMountFacts | undefined {
+  if (data.inMemory) return undefined;
+  if (data.imageVolume?.isCertain && hiddenMount(mounts, data))
+    return undefined;
+  return deepestMount(mounts, data);
+}
+
+/**
+ * Where on a claim a directory of a pod's container lies.
+ *
+ * @returns `undefined` where it lies on none.
+ * @internal
+ */
+export function claimedDirectory(
+  pod: {
+    volumes: readonly PodVolumeFacts[];
+    mounts: readonly VolumeMountFacts[];
+  },
+  directory: DataDirectory,
+): Omit<ClaimedData, 'claimUid'> | undefined {
+  const mount = coveringMount(pod.mounts, directory);
+  const volume = pod.volumes.find(({ name }) => name === mount?.volume);
+  if (!mount || !volume?.claimName || mount.subPathPer === 'pod')
+    return undefined;
+  const { subPath = '', mountPath } = mount;
+  const inside = directory.path.slice(mountPath.length);
+  const path = `${subPath}/${inside}`.split('/').filter(Boolean).join('/');
+  return { claim: volume.claimName, path };
+}
+
+/** The service account's token, which Kubernetes mounts by itself. */
+const TOKEN_VOLUME = /^kube-api-access-/;
+
+/** Volumes and mounts of an identity: of its pod, or as the next pod will have them. @internal */
+export function identityVolumes(
+  context: AssessContext,
+  slot: IdentitySlot,
+): { volumes: PodVolumeFacts[]; mounts: readonly VolumeMountFacts[] } {
+  const { set } = context;
+  if (slot.pod) {
+    return {
+      volumes: slot.pod.volumes.filter(
+        volume =>
+          volume.source !== 'projected' || !TOKEN_VOLUME.test(volume.name),
+      ),
+      mounts: slot.pod.mounts,
+    };
+  }
+  const fromTemplates = new Set(set.claimTemplates.map(item => item.name));
+  const volumes = set.claimTemplates.map(template => ({
+    name: template.name,
+    source: 'persistentVolumeClaim',
+    claimName: `${template.name}-${slot.name}`,
+  }));
+  const others = set.templateVolumes.filter(
+    volume => !fromTemplates.has(volume.name),
+  );
+  return { volumes: [...volumes, ...others], mounts: set.templateMounts };
+}
 
 /** Where one replica keeps its data. @internal */
 export interface DataLocation {

@@ -1,10 +1,28 @@
-import { ClaimFacts, Evidence } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { hasData } from '../context/hasData';
-import { isLive } from '../context/isLive';
-import { timeSince } from '../context/timeSince';
+import { ClaimFacts, EventFacts, Evidence } from '../../model';
+import { AssessContext } from '../context';
+import { hasData, isLive, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
-import { latestClaimEvent } from './latestClaimEvent';
+
+/** The newest event of a claim with one of some reasons. @internal */
+function latestClaimEvent(
+  context: AssessContext,
+  claim: ClaimFacts,
+  reasons: ReadonlySet<string>,
+): EventFacts | undefined {
+  const { events } = context.inputs;
+  for (let index = events.length - 1; index >= 0; index -= 1) {
+    const event = events[index];
+    if (
+      event.involved.kind === 'PersistentVolumeClaim' &&
+      event.involved.name === claim.name &&
+      (event.involved.uid === undefined || event.involved.uid === claim.uid) &&
+      reasons.has(event.reason)
+    ) {
+      return event;
+    }
+  }
+  return undefined;
+}
 
 const FAILURES = new Set(['ProvisioningFailed', 'FailedBinding']);
 /** What happens to a claim: the newest of it tells whether it is stuck. */

@@ -1,5 +1,18 @@
-import { PersistentVolumeFacts } from '../../model';
-import { AssessContext } from '../context/AssessContext';
+import { NodeFacts, PersistentVolumeFacts } from '../../model';
+import { AssessContext } from '../context';
+
+/**
+ * Whether the node affinity of a volume names this node. Some drivers call nodes
+ * by their names, others by their host names.
+ *
+ * @internal
+ */
+export function isPinnedTo(
+  { pinnedToNodes = [] }: PersistentVolumeFacts,
+  { name, hostname }: NodeFacts,
+): boolean {
+  return pinnedToNodes.some(pin => pin === name || pin === hostname);
+}
 
 /**
  * The names of the nodes that the node affinity of a volume names, as far as

@@ -1,6 +1,6 @@
 import { PodVolumeFacts, StatefulSetFacts } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { coveringMount } from './coveringMount';
+import { AssessContext } from '../context';
+import { coveringMount } from './dataLocation';
 
 /** The volumes that are the same in every pod. A PVC template overrides a volume of its name. */
 function templateOnly({

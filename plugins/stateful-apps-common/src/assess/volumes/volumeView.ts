@@ -4,13 +4,10 @@ import {
   VolumeMountFacts,
   VolumeView,
 } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { hasData } from '../context/hasData';
-import { IdentitySlot } from '../context/IdentitySlot';
-import { unknownReason } from '../context/whyUnknown';
-import { claimSurvival } from './claimSurvival';
-import { claimView } from './claimView';
-import { sourceSurvival } from './survival';
+import { AssessContext, IdentitySlot } from '../context';
+import { hasData, unknownReason } from '../contextQueries';
+import { claimView } from './claimViews';
+import { claimSurvival, sourceSurvival } from './survival';
 
 function absentClaim(
   context: AssessContext,

@@ -1,9 +1,7 @@
 import { VolumeMountFacts, VolumeView } from '../../model';
-import { AssessContext } from '../context/AssessContext';
-import { IdentitySlot } from '../context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../context';
 import { containerDirectory } from './containerDirectory';
-import { identityVolumes } from './identityVolumes';
-import { DataLocation, locateData } from './dataLocation';
+import { DataLocation, identityVolumes, locateData } from './dataLocation';
 import { volumeView } from './volumeView';
 
 type Survival = Pick<VolumeView, 'survival' | 'sentence'>;

@@ -1,8 +1,6 @@
 import { CreateAppRequest, EntityDescription } from '../../model';
-import { ConsulInput } from '../input/types';
-import { NginxInput } from '../input/NginxInput';
-import { parseConsulInput } from '../input/parseConsulInput';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseConsulInput, parseNginxInput } from '../input/parse';
+import { ConsulInput, NginxInput } from '../input/types';
 import { pairwise } from './pairwise';
 
 type Varied<T> = Required<{

@@ -1,7 +1,6 @@
 import { CreateAppRequest, NodeFacts, StorageClassFacts } from '../../model';
 import { buildApp } from '../buildApp';
-import { listNeededObjects } from '../preflight/listNeededObjects';
-import { listNeededRights } from '../preflight/permissions';
+import { listNeededObjects, listNeededRights } from '../preflight/permissions';
 import { PreflightFacts, StandingObject } from '../preflight/PreflightFacts';
 
 const meta = { uid: 'u', resourceVersion: '1' };

@@ -1,6 +1,5 @@
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parseConsulInput';
-import { parseCreateAppRequest } from '../input/parseCreateAppRequest';
+import { parseConsulInput, parseCreateAppRequest } from '../input/parse';
 
 const ANNOTATION = 'stateful-apps.io/backup-schedule';
 const input = {

@@ -1,7 +1,7 @@
 import { loadManifest } from '../../__fixtures__/loadManifest';
 import { detectApp } from '../../kubernetes/detect/detectApp';
 import { ConsulOptions } from '../../model';
-import { parseConsulInput } from '../input/parseConsulInput';
+import { parseConsulInput } from '../input/parse';
 import { KubernetesObject } from '../manifests';
 import { buildConsulApp } from './buildConsulApp';
 

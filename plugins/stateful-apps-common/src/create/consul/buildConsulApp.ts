@@ -1,10 +1,10 @@
 import { ConsulOptions, CreateAppRequest } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
-import { buildServices } from '../buildServices';
+import { buildServices } from '../buildObjects';
 import { AppManifests, KubernetesObject } from '../manifests';
-import { buildConsulSet } from './statefulSet';
 import { servicePorts } from './layout';
 import { consulSecrets } from './secrets';
+import { buildConsulSet } from './statefulSet';
 
 /** Servers find each other by asking the API server for pods. */
 function buildAccess(context: BuildContext): KubernetesObject[] {

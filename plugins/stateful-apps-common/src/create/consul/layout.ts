@@ -1,4 +1,19 @@
 import type { ContainerPort, ServicePort } from 'kubernetes-types/core/v1';
+import { ConsulOptions } from '../../model';
+
+/**
+ * Where things lie in a container of Consul. Secrets have a folder of their
+ * own, as the image's entry point takes /consul/data and /consul/config for
+ * itself and changes their owner.
+ *
+ * @internal
+ */
+export const CONSUL_PATHS = {
+  data: '/consul/data',
+  gossip: '/consul/secrets/gossip',
+  tls: '/consul/secrets/tls',
+  acl: '/consul/secrets/acl',
+} as const;
 
 /** The HTTP API: in the open, or by TLS alone. @internal */
 export function apiPort(tls: boolean): {
@@ -49,4 +64,25 @@ export function servicePorts(tls: boolean): {
       })),
     ],
   };
+}
+
+/**
+ * How long a server of the course’s cluster has to end. Leaving may take longer
+ * than that; the preset is the cluster as the course has it.
+ *
+ * @internal
+ */
+export const COURSE_GRACE_SECONDS = 10;
+
+/**
+ * Whether pods run as the image's user from the start. The course runs the
+ * image as it comes, whose entry point starts as root and gives that up.
+ *
+ * @internal
+ */
+export function isUnprivileged({
+  preset,
+  podSecurity,
+}: ConsulOptions): boolean {
+  return preset === 'recommended' || podSecurity !== undefined;
 }

@@ -1,8 +1,8 @@
 import { ConsulOptions } from '../../model';
+import { resolveClaim } from '../buildObjects';
 import { ConsulInput } from '../input/types';
 import { resolvePodSecurity } from '../podSecurity';
-import { resolveClaim } from '../resolveClaim';
-import { COURSE_GRACE_SECONDS } from './COURSE_GRACE_SECONDS';
+import { COURSE_GRACE_SECONDS } from './layout';
 
 const IMAGE = 'hashicorp/consul:1.22';
 const TOPOLOGY_KEY = 'kubernetes.io/hostname';

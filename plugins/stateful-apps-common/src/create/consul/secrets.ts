@@ -1,9 +1,8 @@
 import type { Volume, VolumeMount } from 'kubernetes-types/core/v1';
-import { ConsulOptions } from '../../model';
+import { AppRef, ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
 import { SecretNeed } from '../manifests';
-import { CONSUL_PATHS } from './CONSUL_PATHS';
-import { isUnprivileged } from './isUnprivileged';
+import { CONSUL_PATHS, isUnprivileged } from './layout';
 
 /** Where the pod has a group of its own; else the image's own user, whose group is not the files', must be let in by the mode. */
 const GROUP_READS = 0o440;
@@ -90,4 +89,18 @@ export function consulSecretVolumes(
       readOnly: true,
     })),
   };
+}
+
+/**
+ * Has every server of a Consul cluster read its certificate again, without a
+ * restart. By a signal, as `consul reload` reaches no server whose certificate
+ * has ended.
+ *
+ * @public
+ */
+export function reloadCommand({
+  namespace,
+  name,
+}: Pick<AppRef, 'namespace' | 'name'>): string {
+  return `for pod in $(kubectl -n ${namespace} get pods -l app=${name} -o name); do kubectl -n ${namespace} exec $pod -- sh -c 'kill -HUP $(pidof consul)'; done`;
 }

@@ -1,4 +1,4 @@
-import { checkHtml } from '../checks/checkHtml';
+import { checkHtml } from './checkHtml';
 import { checkPages } from './checkPages';
 
 const ordinary = `<!DOCTYPE html>

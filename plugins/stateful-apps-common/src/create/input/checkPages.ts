@@ -1,5 +1,4 @@
-import { checkHtml } from '../checks/checkHtml';
-import { htmlCost, MAX_HTML_COST } from '../checks/htmlCost';
+import { checkHtml, htmlCost, MAX_HTML_COST } from './checkHtml';
 
 /** A ConfigMap may have 1 MiB with all that belongs to it. */
 const TOTAL_BYTES = 900_000;

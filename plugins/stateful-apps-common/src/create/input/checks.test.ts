@@ -1,14 +1,17 @@
 import fc from 'fast-check';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { checkAppName } from './checkNames';
-import { checkEntityRef } from '../checks/checkEntityRef';
-import { checkGitRef } from '../checks/checkGitRef';
-import { checkGitRepository } from './checkGit';
-import { checkImageReference } from '../checks/checkImageReference';
-import { checkNamespaceName } from '../checks/checkNamespaceName';
-import { checkObjectName } from '../checks/checkObjectName';
-import { checkQuantity } from './checkPodSettings';
-import { checkTopologyKey } from '../checks/checkTopologyKey';
+import { checkGitRef, checkGitRepository } from './checkGit';
+import {
+  checkAppName,
+  checkEntityRef,
+  checkNamespaceName,
+  checkObjectName,
+} from './checkNames';
+import {
+  checkImageReference,
+  checkQuantity,
+  checkTopologyKey,
+} from './checkPodSettings';
 
 const bytes = (text: string) => checkQuantity(text, 'bytes');
 const cores = (text: string) => checkQuantity(text, 'cores');

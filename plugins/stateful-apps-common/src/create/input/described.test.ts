@@ -1,6 +1,5 @@
 import { z } from 'zod/v3';
-import { consulInputSchema } from './inputSchemas';
-import { nginxInputSchema } from './nginxInputSchema';
+import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 
 /** Paths of the fields of which the list of actions would say nothing. */
 function undescribed(schema: z.ZodTypeAny, path = ''): string[] {

@@ -1,8 +1,10 @@
 import { ConsulOptions } from '../../model';
 import { createCases } from '../__testUtils__';
-import { parseConsulInput } from './parseConsulInput';
-import { parseCreateAppRequest } from './parseCreateAppRequest';
-import { parseNginxInput } from './parseNginxInput';
+import {
+  parseConsulInput,
+  parseCreateAppRequest,
+  parseNginxInput,
+} from './parse';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

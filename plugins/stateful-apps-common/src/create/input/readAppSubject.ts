@@ -1,8 +1,8 @@
 import { z } from 'zod/v3';
 import { AppOptions, CreateAppRequest } from '../../model';
-import { appRefSchema } from './requestSchema';
 import { fields } from './fields';
-import { parseWith } from './parseWith';
+import { parseWith } from './parse';
+import { appRefSchema } from './requestSchema';
 
 /** Which app a request is about. @public */
 export type AppSubject = Pick<CreateAppRequest, 'ref' | 'entityRef'> & {

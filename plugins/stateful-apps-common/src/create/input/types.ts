@@ -1,6 +1,35 @@
-import { ConsulOptions, PersistenceOptions } from '../../model';
-import { ClaimInput } from './ClaimInput';
-import { CreateInput } from './CreateInput';
+import {
+  ConsulOptions,
+  EntityDescription,
+  HtmlOptions,
+  PersistenceOptions,
+  PodSecurity,
+  ResourceOptions,
+} from '../../model';
+
+/** A claim of which everything but its type may be left out. @public */
+export type ClaimInput = { type: 'claim' } & Partial<
+  Extract<PersistenceOptions, { type: 'claim' }>
+>;
+
+/** What the inputs of all create actions have in common. @public */
+export interface CreateInput {
+  cluster: string;
+  namespace: string;
+  name: string;
+  /** `kind:namespace/name`. */
+  entityRef?: string;
+  entity?: EntityDescription;
+  /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
+  expectedOwner?: string;
+  /** Left out: `apply`. */
+  mode?: 'apply' | 'render';
+  /** Folder of the workspace for `render`, relative; left out: the workspace itself. */
+  targetPath?: string;
+  resources?: ResourceOptions;
+  /** Default: `default`, which starts nginx and the Consul preset `course` as root. */
+  podSecurity?: PodSecurity | 'default';
+}
 
 /**
  * Input of `stateful-apps:consul:create`. What is left out is as the preset
@@ -32,4 +61,16 @@ export interface ConsulInput
     topologyKey?: string;
   };
   leave?: { enabled: boolean; gracePeriodSeconds?: number };
+}
+
+/** Input of `stateful-apps:nginx:create`. @public */
+export interface NginxInput extends CreateInput {
+  replicas?: number;
+  image?: string;
+  html?:
+    | Exclude<HtmlOptions, { source: 'git' }>
+    | (Omit<Extract<HtmlOptions, { source: 'git' }>, 'image'> & {
+        image?: string;
+      });
+  volume?: { type: 'emptyDir' } | ClaimInput;
 }

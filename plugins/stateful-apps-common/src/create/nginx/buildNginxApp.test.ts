@@ -1,9 +1,9 @@
 import { detectApp } from '../../kubernetes/detect/detectApp';
 import { NginxOptions } from '../../model';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseNginxInput } from '../input/parse';
 import { KubernetesObject } from '../manifests';
 import { buildNginxApp } from './buildNginxApp';
-import { generatePage } from './generatePage';
+import { generatePage } from './pages';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

@@ -9,7 +9,7 @@ import {
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { NginxOptions } from '../../model';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseNginxInput } from '../input/parse';
 import { htmlContainer } from './htmlContainer';
 import { pagesOf } from './pages';
 

@@ -1,7 +1,23 @@
 import type { Container } from 'kubernetes-types/core/v1';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { CreateAppRequest, NginxOptions, ResourceOptions } from '../../model';
-import { checksumOf } from './checksumOf';
+
+const OFFSET = 0xcbf29ce484222325n;
+const PRIME = 0x100000001b3n;
+
+/**
+ * A checksum (FNV-1a, 64 bits) by which a change is noticed; it protects
+ * nothing.
+ *
+ * @internal
+ */
+function checksumOf(text: string): string {
+  let hash = OFFSET;
+  for (const byte of new TextEncoder().encode(text)) {
+    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * PRIME);
+  }
+  return hash.toString(16).padStart(16, '0');
+}
 
 /** Volumes by the names under which the pod has them. @internal */
 export const HTML_VOLUMES = { html: 'html', pages: 'pages' } as const;

@@ -1,7 +1,7 @@
 import { HtmlOptions, NginxOptions } from '../../model';
-import { NginxInput } from '../input/NginxInput';
+import { resolveClaim } from '../buildObjects';
+import { NginxInput } from '../input/types';
 import { resolvePodSecurity } from '../podSecurity';
-import { resolveClaim } from '../resolveClaim';
 
 const IMAGE = 'nginx:stable';
 const GIT_IMAGE = 'alpine/git:latest';

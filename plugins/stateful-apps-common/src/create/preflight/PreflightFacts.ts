@@ -7,7 +7,7 @@ import {
   StorageClassFacts,
   Verdict,
 } from '../../model';
-import { NeededRight } from './NeededRight';
+import { NeededRight } from './permissions';
 
 /** What is known of a kind of object, or why nothing is. @public */
 export type Known<T> =

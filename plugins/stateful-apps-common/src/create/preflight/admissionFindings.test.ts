@@ -2,7 +2,7 @@ import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 
 const VIOLATION =

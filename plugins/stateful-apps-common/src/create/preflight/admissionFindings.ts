@@ -1,5 +1,5 @@
 import { AppOptions, PreflightFinding } from '../../model';
-import { isUnprivileged } from '../consul/isUnprivileged';
+import { isUnprivileged } from '../consul/layout';
 import { addsNoPod, schedulesNoPod } from './changes';
 import { AdmissionFacts, PreflightFacts } from './PreflightFacts';
 

@@ -1,21 +1,53 @@
 import { PreflightFinding, PreflightReport } from '../../model';
 import { admissionFindings } from './admissionFindings';
-import { backupFindings } from './backupFindings';
+import { entityFindings, ownerFindings } from './catalog';
 import { changeFindings, schedulesNoPod } from './changes';
-import { clusterFindings } from './clusterFindings';
-import { entityFindings } from './catalog';
-import { gossipKeyFindings } from './secrets';
+import { clusterFindings, namespaceFindings } from './cluster';
 import { imageFindings } from './images';
 import { leftoverFindings } from './leftovers';
-import { namesFindings } from './names';
-import { namespaceFindings } from './cluster';
+import { foreignObjectFindings, namesFindings } from './names';
 import { nodesFindings } from './nodes';
-import { ownerFindings } from './ownerFindings';
+import { permissionFindings } from './permissions';
 import { PreflightFacts } from './PreflightFacts';
-import { permissionFindings } from './rightsFindings';
-import { secretsFindings } from './secretsFindings';
+import { gossipKeyFindings, secretsFindings } from './secrets';
 import { storageFindings } from './storage';
-import { foreignObjectFindings } from './strangerFindings';
+
+const check = 'backups';
+
+/** Whether the requested backup schedule could run. The app works without it, so this never refuses. @internal */
+function backupFindings({ backups }: PreflightFacts): PreflightFinding[] {
+  switch (backups?.state) {
+    case 'ready':
+      return [
+        {
+          check,
+          level: 'pass',
+          sentence:
+            'Backups are enabled for this app, with the access they need.',
+        },
+      ];
+    case 'blocked':
+      return [
+        {
+          check,
+          level: 'warning',
+          sentence: `The backup schedule will not run. ${backups.message}`,
+          next: 'You can create the app now, but it has no backups until this is fixed.',
+        },
+      ];
+    case 'unknown':
+      return [
+        {
+          check,
+          level: 'unknown',
+          sentence: `The backup schedule could not be checked: ${backups.message}`,
+          next: 'Take a backup after the app has started.',
+        },
+      ];
+    default:
+      return [];
+  }
+}
 
 /** Room for pods and their volumes: of an app that stands it is needed only once it loses some. */
 function roomFindings(facts: PreflightFacts): PreflightFinding[] {

@@ -1,7 +1,7 @@
 import { PreflightFinding, stringifyAppRef } from '../../model';
-import { ORIGIN_PREFIX } from '../ownership/ORIGIN_PREFIX';
+import { ORIGIN_PREFIX } from '../ownership';
+import { statefulSetExists } from './existingObjects';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
-import { statefulSetExists } from './standsAlready';
 
 const check = 'entity';
 
@@ -96,4 +96,20 @@ export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
           : describedElsewhere(facts, entityRef, catalog),
       ];
   }
+}
+
+/** Forms offer every owner, also one whose apps whoever asks may not see. @internal */
+export function ownerFindings({
+  request,
+  readable,
+}: PreflightFacts): PreflightFinding[] {
+  if (!request.entity || readable !== false) return [];
+  return [
+    {
+      check: 'entity',
+      level: 'warning',
+      sentence: `Once the app belongs to ${request.entity.owner}, you may not see it, nor wait until it is ready.`,
+      next: 'Choose yourself or a group of yours as its owner if that is not meant.',
+    },
+  ];
 }

@@ -4,8 +4,7 @@ import {
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput } from '../input/parseConsulInput';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { judgedVersion } from './changes';
 import { PreflightFacts } from './PreflightFacts';

@@ -1,10 +1,50 @@
 import { projectObject } from '../../kubernetes/projectObject';
+import { asCount, asRecord } from '../../lib/json';
+import { patchSpecCommand } from '../../lib/shell';
 import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
-import { patchSpecCommand } from '../../shell/mergeSpec';
-import { describeSetChange, SetChange } from './describeSetChange';
-import { isOurs } from './isOurs';
-import { leavesOnShutdown } from './leavesFirst';
+import { diffObject } from '../diff';
+import { isOurs } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
+
+/** Whether Consul servers leave the cluster before their pods end. @internal */
+export function leavesOnShutdown({ app }: StatefulSetFacts): boolean {
+  return app.consul?.preStop !== undefined || !!app.consul?.leavesOnTerminate;
+}
+
+/** What a change of a StatefulSet does to its pods. @internal */
+interface SetChange {
+  /** Its pods are replaced, one after another. */
+  replaces: boolean;
+  /** How many of them go for good. */
+  removes: number;
+  /** How many new ones it gets. */
+  adds: number;
+  /** How long one has to be ready before the next is replaced. */
+  minReadySeconds: number;
+}
+
+function specOf(set: unknown): Record<string, unknown> {
+  return asRecord(asRecord(set)?.spec) ?? {};
+}
+
+/**
+ * Compares a StatefulSet that stands with what it would become.
+ *
+ * @param found - as the API server has it.
+ * @param after - as the API server would have it, with all its defaults.
+ * @internal
+ */
+function describeSetChange(found: unknown, after: unknown): SetChange {
+  const before = specOf(found);
+  const wanted = specOf(after);
+  const more = asCount(wanted.replicas, 1) - asCount(before.replicas, 1);
+  return {
+    replaces: diffObject(before.template, wanted.template).length > 0,
+    removes: Math.max(0, -more),
+    adds: Math.max(0, more),
+    minReadySeconds: asCount(wanted.minReadySeconds),
+  };
+}
 
 const check = 'change';
 

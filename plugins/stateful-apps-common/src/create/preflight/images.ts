@@ -1,6 +1,6 @@
 import { PreflightFinding } from '../../model';
-import { checkImageReference } from '../checks/checkImageReference';
-import { imagesOf } from '../imagesOf';
+import { checkImageReference } from '../input/checkPodSettings';
+import { imagesOf } from '../manifests';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'image';

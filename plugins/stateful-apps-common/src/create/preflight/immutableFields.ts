@@ -13,8 +13,8 @@ import {
 } from '../../model';
 import { buildApp } from '../buildApp';
 import { describedEntity } from '../describedEntity';
-import { LABEL_NAME } from '../marks';
-import { leavesOnShutdown } from './leavesFirst';
+import { LABEL_NAME } from '../manifests';
+import { leavesOnShutdown } from './changes';
 
 interface SetProblem {
   sentence: string;

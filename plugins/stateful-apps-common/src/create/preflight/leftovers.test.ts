@@ -3,7 +3,7 @@ import {
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parseConsulInput';
+import { parseConsulInput } from '../input/parse';
 import { leftoverFindings } from './leftovers';
 
 const request = (servers: number) =>

@@ -1,11 +1,13 @@
 import { projectObject } from '../../kubernetes/projectObject';
 import { PreflightFinding } from '../../model';
 import { Ownership, readOwnership } from '../ownership';
-import { isOurs } from './isOurs';
-import { nameObject } from './nameObject';
+import {
+  isNotTerminating,
+  isOurs,
+  nameObject,
+  statefulSetExists,
+} from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
-import { statefulSetExists } from './standsAlready';
-import { isNotTerminating } from './stays';
 
 /** Whether the app that is asked for will belong to whom the object belongs. */
 function isTheirs(

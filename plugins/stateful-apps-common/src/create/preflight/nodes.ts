@@ -1,7 +1,6 @@
-import { placeOf } from '../../assess/places/placeOf';
-import { takesPods } from '../../assess/places/takesPods';
-import { NodeFacts, PreflightFinding } from '../../model';
+import { placeOf, takesPods } from '../../assess/placement';
 import { quote } from '../../lib/shell';
+import { NodeFacts, PreflightFinding } from '../../model';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'nodes';

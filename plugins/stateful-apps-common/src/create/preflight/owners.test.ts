@@ -4,7 +4,7 @@ import {
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parseConsulInput';
+import { parseConsulInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
 

@@ -1,6 +1,5 @@
 import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parseConsulInput';
-import { parseNginxInput } from '../input/parseNginxInput';
+import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { listNeededRights } from './permissions';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

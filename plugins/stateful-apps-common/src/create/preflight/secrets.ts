@@ -1,12 +1,52 @@
 import { LABEL_GOSSIP_KEY } from '../../annotations';
 import { PreflightFinding } from '../../model';
 import { gossipSecret } from '../consul/secrets';
-import { isOurs } from './isOurs';
+import {
+  foreignFinding,
+  isNotTerminating,
+  isOurs,
+  nameObject,
+  statefulSetExists,
+} from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
-import { statefulSetExists } from './standsAlready';
-import { isNotTerminating } from './stays';
 
 const check = 'secrets';
+
+/** @internal */
+export function secretsFindings({
+  request,
+  objects,
+}: PreflightFacts): PreflightFinding[] {
+  const app = request.ref.name;
+  const findings: PreflightFinding[] = [];
+  for (const standing of objects) {
+    if (standing.object.kind !== 'Secret') continue;
+    const name = nameObject(standing.object);
+    if (standing.state === 'unknown') {
+      findings.push({
+        check,
+        level: 'unknown',
+        sentence: `Whether ${name} exists could not be asked: ${standing.message}`,
+        next: 'Writing stops there if it belongs to somebody else.',
+      });
+    } else if (standing.state === 'absent') {
+      findings.push({
+        check,
+        level: 'pass',
+        sentence: `${name} is made along with the app; its values are shown nowhere.`,
+      });
+    } else if (isOurs(standing.found, app)) {
+      findings.push({
+        check,
+        level: 'pass',
+        sentence: `${name} was made here and is kept.`,
+      });
+    } else {
+      findings.push(foreignFinding(check, standing.object, standing.found));
+    }
+  }
+  return findings;
+}
 
 /**
  * A server prefers the gossip key that its volume keeps to the one that it is

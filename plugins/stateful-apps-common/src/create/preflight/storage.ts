@@ -3,10 +3,8 @@ import {
   PreflightFinding,
   StorageClassFacts,
 } from '../../model';
-import { isOurs } from './isOurs';
+import { isNotTerminating, isOurs, statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
-import { statefulSetExists } from './standsAlready';
-import { isNotTerminating } from './stays';
 
 const check = 'storage';
 

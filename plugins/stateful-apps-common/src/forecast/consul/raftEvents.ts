@@ -1,7 +1,5 @@
 import { TYPICAL_DURATIONS } from '../typicalDurations';
-import { hasQuorum } from '../raft/hasQuorum';
-import { RaftState } from '../raft/Raft';
-import { RaftServer } from '../raft/RaftServer';
+import { hasQuorum, RaftServer, RaftState } from './raftState';
 
 const [CLEAN_UP] = TYPICAL_DURATIONS.cleanUp;
 
@@ -45,4 +43,105 @@ export function advance(raft: RaftState, to: number): RaftState {
     next = { ...next, at, servers: turn(next, at) };
   }
   return { ...next, at: to === Infinity ? next.at : Math.max(to, next.at) };
+}
+
+/** Servers that end without leaving: they still count as voters. @internal */
+export function loseServers(
+  raft: RaftState,
+  ordinals: readonly number[],
+): RaftState {
+  return {
+    ...raft,
+    servers: raft.servers
+      .filter(
+        ({ ordinal, voter }) =>
+          voter || ordinal === undefined || !ordinals.includes(ordinal),
+      )
+      .map(server =>
+        server.ordinal !== undefined && ordinals.includes(server.ordinal)
+          ? {
+              ordinal: server.ordinal,
+              voter: true,
+              alive: false,
+              lostAt: raft.at,
+            }
+          : server,
+      ),
+  };
+}
+
+const [, LEAVE] = TYPICAL_DURATIONS.leave;
+
+/** @internal */
+export interface Leaving {
+  raft: RaftState;
+  /**
+   * - `left`: the others have taken them out of raft.
+   * - `narrowly`: as `left`, but only because another server became a voter in the same seconds.
+   * - `lost`: there was no quorum of others to do it.
+   */
+  how: 'left' | 'narrowly' | 'lost';
+}
+
+function without(raft: RaftState, ordinals: readonly number[]): RaftState {
+  const servers = raft.servers.filter(
+    ({ ordinal }) => ordinal === undefined || !ordinals.includes(ordinal),
+  );
+  return { ...raft, servers };
+}
+
+/**
+ * Servers that leave: the others take them out of raft, and the quorum is
+ * counted without them (consul#5947). The last voter has nobody who would.
+ *
+ * @internal
+ */
+export function leaveServers(
+  raft: RaftState,
+  ordinals: readonly number[],
+): Leaving {
+  const rest = without(raft, ordinals);
+  if (hasQuorum(raft) && hasQuorum(rest)) return { raft: rest, how: 'left' };
+  const later = advance(raft, raft.at + LEAVE);
+  const laterRest = without(later, ordinals);
+  return hasQuorum(later) && hasQuorum(laterRest)
+    ? { raft: { ...laterRest, at: raft.at }, how: 'narrowly' }
+    : { raft: loseServers(raft, ordinals), how: 'lost' };
+}
+
+const [START] = TYPICAL_DURATIONS.start;
+const [, VOTE] = TYPICAL_DURATIONS.vote;
+const [, REJOIN] = TYPICAL_DURATIONS.rejoin;
+const [, RETURN] = TYPICAL_DURATIONS.return;
+
+/**
+ * New pods of servers. One that has its data is still the server that it was;
+ * one that is empty is a new server, and the one before it never comes back.
+ *
+ * @internal
+ */
+export function startServers(
+  raft: RaftState,
+  ordinals: readonly number[],
+  keepData: boolean,
+): RaftState {
+  const runs = raft.at + START;
+  const started = ordinals.flatMap((ordinal): RaftServer[] => {
+    const before = raft.servers.find(server => server.ordinal === ordinal);
+    if (!before) {
+      return [{ ordinal, voter: false, alive: true, votesAt: runs + VOTE }];
+    }
+    const { lostAt, voter } = before;
+    if (keepData) {
+      return [{ ordinal, voter, alive: !voter, votesAt: runs + RETURN }];
+    }
+    return [
+      { voter, alive: false, lostAt: lostAt ?? raft.at },
+      { ordinal, voter: false, alive: true, votesAt: runs + REJOIN },
+    ];
+  });
+  const others = raft.servers.filter(
+    ({ ordinal }) => ordinal === undefined || !ordinals.includes(ordinal),
+  );
+  return { ...raft, servers: [...others, ...started] };
 }

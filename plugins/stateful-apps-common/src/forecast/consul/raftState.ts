@@ -1,11 +1,68 @@
+import { matchesNodeName } from '../../assess/consul/addresses';
 import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { matchesNodeName } from '../../assess/consul/isNamedAs';
 import { isReadReplica } from '../../assess/consul/outsideServers';
+import { countQuorum, QuorumCount } from '../../assess/consul/quorum';
+import { ForecastCase } from '../ForecastCase';
 import { keepsData } from '../replicaFacts';
-import { ForecastCase } from '../ForecastCase.part';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
-import { RaftState } from '../raft/Raft';
-import { RaftServer } from '../raft/RaftServer';
+
+/**
+ * One server as it would be in raft. Instants are seconds from the beginning of
+ * what is forecast.
+ *
+ * @internal
+ */
+export interface RaftServer {
+  /** Of the identity that runs it; left out for a server that never comes back. */
+  ordinal?: number;
+  voter: boolean;
+  /** `undefined` where nobody can tell. */
+  alive: boolean | undefined;
+  /** It is alive with its data, and does not follow the leader: its vote counts for nothing. */
+  cutOff?: true;
+  /** When it is a voter that is alive, if there is a quorum to take it in. */
+  votesAt?: number;
+  /** When it was lost, if it never comes back. */
+  lostAt?: number;
+}
+
+/** Consul's raft as it would be at one moment. @internal */
+export interface RaftState {
+  /** Seconds from the beginning of what is forecast. */
+  at: number;
+  servers: readonly RaftServer[];
+  /**
+   * Whether voters that are enough have a leader; `undefined` where nobody can
+   * tell. Nothing that is forecast gives them one that they lack now: only an
+   * empty cluster in their place has one of its own.
+   */
+  led: boolean | undefined;
+  /** Fewer voters than this are never left by autopilot, which removes the lost ones. */
+  minQuorum: number;
+}
+
+/** The quorum that there would be, counted as that of now is. @internal */
+export function quorumOf({ servers, led }: RaftState): QuorumCount {
+  const voters = servers.filter(server => server.voter);
+  return countQuorum(
+    voters.map(({ alive, cutOff }) => alive && !cutOff),
+    led,
+  );
+}
+
+/** Whether there would be a leader, who takes writes, and servers in and out; `false` where nobody can tell. @internal */
+export function hasQuorum(raft: RaftState): boolean {
+  const { aliveVoters, needed } = quorumOf(raft).view;
+  return raft.led === true && aliveVoters >= needed;
+}
+
+/** Whether no server with data is left, and none returns: empty ones then start anew. @internal */
+export function hasNoData({ servers }: RaftState): boolean {
+  return !servers.some(
+    ({ voter, alive, votesAt }) =>
+      voter && (alive !== false || votesAt !== undefined),
+  );
+}
 
 const [, VOTE] = TYPICAL_DURATIONS.vote;
 const [, REJOIN] = TYPICAL_DURATIONS.rejoin;

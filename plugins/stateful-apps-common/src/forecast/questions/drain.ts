@@ -1,13 +1,11 @@
-import { hasData } from '../../assess/context/hasData';
-import { unknownReason } from '../../assess/context/whyUnknown';
-import { matchesLabels } from '../../labels/matchesLabels';
+import { hasData, unknownReason } from '../../assess/contextQueries';
+import { matchesLabels } from '../../lib/labels';
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
-import { Simulation } from '../simulation/Simulation';
 import { terminatePods } from '../simulation/endPods';
-import { settle } from '../course/settle';
+import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { joinNames } from '../wording';
-import { podsOn } from './podsOn';
+import { podsOn } from './loss';
 
 function refusal(
   budgets: readonly DisruptionBudgetFacts[],

@@ -1,11 +1,34 @@
-import { Simulation } from '../simulation/Simulation';
-import { terminatePods } from '../simulation/endPods';
-import { settle } from '../course/settle';
+import { hasNoData } from '../consul/raftState';
 import { keepsData } from '../replicaFacts';
-import { describeDataLoss } from '../lostOnDisk';
-import { joinNames } from '../wording';
-import { hasNoData } from '../raft/hasNoData';
-import { podsOn } from './podsOn';
+import { terminatePods } from '../simulation/endPods';
+import { settle, Simulation } from '../simulation/Simulation';
+import { startPods } from '../simulation/startPods';
+import { describeDataLoss, joinNames } from '../wording';
+
+/** Ordinals of the identities whose pods are on a node. @internal */
+export function podsOn({ subject }: Simulation, node: string): number[] {
+  return [...subject.identities.values()]
+    .filter(({ pod, place }) => pod && place?.node === node)
+    .map(({ ordinal }) => ordinal);
+}
+
+/** Pods of these identities end together, and the StatefulSet makes others. @internal */
+export function simulatePodLoss(
+  course: Simulation,
+  ordinals: readonly number[],
+  how: 'lost' | 'deleted',
+): void {
+  const there = [...new Set(ordinals)]
+    .filter(ordinal => course.identity(ordinal)?.pod)
+    .sort((a, b) => a - b);
+  if (there.length === 0) return;
+  terminatePods(course, there, how);
+  startPods(
+    course,
+    there.filter(ordinal => course.identity(ordinal)?.role === 'replica'),
+  );
+  settle(course);
+}
 
 /** What would be gone with the machine: for Consul only what no other server has. */
 function lostWithNode(

@@ -2,7 +2,7 @@ import { loadFixture } from '../../__fixtures__';
 import { AppObjects } from '../../advise/__testUtils__/AppObjects';
 import { StatefulSetFacts } from '../../model';
 import { withTemplate } from '../__testUtils__/withTemplate';
-import { forecast } from '../forecast.part';
+import { forecast } from '../forecast';
 
 function rollout(change: Partial<StatefulSetFacts> = {}) {
   const inputs = withTemplate(

@@ -1,12 +1,10 @@
 import { StatefulSetFacts } from '../../model';
-import { pluralizeVerb } from '../agree';
-import { Simulation } from '../simulation/Simulation';
-import { terminatePods } from '../simulation/endPods';
-import { settle } from '../course/settle';
 import { keepsData } from '../replicaFacts';
-import { describeDataLoss } from '../lostOnDisk';
-import { joinNames } from '../wording';
-import { blockedByUnreadyPod } from './heldUpBy';
+import { terminatePods } from '../simulation/endPods';
+import { settle, Simulation } from '../simulation/Simulation';
+import { startPods } from '../simulation/startPods';
+import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
+import { blockedByUnreadyPod } from './rollOut';
 
 /** The PVCs that Kubernetes deletes when these replicas are removed. @internal */
 export function claimsDeletedByScaling(
@@ -77,7 +75,7 @@ function reportDataLoss(
 }
 
 /** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. @internal */
-export function simulateScaleDown(course: Simulation, replicas: number): void {
+function simulateScaleDown(course: Simulation, replicas: number): void {
   const { set } = course;
   const end = set.startOrdinal + replicas;
   const removed = [...course.subject.identities.values()]
@@ -99,5 +97,19 @@ export function simulateScaleDown(course: Simulation, replicas: number): void {
     isOrdered && course.isConsul ? removed.map(each => [each]) : [removed];
   for (const ordinals of turns) terminatePods(course, ordinals, 'deleted');
   reportDataLoss(course, removed, replicas);
+  settle(course);
+}
+
+/** Another number of replicas. @internal */
+export function simulateScale(course: Simulation, replicas: number): void {
+  const { startOrdinal } = course.set;
+  course.replicas = replicas;
+  simulateScaleDown(course, replicas);
+  const added = Array.from(
+    { length: replicas },
+    (_, i) => startOrdinal + i,
+  ).filter(ordinal => course.identity(ordinal)?.role !== 'replica');
+  if (added.length === 0) return;
+  startPods(course, added);
   settle(course);
 }

@@ -4,12 +4,17 @@ import {
   IdentityView,
   StatefulSetFacts,
 } from '../../model';
-import { Tristate } from '../facts/Answer';
-import { ForecastCase } from '../ForecastCase.part';
-import { hasQuorum } from '../raft/hasQuorum';
-import { quorumOf } from '../raft/quorumOf';
-import { RaftState } from '../raft/Raft';
-import { currentRaftState } from '../consul/raftState';
+import { advance } from '../consul/raftEvents';
+import {
+  currentRaftState,
+  hasQuorum,
+  quorumOf,
+  RaftState,
+} from '../consul/raftState';
+import { ForecastCase } from '../ForecastCase';
+import { Tristate } from '../replicaFacts';
+import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { joinNames, pluralizeVerb } from '../wording';
 
 /**
  * - `stopped`: writes, or what an identity serves, stopped for a while.
@@ -103,4 +108,41 @@ export class Simulation {
     });
     if (this.steps.at(-1)?.writes === 'no') this.marks.add('stopped');
   }
+}
+
+/** Lets time pass until nothing changes any more by itself. @internal */
+export function settle(course: Simulation): void {
+  const { raft } = course;
+  if (!raft) return;
+  const before = quorumOf(raft).view;
+  const later = advance(raft, Infinity);
+  const after = quorumOf(later).view;
+  course.raft = later;
+  const isSame =
+    before.voters === after.voters && before.aliveVoters === after.aliveVoters;
+  if (isSame) return;
+  const { voters, aliveVoters } = after;
+  const returns = raft.servers.some(
+    server => server.voter && server.votesAt !== undefined,
+  );
+  const seconds = Math.max(later.at - raft.at, 1);
+  course.addStep(
+    {
+      sentence:
+        aliveVoters === voters && hasQuorum(later)
+          ? `All ${voters} servers vote.`
+          : `${aliveVoters} of ${voters} voters are there.`,
+      // The figures that time passes by are the greatest of their ranges.
+      seconds: returns
+        ? [...TYPICAL_DURATIONS.return]
+        : [Math.ceil(seconds / 2), Math.ceil(seconds)],
+    },
+    [],
+  );
+}
+
+/** Says of pods that nothing brings them back by itself. @internal */
+export function reportNoReturn(names: readonly string[]): string {
+  const verb = pluralizeVerb(names, 'stays', 'stay');
+  return `${joinNames(names)} ${verb} away until somebody acts.`;
 }

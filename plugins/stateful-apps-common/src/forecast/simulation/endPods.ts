@@ -1,14 +1,42 @@
+import { LEAVE_SECONDS } from '../../assess/consul/leave';
 import { ForecastStep } from '../../model';
-import { pluralizeVerb } from '../agree';
-import { leavesGracefully } from '../facts/leavesInOrder';
-import { joinNames } from '../wording';
-import { advance } from '../consul/raftEvents';
-import { hasQuorum } from '../raft/hasQuorum';
-import { leaveServers } from '../raft/leaveServers';
-import { loseServers } from '../raft/loseServers';
+import { advance, leaveServers, loseServers } from '../consul/raftEvents';
+import { hasQuorum } from '../consul/raftState';
+import { keepsData, leavesGracefully } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { joinNames, pluralizeVerb } from '../wording';
 import { Simulation } from './Simulation';
-import { hangsOnLeave } from '../course/hangsOnLeave';
+
+/** Whether the next pod of a server has its data, and with them its vote. */
+function returns(course: Simulation, ordinal: number): boolean {
+  const { set, replicas } = course;
+  const view = course.identity(ordinal);
+  return (
+    ordinal < set.startOrdinal + replicas &&
+    view !== undefined &&
+    keepsData(set, view, 'pod') === 'yes'
+  );
+}
+
+/**
+ * Whether servers that leave may be killed before they have left, and the
+ * quorum would be lost for good with them.
+ *
+ * @internal
+ */
+function hangsOnLeave(
+  course: Simulation,
+  ordinals: readonly number[],
+): boolean {
+  const { raft, replicas, set } = course;
+  if (!raft || replicas === 0) return false;
+  return (
+    set.terminationGracePeriodSeconds <= LEAVE_SECONDS &&
+    hasQuorum(raft) &&
+    !hasQuorum(loseServers(raft, ordinals)) &&
+    !ordinals.every(ordinal => returns(course, ordinal))
+  );
+}
 
 type How = 'lost' | 'deleted';
 type TerminationReport = Pick<ForecastStep, 'sentence' | 'seconds' | 'writes'>;

@@ -1,5 +1,5 @@
 import { ForecastBlocker } from '../../model';
-import { findPlacement } from '../places/findPlace';
+import { findPlacement } from '../placement';
 import { Simulation } from './Simulation';
 
 /** With `OrderedReady` a pod is made when all before it are ready. */

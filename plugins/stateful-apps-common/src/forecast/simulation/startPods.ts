@@ -1,18 +1,103 @@
 import { isReadReplica } from '../../assess/consul/outsideServers';
 import { IdentityView } from '../../model';
+import { advance, startServers } from '../consul/raftEvents';
+import { hasNoData, hasQuorum, quorumOf } from '../consul/raftState';
 import { keepsData } from '../replicaFacts';
-import { describeDataLoss } from '../lostOnDisk';
-import { advance } from '../consul/raftEvents';
-import { hasNoData } from '../raft/hasNoData';
-import { hasQuorum } from '../raft/hasQuorum';
-import { quorumOf } from '../raft/quorumOf';
-import { startServers } from '../raft/startServers';
-import { reportNoReturn } from '../staysAway';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
-import { simulateBootstrap } from '../course/bootstrap';
-import { Simulation } from './Simulation';
-import { describeStart } from '../course/describeStart';
+import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
 import { placePods } from './placePods';
+import { reportNoReturn, Simulation } from './Simulation';
+
+/**
+ * No server with data is left, and none returns: empty ones that are as many as
+ * they wait for start anew, as if nothing had ever been.
+ *
+ * @internal
+ */
+function simulateBootstrap(course: Simulation): void {
+  const { replicas, app } = course.set;
+  const expected = app.bootstrapExpect ?? replicas;
+  const ordinals = [...course.pods.keys()].sort((a, b) => a - b);
+  const lost = ['All that Consul held: keys, services, sessions, tokens.'];
+  course.marks.add('emptied');
+  if (ordinals.length < expected) {
+    const sentence = `No server has data. They wait until there are ${expected}, and then form an empty cluster.`;
+    course.addStep({ sentence, lost }, ordinals);
+    return;
+  }
+  course.raft = {
+    at: 0,
+    minQuorum: 0,
+    ...course.raft,
+    led: true,
+    servers: ordinals.map(ordinal => ({ ordinal, voter: true, alive: true })),
+  };
+  const sentence =
+    'No server has data. They form a new, empty cluster, which looks healthy.';
+  course.addStep(
+    { sentence, seconds: [...TYPICAL_DURATIONS.bootstrap], lost },
+    ordinals,
+  );
+}
+
+/** Claims that are there before the pod is, from a time when there were more. */
+function leftClaims({ set, subject }: Simulation, names: readonly string[]) {
+  return names.flatMap(name =>
+    set.claimTemplates
+      .map(template => `${template.name}-${name}`)
+      .filter(claim => subject.context.claims.has(claim)),
+  );
+}
+
+function describeNew(course: Simulation, names: readonly string[]): string {
+  const { raft } = course;
+  const joins =
+    raft && hasQuorum(raft)
+      ? ` and ${pluralizeVerb(names, 'joins', 'join')}`
+      : '';
+  const made = `${joinNames(names)} ${pluralizeVerb(
+    names,
+    'is',
+    'are',
+  )} made${joins}.`;
+  const claims = leftClaims(course, names);
+  return claims.length > 0
+    ? `${made} What is still on ${joinNames(claims)} is used again.`
+    : made;
+}
+
+/** How pods come, and with what. @internal */
+function describeStart(
+  course: Simulation,
+  ordinals: readonly number[],
+  keep: boolean,
+): string {
+  const { isConsul, raft } = course;
+  const names = ordinals.map(ordinal => course.nameOf(ordinal));
+  if (ordinals.every(ordinal => !course.identity(ordinal))) {
+    return describeNew(course, names);
+  }
+  const come = `${joinNames(names)} ${pluralizeVerb(
+    names,
+    'comes',
+    'come',
+  )} back`;
+  const their = pluralizeVerb(names, 'its', 'their');
+  if (keep) return `${come} with ${their} data.`;
+  if (!isConsul) return `${come} without ${their} data.`;
+  if (!raft) return `${come} empty.`;
+  return hasQuorum(raft)
+    ? `${come} empty, and ${pluralizeVerb(
+        names,
+        'copies',
+        'copy',
+      )} the data from the others.`
+    : `${come} empty. Without a leader nobody takes ${pluralizeVerb(
+        names,
+        'it',
+        'them',
+      )} in.`;
+}
 
 const [START] = TYPICAL_DURATIONS.start;
 

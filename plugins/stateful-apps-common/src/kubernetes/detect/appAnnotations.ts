@@ -4,10 +4,10 @@ import {
   ANNOTATION_PORT,
   ANNOTATION_WEB_PATH,
 } from '../../annotations';
-import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
-import { asRecord } from '../../raw/asRecord';
+import { asRecord } from '../../lib/json';
 import { cleanText } from '../../lib/text';
-import { isWebPath } from '../../web/isWebPath';
+import { isWebPath } from '../../members/web';
+import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
 import { TemplateContainer } from './templateContainer';
 
 const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];

@@ -1,13 +1,12 @@
 import { AppKindName, DetectedApp } from '../../model';
 import { annotationSetting, AppAnnotations } from './appAnnotations';
-import { AppDetector } from './AppDetector';
 import {
   consulDetector,
   findConsulContainer,
   readConsulApp,
 } from './consul/detector';
 import { readTemplateContainers } from './readTemplateContainers';
-import { TemplateContainer } from './templateContainer';
+import { AppDetector, TemplateContainer } from './templateContainer';
 import { readWebApp, runsNginx, webDetector } from './web';
 
 /**

@@ -1,10 +1,7 @@
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { baseName } from './baseName';
+import { asInteger, asList, asName, asRecord } from '../../lib/json';
 import { shellWords } from './shellWords';
 import {
+  baseName,
   ProbeQuestion,
   TemplateContainer,
   TemplateProbe,

@@ -1,3 +1,5 @@
+import { DetectedApp } from '../../model';
+
 /**
  * What detection looks at in one container of a pod template. It lives only
  * while a template is projected: of words and env values only what a
@@ -47,4 +49,20 @@ export interface ProbeQuestion {
 /** A probe whose failure ends the container. @public */
 export interface TemplateProbe extends ProbeQuestion {
   probe: 'livenessProbe' | 'startupProbe';
+}
+
+/**
+ * Recognises one kind of app by the pod template of its StatefulSet.
+ *
+ * @public
+ */
+export interface AppDetector {
+  kind: DetectedApp['kind'];
+  /** @returns what it found, or `undefined` where the template runs something else. Does not throw. */
+  detect(containers: readonly TemplateContainer[]): DetectedApp | undefined;
+}
+
+/** The last part of a path. @internal */
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
 }

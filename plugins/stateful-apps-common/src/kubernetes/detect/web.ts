@@ -1,8 +1,6 @@
+import { isWebPath } from '../../members/web';
 import { DetectedApp, DetectedSetting } from '../../model';
-import { isWebPath } from '../../web/isWebPath';
-import { AppDetector } from './AppDetector';
-import { baseName } from './baseName';
-import { TemplateContainer } from './templateContainer';
+import { AppDetector, baseName, TemplateContainer } from './templateContainer';
 
 const IMAGE_NAMES = new Set(['nginx', 'nginx-unprivileged']);
 const PORT_NAMES = new Set(['http', 'web']);

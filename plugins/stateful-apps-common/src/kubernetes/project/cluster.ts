@@ -1,10 +1,15 @@
-import { NodeFacts } from '../../model';
-import { asTimestamp } from '../../raw/asInstant';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { asTextMap } from '../../lib/json';
-import { projectMeta } from './metadata';
+import {
+  asCount,
+  asInteger,
+  asList,
+  asName,
+  asRecord,
+  asText,
+  asTextMap,
+  asTimestamp,
+} from '../../lib/json';
+import { DisruptionBudgetFacts, EventFacts, NodeFacts } from '../../model';
+import { projectMeta, projectSelector } from './metadata';
 
 const READY_STATES = ['True', 'False', 'Unknown'] as const;
 
@@ -48,5 +53,67 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
   if (region) facts.region = region;
   const since = asTimestamp(ready?.lastTransitionTime);
   if (since) facts.readySince = since;
+  return facts;
+}
+
+const MESSAGE_LENGTH = 1024;
+
+/** Projects a core/v1 Event, of the old form (`count`) or the new one (`series`). @internal */
+export function projectEvent(raw: unknown): EventFacts | undefined {
+  const meta = projectMeta(raw, true);
+  const involved = asRecord(meta?.object.involvedObject);
+  const kind = asName(involved?.kind, 63);
+  const name = asName(involved?.name, 253);
+  if (!meta || !kind || !name) return undefined;
+  const { object } = meta;
+  const uid = asName(involved?.uid, 128);
+  const series = asRecord(object.series);
+  const facts: EventFacts = {
+    ...meta.facts,
+    involved: { kind, name, ...(uid && { uid }) },
+    type: asText(object.type, 63) ?? 'Normal',
+    reason: asText(object.reason, 128) ?? '',
+    message: asText(object.message, MESSAGE_LENGTH) ?? '',
+    count: asCount(series?.count, asCount(object.count, 1)),
+  };
+  const eventTime = asTimestamp(object.eventTime);
+  const first = asTimestamp(object.firstTimestamp) ?? eventTime;
+  if (first) facts.firstTimestamp = first;
+  const last =
+    asTimestamp(series?.lastObservedTime) ??
+    asTimestamp(object.lastTimestamp) ??
+    first;
+  if (last) facts.lastTimestamp = last;
+  return facts;
+}
+
+function asIntOrPercent(value: unknown): string | undefined {
+  const count = asInteger(value);
+  return count === undefined ? asName(value, 16) : String(count);
+}
+
+/**
+ * Projects a PodDisruptionBudget. One without a selector covers no pod and is
+ * of no use here.
+ *
+ * @internal
+ */
+export function projectDisruptionBudget(
+  raw: unknown,
+): DisruptionBudgetFacts | undefined {
+  const meta = projectMeta(raw, true);
+  const spec = asRecord(meta?.object.spec);
+  const selector = projectSelector(spec?.selector);
+  if (!meta || !selector) return undefined;
+  const status = asRecord(meta.object.status);
+  const facts: DisruptionBudgetFacts = {
+    ...meta.facts,
+    ...selector,
+    disruptionsAllowed: asCount(status?.disruptionsAllowed),
+  };
+  const minAvailable = asIntOrPercent(spec?.minAvailable);
+  if (minAvailable) facts.minAvailable = minAvailable;
+  const maxUnavailable = asIntOrPercent(spec?.maxUnavailable);
+  if (maxUnavailable) facts.maxUnavailable = maxUnavailable;
   return facts;
 }

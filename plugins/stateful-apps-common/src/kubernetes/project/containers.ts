@@ -1,11 +1,13 @@
+import {
+  asCount,
+  asInteger,
+  asList,
+  asName,
+  asRecord,
+  asText,
+  asTimestamp,
+} from '../../lib/json';
 import { ContainerFacts } from '../../model';
-import { asCount } from '../../raw/asCount';
-import { asTimestamp } from '../../raw/asInstant';
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { asText } from '../../raw/asText';
 
 /**
  * Reasons whose message comes from the container's own output (its

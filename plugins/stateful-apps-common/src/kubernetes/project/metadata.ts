@@ -1,7 +1,44 @@
-import { ObjectFacts } from '../../model';
-import { asTimestamp } from '../../raw/asInstant';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
+import {
+  asList,
+  asName,
+  asRecord,
+  asTextMap,
+  asTimestamp,
+} from '../../lib/json';
+import { LabelRequirement, ObjectFacts, OwnerFacts } from '../../model';
+
+/** Labels; Kubernetes allows values of 63 characters. @internal */
+export function projectLabels(value: unknown): Record<string, string> {
+  return asTextMap(value, { entries: 64, valueLength: 63 });
+}
+
+/** The names in a list of texts. @internal */
+export function projectNames(
+  value: unknown,
+  options: { entries: number; length: number },
+): string[] {
+  const names: string[] = [];
+  for (const item of asList(value, options.entries)) {
+    const name = asName(item, options.length);
+    if (name) names.push(name);
+  }
+  return names;
+}
+
+/** The owner reference with `controller: true`. @internal */
+export function projectOwner(
+  metadata: Record<string, unknown>,
+): OwnerFacts | undefined {
+  for (const item of asList(metadata.ownerReferences, 64)) {
+    const reference = asRecord(item);
+    if (reference?.controller !== true) continue;
+    const kind = asName(reference.kind, 63);
+    const name = asName(reference.name, 253);
+    const uid = asName(reference.uid, 128);
+    if (kind && name && uid) return { kind, name, uid };
+  }
+  return undefined;
+}
 
 /**
  * Names of Kubernetes objects are DNS subdomains, at most 253 characters.
@@ -44,4 +81,39 @@ export function projectMeta(
   const deleted = asTimestamp(metadata.deletionTimestamp);
   if (deleted) facts.deletionTimestamp = deleted;
   return { facts, metadata, object };
+}
+
+const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
+
+/**
+ * A `metav1.LabelSelector`.
+ *
+ * @returns `undefined` where a requirement cannot be read: leaving it out
+ * would select more than the selector does.
+ * @internal
+ */
+export function projectSelector(value: unknown):
+  | {
+      matchLabels: Record<string, string>;
+      matchExpressions?: LabelRequirement[];
+    }
+  | undefined {
+  const selector = asRecord(value);
+  if (!selector) return undefined;
+  const matchExpressions: LabelRequirement[] = [];
+  for (const item of asList(selector.matchExpressions, 64)) {
+    const expression = asRecord(item);
+    const key = asName(expression?.key, 317);
+    const operator = OPERATORS.find(name => name === expression?.operator);
+    if (!key || !operator) return undefined;
+    const values = projectNames(expression?.values, {
+      entries: 64,
+      length: 63,
+    });
+    matchExpressions.push({ key, operator, values });
+  }
+  return {
+    matchLabels: projectLabels(selector.matchLabels),
+    ...(matchExpressions.length > 0 && { matchExpressions }),
+  };
 }

@@ -1,19 +1,64 @@
-import { PodFacts } from '../../model';
-import { asCount } from '../../raw/asCount';
-import { asTimestamp } from '../../raw/asInstant';
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { asText } from '../../raw/asText';
+import {
+  asCount,
+  asInteger,
+  asList,
+  asName,
+  asRecord,
+  asText,
+  asTimestamp,
+} from '../../lib/json';
+import { PodFacts, TolerationFacts } from '../../model';
 import { projectContainers } from './containers';
-import { projectLabels } from '../projectors/projectLabels';
-import { projectMeta } from './metadata';
-import { projectMounts } from './podVolumes';
-import { projectOwner } from '../projectors/projectOwner';
-import { projectPodConditions } from '../projectors/projectPodConditions';
-import { projectTolerations } from '../projectors/projectTolerations';
-import { projectVolumes } from '../projectors/projectVolumes';
+import { projectLabels, projectMeta, projectOwner } from './metadata';
+import { projectMounts, projectVolumes } from './podVolumes';
+
+/** `.status.conditions` of a pod. @internal */
+function projectPodConditions(
+  status: Record<string, unknown> | undefined,
+): PodFacts['conditions'] {
+  const conditions: PodFacts['conditions'] = [];
+  for (const item of asList(status?.conditions, 20)) {
+    const condition = asRecord(item);
+    const type = asName(condition?.type, 128);
+    const state = asName(condition?.status, 16);
+    if (!condition || !type || !state) continue;
+    const facts: PodFacts['conditions'][number] = { type, status: state };
+    const reason = asText(condition.reason, 128);
+    if (reason) facts.reason = reason;
+    const message = asText(condition.message, 256);
+    if (message) facts.message = message;
+    const at = asTimestamp(condition.lastTransitionTime);
+    if (at) facts.lastTransitionTime = at;
+    conditions.push(facts);
+  }
+  return conditions;
+}
+
+/**
+ * `.spec.tolerations` of a pod, those for a time left out: with them Kubernetes
+ * has every pod bear the loss of its node.
+ *
+ * @internal
+ */
+function projectTolerations(value: unknown): TolerationFacts[] {
+  const tolerations: TolerationFacts[] = [];
+  for (const item of asList(value, 64)) {
+    const toleration = asRecord(item);
+    if (!toleration || asInteger(toleration.tolerationSeconds) !== undefined) {
+      continue;
+    }
+    const key = asName(toleration.key, 317);
+    const text = asName(toleration.value, 63);
+    const effect = asName(toleration.effect, 63);
+    tolerations.push({
+      ...(key && { key }),
+      operator: toleration.operator === 'Exists' ? 'Exists' : 'Equal',
+      ...(text && { value: text }),
+      ...(effect && { effect }),
+    });
+  }
+  return tolerations;
+}
 
 const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed'] as const;
 const ORDINAL = /^\d{1,10}$/;

@@ -1,9 +1,40 @@
-import { EndpointSliceFacts } from '../../model';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { projectMeta } from './metadata';
-import { projectNames } from '../projectors/projectNames';
+import { asInteger, asList, asName, asRecord } from '../../lib/json';
+import { EndpointSliceFacts, ServiceFacts } from '../../model';
+import { projectLabels, projectMeta, projectNames } from './metadata';
+
+function projectPorts(value: unknown): ServiceFacts['ports'] {
+  const ports: ServiceFacts['ports'] = [];
+  for (const item of asList(value, 64)) {
+    const entry = asRecord(item);
+    const port = asInteger(entry?.port);
+    if (port === undefined) continue;
+    const name = asName(entry?.name, 63);
+    const target =
+      asInteger(entry?.targetPort)?.toString() ?? asName(entry?.targetPort, 63);
+    ports.push({
+      ...(name && { name }),
+      port,
+      ...(target && { targetPort: target }),
+    });
+  }
+  return ports;
+}
+
+/** Projects a Service. @internal */
+export function projectService(raw: unknown): ServiceFacts | undefined {
+  const meta = projectMeta(raw, true);
+  if (!meta) return undefined;
+  const spec = asRecord(meta.object.spec);
+  const type = asName(spec?.type, 63);
+  return {
+    ...meta.facts,
+    headless: spec?.clusterIP === 'None',
+    ...(type && type !== 'ClusterIP' && { type }),
+    selector: projectLabels(spec?.selector),
+    publishNotReadyAddresses: spec?.publishNotReadyAddresses === true,
+    ports: projectPorts(spec?.ports),
+  };
+}
 
 type EndpointFacts = EndpointSliceFacts['endpoints'][number];
 

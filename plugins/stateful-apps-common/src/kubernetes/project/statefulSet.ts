@@ -1,21 +1,108 @@
 import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
-import { StatefulSetFacts } from '../../model';
-import { asCount } from '../../raw/asCount';
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { asText } from '../../raw/asText';
-import { asTextMap } from '../../lib/json';
+import {
+  asCount,
+  asInteger,
+  asList,
+  asName,
+  asRecord,
+  asText,
+  asTextMap,
+} from '../../lib/json';
+import { matchesLabels } from '../../lib/labels';
+import {
+  ClaimTemplateFacts,
+  ControllerRevisionFacts,
+  SeparationFacts,
+  StatefulSetFacts,
+} from '../../model';
 import { detectApp } from '../detect/detectApp';
-import { projectClaimTemplate } from '../projectors/projectClaimTemplate';
-import { projectLabels } from '../projectors/projectLabels';
-import { projectMeta } from './metadata';
-import { projectMounts } from './podVolumes';
-import { projectOwner } from '../projectors/projectOwner';
-import { projectSelector } from '../projectors/projectSelector';
-import { projectSeparation } from '../projectors/projectSeparation';
-import { projectVolumes } from '../projectors/projectVolumes';
+import {
+  projectLabels,
+  projectMeta,
+  projectNames,
+  projectOwner,
+  projectSelector,
+} from './metadata';
+import { projectMounts, projectVolumes } from './podVolumes';
+import { projectBytes } from './storage';
+
+/** What the rules are about: the pods of one StatefulSet. */
+interface OwnPods {
+  namespace: string | undefined;
+  labels: Readonly<Record<string, string>>;
+}
+
+function selectsOwn(term: Record<string, unknown>, pods: OwnPods): boolean {
+  const selector = projectSelector(term.labelSelector);
+  if (!selector || !matchesLabels(selector, pods.labels)) return false;
+  const namespaces = projectNames(term.namespaces, {
+    entries: 64,
+    length: 63,
+  });
+  return (
+    namespaces.length === 0 ||
+    (pods.namespace !== undefined && namespaces.includes(pods.namespace))
+  );
+}
+
+/** Which rules of a pod spec keep the pods that it describes apart. @internal */
+function projectSeparation(
+  podSpec: Record<string, unknown> | undefined,
+  pods: OwnPods,
+): SeparationFacts {
+  const affinity = asRecord(asRecord(podSpec?.affinity)?.podAntiAffinity);
+  const required = asList(
+    affinity?.requiredDuringSchedulingIgnoredDuringExecution,
+    64,
+  );
+  const preferred = asList(
+    affinity?.preferredDuringSchedulingIgnoredDuringExecution,
+    64,
+  ).map(item => asRecord(item)?.podAffinityTerm);
+  const spread = asList(podSpec?.topologySpreadConstraints, 64);
+
+  const rules: SeparationFacts['rules'] = [];
+  const add = (
+    item: unknown,
+    rule: Omit<SeparationFacts['rules'][number], 'topologyKey'>,
+  ) => {
+    const term = asRecord(item);
+    const topologyKey = asName(term?.topologyKey, 317);
+    if (!term || !topologyKey || !selectsOwn(term, pods)) return;
+    rules.push({ ...rule, topologyKey });
+  };
+  for (const term of required) {
+    add(term, { by: 'podAntiAffinity', required: true });
+  }
+  for (const term of preferred) {
+    add(term, { by: 'podAntiAffinity', required: false });
+  }
+  for (const term of spread) {
+    // With a greater skew one node may get several while others have none.
+    const strict =
+      asRecord(term)?.whenUnsatisfiable !== 'ScheduleAnyway' &&
+      asRecord(term)?.maxSkew === 1;
+    add(term, { by: 'topologySpreadConstraints', required: strict });
+  }
+  return { rules, requiredTerms: required.length };
+}
+
+/** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
+function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
+  const template = asRecord(raw);
+  const name = asName(asRecord(template?.metadata)?.name, 253);
+  if (!name) return undefined;
+  const spec = asRecord(template?.spec);
+  const facts: ClaimTemplateFacts = {
+    name,
+    accessModes: projectNames(spec?.accessModes, { entries: 8, length: 32 }),
+  };
+  const storageClassName = asName(spec?.storageClassName, 253);
+  if (storageClassName) facts.storageClassName = storageClassName;
+  const requested = projectBytes(asRecord(spec?.resources)?.requests);
+  if (requested !== undefined) facts.requestedBytes = requested;
+  return facts;
+}
 
 const ANNOTATION_PREFIXES = [
   'stateful-apps.io/',
@@ -122,4 +209,19 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
     app: detectApp(template, meta.metadata.annotations),
     status: projectStatus(meta.object.status),
   };
+}
+
+/** Projects a ControllerRevision; its data (a whole pod template) is dropped. @internal */
+export function projectControllerRevision(
+  raw: unknown,
+): ControllerRevisionFacts | undefined {
+  const meta = projectMeta(raw, true);
+  if (!meta) return undefined;
+  const facts: ControllerRevisionFacts = {
+    ...meta.facts,
+    revision: asCount(meta.object.revision),
+  };
+  const owner = projectOwner(meta.metadata);
+  if (owner) facts.owner = owner;
+  return facts;
 }

@@ -1,12 +1,24 @@
-import { ClaimFacts } from '../../model';
-import { asName } from '../../raw/asName';
-import { asRecord } from '../../raw/asRecord';
-import { asTextMap } from '../../lib/json';
-import { projectBytes } from '../projectors/projectBytes';
-import { projectLabels } from '../projectors/projectLabels';
-import { projectMeta } from './metadata';
-import { projectNames } from '../projectors/projectNames';
-import { projectOwner } from '../projectors/projectOwner';
+import { asName, asRecord, asText, asTextMap } from '../../lib/json';
+import {
+  ClaimFacts,
+  StorageClassFacts,
+  VolumeAttachmentFacts,
+} from '../../model';
+import { parseQuantity } from '../parseQuantity';
+import {
+  projectLabels,
+  projectMeta,
+  projectNames,
+  projectOwner,
+} from './metadata';
+
+/** The `storage` entry of a resource list in whole bytes, rounded up as Kubernetes does. @internal */
+export function projectBytes(resourceList: unknown): number | undefined {
+  const quantity = parseQuantity(asRecord(resourceList)?.storage);
+  return quantity === undefined || quantity < 0
+    ? undefined
+    : Math.ceil(quantity);
+}
 
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
@@ -39,5 +51,53 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (requested !== undefined) facts.requestedBytes = requested;
   const actual = projectBytes(status?.capacity);
   if (actual !== undefined) facts.actualBytes = actual;
+  return facts;
+}
+
+const DEFAULT_CLASS_ANNOTATIONS = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+];
+
+/** Projects a StorageClass. @internal */
+export function projectStorageClass(
+  raw: unknown,
+): StorageClassFacts | undefined {
+  const meta = projectMeta(raw, false);
+  if (!meta) return undefined;
+  const { object } = meta;
+  const annotations = asRecord(meta.metadata.annotations);
+  return {
+    ...meta.facts,
+    provisioner: asName(object.provisioner, 253) ?? '',
+    isDefault: DEFAULT_CLASS_ANNOTATIONS.some(
+      name => annotations?.[name] === 'true',
+    ),
+    bindingMode: asName(object.volumeBindingMode, 63) ?? 'Immediate',
+    reclaimPolicy: asName(object.reclaimPolicy, 63) ?? 'Delete',
+    allowVolumeExpansion: object.allowVolumeExpansion === true,
+  };
+}
+
+/** Projects a VolumeAttachment. @internal */
+export function projectVolumeAttachment(
+  raw: unknown,
+): VolumeAttachmentFacts | undefined {
+  const meta = projectMeta(raw, false);
+  const spec = asRecord(meta?.object.spec);
+  const nodeName = asName(spec?.nodeName, 253);
+  if (!meta || !nodeName) return undefined;
+  const status = asRecord(meta.object.status);
+  const facts: VolumeAttachmentFacts = {
+    ...meta.facts,
+    nodeName,
+    attached: status?.attached === true,
+  };
+  const volume = asName(asRecord(spec?.source)?.persistentVolumeName, 253);
+  if (volume) facts.persistentVolumeName = volume;
+  const error =
+    asText(asRecord(status?.attachError)?.message, 256) ??
+    asText(asRecord(status?.detachError)?.message, 256);
+  if (error) facts.error = error;
   return facts;
 }

@@ -1,10 +1,21 @@
+import {
+  asIdentifier,
+  asInteger,
+  asList,
+  asRecord,
+  asTimestamp,
+} from '../../lib/json';
 import { AutopilotServerFacts, ConsulProbe } from '../../model';
-import { asIdentifier } from '../../raw/asIdentifier';
-import { asTimestamp } from '../../raw/asInstant';
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asRecord } from '../../raw/asRecord';
 import { parseGoDuration } from './values';
+
+/** `operator/autopilot/configuration`. @internal */
+export function parseAutopilotConfiguration(
+  value: unknown,
+): Pick<ConsulProbe, 'stabilizationMs'> | undefined {
+  const { ServerStabilizationTime: time } = asRecord(value) ?? {};
+  const stabilizationMs = parseGoDuration(time);
+  return stabilizationMs === undefined ? undefined : { stabilizationMs };
+}
 
 const SERVERS = 1000;
 

@@ -1,16 +1,48 @@
+import { asSentence } from '../../lib/json';
+import { cleanText } from '../../lib/text';
 import { ConsulProbe, ProbeError } from '../../model';
-import { bodyText } from '../../proxy/bodyText';
+import { bodyText, readProxyFailure } from '../proxyFailure';
 import { aclError } from './aclError';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
 import { ConsulOperation } from './ConsulOperation';
-import { parseAutopilotConfiguration } from '../../consul/parseAutopilotConfiguration';
-import { parseAutopilotHealth } from './parseAutopilot';
-import { parseLeader } from '../../consul/parseLeader';
+import {
+  parseAutopilotConfiguration,
+  parseAutopilotHealth,
+} from './parseAutopilot';
 import { parseMembers } from './parseMembers';
-import { parsePeers } from '../../consul/parsePeers';
-import { parseRaftConfiguration } from './parseRaft';
+import { parseLeader, parsePeers, parseRaftConfiguration } from './parseRaft';
 import { parseSelf } from './parseSelf';
-import { readConsulFailure } from '../../consul/readConsulFailure';
+
+const NO_LEADER = /no cluster leader|raft leader not found|no known leader/i;
+
+/**
+ * What an answer with an error status means.
+ *
+ * @internal
+ */
+function readConsulFailure(
+  operation: ConsulOperation,
+  status: number,
+  text: string,
+): ProbeError {
+  const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
+  const proxyFailure = readProxyFailure(endpoint, status, text);
+  if (proxyFailure) return proxyFailure;
+  if (status === 401 || status === 403) return aclError(operation, text);
+  if (NO_LEADER.test(text)) {
+    return {
+      kind: 'no-leader',
+      endpoint,
+      message: `Consul cannot answer ${endpoint} without a leader.`,
+    };
+  }
+  const said = asSentence(cleanText(text.trim(), 160));
+  return {
+    kind: 'failed',
+    endpoint,
+    message: `Consul answered ${endpoint} with status ${status}: ${said} Look at the log of the server.`,
+  };
+}
 
 const MIB = 1024 * 1024;
 

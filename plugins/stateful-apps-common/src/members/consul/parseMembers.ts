@@ -1,9 +1,6 @@
+import { asIdentifier, asInteger, asRecord, asText } from '../../lib/json';
 import { ConsulMemberFacts, ConsulProbe } from '../../model';
-import { asIdentifier } from '../../raw/asIdentifier';
-import { asInteger } from '../../raw/asInteger';
-import { asRecord } from '../../raw/asRecord';
-import { asText } from '../../raw/asText';
-import { parseBuild } from '../../consul/parseBuild';
+import { parseBuild } from './values';
 
 const MEMBERS = 1000;
 /** Serf's numbers. */

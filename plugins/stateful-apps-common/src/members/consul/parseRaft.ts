@@ -1,9 +1,33 @@
+import {
+  asIdentifier,
+  asInteger,
+  asList,
+  asName,
+  asRecord,
+  asText,
+} from '../../lib/json';
 import { ConsulProbe, RaftServerFacts } from '../../model';
-import { asIdentifier } from '../../raw/asIdentifier';
-import { asInteger } from '../../raw/asInteger';
-import { asList } from '../../raw/asList';
-import { asRecord } from '../../raw/asRecord';
-import { asText } from '../../raw/asText';
+
+/** `status/leader`: `"ip:port"`, `""` without a leader. @internal */
+export function parseLeader(
+  value: unknown,
+): Pick<ConsulProbe, 'leader'> | undefined {
+  if (value === '') return { leader: '' };
+  const leader = asName(value, 256);
+  return leader === undefined ? undefined : { leader };
+}
+
+const PEERS = 1000;
+
+/** `status/peers`: raft addresses as this server has them. @internal */
+export function parsePeers(
+  value: unknown,
+): Pick<ConsulProbe, 'peers'> | undefined {
+  if (!Array.isArray(value)) return undefined;
+  return {
+    peers: asList(value, PEERS).flatMap(item => asName(item, 256) ?? []),
+  };
+}
 
 const SERVERS = 1000;
 

@@ -1,3 +1,10 @@
+import { asText } from '../../lib/json';
+
+/** Gossip carries `version:revision`; only the version is of use. @internal */
+export function parseBuild(value: unknown): string | undefined {
+  return asText(value, 256)?.split(':')[0] || undefined;
+}
+
 const DURATION = /^(?:\d+(?:\.\d+)?(?:ns|us|µs|μs|ms|s|m|h))+$/;
 const PART = /(\d+(?:\.\d+)?)(ns|us|µs|μs|ms|s|m|h)/g;
 
@@ -28,4 +35,22 @@ export function parseGoDuration(text: unknown): number | undefined {
     total += Number(digits) * MILLISECONDS.get(unit)!;
   }
   return Number.isFinite(total) ? Math.round(total) : undefined;
+}
+
+/**
+ * Whom servers join, as it is told. Cloud providers take access keys in
+ * `-retry-join`; of those only the provider's name is shown.
+ *
+ * @internal
+ */
+export function redactJoinAddress(
+  addresses: readonly string[],
+): string | undefined {
+  if (addresses.length === 0) return undefined;
+  const provider = /provider=["']?([\w-]+)/.exec(addresses[0])?.[1];
+  const first =
+    provider && provider !== 'k8s' ? `provider=${provider}` : addresses[0];
+  return addresses.length > 1
+    ? `${first} and ${addresses.length - 1} more`
+    : first;
 }

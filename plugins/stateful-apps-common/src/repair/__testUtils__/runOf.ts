@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 
 /**
  * The repair of a lost quorum as the journal has it right after its approval.

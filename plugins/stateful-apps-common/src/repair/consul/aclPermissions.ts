@@ -1,4 +1,5 @@
-import { RepairAction, RepairPlan } from '../../model';
+import { completedSet } from '../../assess/context';
+import { AppInputs, RepairAction, RepairPlan } from '../../model';
 
 /** What Consul's access control may have to allow for a repair. @public */
 export const CONSUL_RIGHTS = [
@@ -48,5 +49,17 @@ export function canGoWithoutToken({
   return steps.every(
     ({ action }) =>
       !action || !RIGHTS[action.type] || LEFT_TO_PERSONS.has(action.type),
+  );
+}
+
+/** Whether the servers enforce, report or last reported ACLs, or else the manifest enables them. @public */
+export function usesAcls(inputs: AppInputs): boolean {
+  return (
+    completedSet(inputs).app.consul?.acl === true ||
+    [...inputs.probes.values()].some(
+      probe =>
+        probe.kind === 'consul' &&
+        (probe.config?.acl || probe.errors.some(({ kind }) => kind === 'acl')),
+    )
   );
 }

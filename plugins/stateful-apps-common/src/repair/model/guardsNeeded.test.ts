@@ -1,12 +1,14 @@
 import { RepairAction, RepairPlan } from '../../model';
 import { bestSurvivorGuard } from '../consul/guards/bestSurvivor';
 import { canFormAgainGuard } from '../consul/guards/canFormAgain';
+import {
+  lostServersFencedGuard,
+  quorumLostGuard,
+} from '../consul/guards/checkGuards';
 import { Guard } from '../consul/guards/Guard';
-import { lostServersFencedGuard } from '../guards/lostServersFenced';
 import { nobodyElseActsGuard } from '../consul/guards/nobodyElseActs';
 import { noWayBackGuard } from '../consul/guards/noWayBack';
-import { quorumLostGuard } from '../consul/guards/checkGuards';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';
 import { Rules, RULES } from './__testUtils__/Rules';
@@ -15,13 +17,13 @@ import {
   losingMore,
   lost,
   outnumbered,
+  outsideVoterWronglyOff,
   rollingOut,
   scaledToOne,
   unseen,
   whole,
   withoutInfo,
   withoutPlace,
-  outsideVoterWronglyOff,
   wronglyConfirmedOff,
 } from './__testUtils__/situations';
 import { Invariant } from './__testUtils__/Violation';

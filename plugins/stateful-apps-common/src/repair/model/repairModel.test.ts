@@ -5,6 +5,7 @@ import {
   losingMore,
   lost,
   outnumbered,
+  outsideVoterWronglyOff,
   rollingOut,
   scaledToOne,
   stale,
@@ -14,11 +15,10 @@ import {
   whole,
   withoutInfo,
   withoutPlace,
-  outsideVoterWronglyOff,
   wronglyConfirmedOff,
 } from './__testUtils__/situations';
-import { World } from './__testUtils__/World';
 import { Invariant } from './__testUtils__/Violation';
+import { World } from './__testUtils__/World';
 
 /** Every way that things can go from a start, with its shortest way to a violation if there is one. */
 function outcomeOf(start: World) {

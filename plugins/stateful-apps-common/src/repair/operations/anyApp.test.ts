@@ -1,5 +1,5 @@
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';

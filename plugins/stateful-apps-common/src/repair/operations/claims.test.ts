@@ -1,7 +1,7 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { nextHistory } from '../../assess/history';
 import { AppInputs, PersistentVolumeFacts } from '../../model';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 
 const RECREATE = { repair: 'recreate-claim', ordinal: 1 } as const;
 

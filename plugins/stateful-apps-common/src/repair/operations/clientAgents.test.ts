@@ -1,5 +1,5 @@
 import { possibleClients } from '../../assess/__testUtils__/possibleClients';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 
 describe('clients of a cluster that runs elsewhere', () => {
   it('are no servers to repair', () => {

@@ -1,11 +1,11 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe, RepairRun } from '../../model';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
+import { AppInputs, ConsulProbe, RepairRun } from '../../model';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withProbe } from '../__testUtils__/quorumLostInputs';
 import { describeRun } from '../describeRun';
 import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 /** A small repair that is carried out, and the cluster as it is seen meanwhile. */

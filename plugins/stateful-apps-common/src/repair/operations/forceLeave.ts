@@ -1,12 +1,9 @@
 import { evidence } from '../../assess/checks/check';
-import { leaveCommand } from '../facts/leaveCommand';
-import { awaitLeaderStep } from '../steps/awaitLeader';
-import { listServersCommand } from '../small/guards/askServers';
-import { hasLeaderGuard } from '../small/guards/hasLeader';
-import { failedGuard } from '../small/guards/refuse';
+import { leaveCommand } from '../commands';
+import { awaitLeaderStep } from '../consul/steps/sharedSteps';
+import { hasLeaderGuard, listServersCommand } from './guards';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { pickServer } from './targets';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
 
 /** A failed member is taken out of the gossip, rather than after the 72 hours that Consul waits. @internal */
 export function planForceLeave(

@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { RepairGuard } from '../../model';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';

@@ -1,14 +1,23 @@
 import { evidence } from '../../assess/checks/check';
-import { answerQuestion } from '../../forecast/answerQuestion';
-import { runQuestion } from '../../forecast/forecast';
+import { answerQuestion, runQuestion } from '../../forecast/forecast';
+import { execCommand } from '../../lib/shell';
 import {
   Forecast,
   ForecastOutcome,
   ForecastQuestion,
   GuardResult,
 } from '../../model';
-import { OperationCase } from '../small/SmallCase';
-import { listServersCommand } from '../small/guards/askServers';
+import { nobodyElseActsGuard } from '../consul/guards/nobodyElseActs';
+import { failedGuard, OperationCase } from './OperationCase';
+
+/** The line that has one of Consul's servers tell what all of them know. @internal */
+export function listServersCommand(
+  { servers, context: { set } }: OperationCase,
+  command: string,
+): string {
+  const first = servers[0]?.name ?? `${set.name}-${set.startOrdinal}`;
+  return execCommand(set, first, command);
+}
 
 /** Whether all comes back by itself, and nothing is lost. */
 function isBorne(
@@ -85,4 +94,51 @@ export function forecastAllowsGuard(
       command: listServersCommand(subject, 'consul operator raft list-peers'),
     }),
   };
+}
+
+/** What changes raft or needs a copy of its data has to have a leader with a quorum behind it. @internal */
+export function hasLeaderGuard(subject: OperationCase): GuardResult {
+  const { consul, view } = subject;
+  const leader = consul?.quorum.leader;
+  const object = `Consul/${view.ref.name}`;
+  const found = {
+    evidence: [evidence(object, '/v1/status/leader', leader ?? 'none')],
+    command: listServersCommand(
+      subject,
+      'consul operator raft list-peers -stale',
+    ),
+  };
+  return leader
+    ? {
+        guard: 'HasLeader',
+        outcome: 'pass',
+        sentence: `${leader} leads.`,
+        ...found,
+      }
+    : failedGuard(
+        'HasLeader',
+        `${
+          consul?.quorum.sentence ?? 'No server could be asked.'
+        } Without a leader nothing of this can be done.`,
+        found,
+      );
+}
+
+/**
+ * As for a lost quorum, as far as it matters here.
+ *
+ * @param changes - `set`: a tool that puts back what its source says would undo
+ * it. `rollout`: the same, and a roll-out that is under way is what it is about.
+ * @internal
+ */
+export function noOtherActorGuard(
+  { context, rollout, source }: OperationCase,
+  changes: 'pods' | 'set' | 'rollout' = 'pods',
+): GuardResult {
+  const result = nobodyElseActsGuard.check({
+    context,
+    rollout: changes === 'rollout' ? { ...rollout, moving: false } : rollout,
+    ...(source && changes !== 'pods' && { source }),
+  });
+  return { guard: nobodyElseActsGuard.name, ...result };
 }

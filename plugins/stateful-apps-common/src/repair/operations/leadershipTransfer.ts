@@ -2,13 +2,12 @@ import {
   canTransferLeadership,
   transferUnsupportedReason,
 } from '../../assess/consul/leadershipTransfer';
-import { trailingLogs } from '../../assess/consul/trailingLogs';
+import { trailingLogs } from '../../assess/consul/replication';
+import { execCommand, quote } from '../../lib/shell';
 import { RepairStep } from '../../model';
-import { execCommand } from '../../shell/execIn';
-import { quote } from '../../lib/shell';
 import { Survivor } from '../consul/facts/RepairFacts';
-import { awaitLeaderStep } from '../steps/awaitLeader';
-import { OperationCase } from '../small/SmallCase';
+import { awaitLeaderStep } from '../consul/steps/sharedSteps';
+import { OperationCase } from './OperationCase';
 
 /** The first server that stays, votes and is not far behind, by the leader's word. */
 function findSuccessor(

@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 function planOn(

@@ -3,12 +3,11 @@ import {
   canTransferLeadership,
   transferUnsupportedReason,
 } from '../../assess/consul/leadershipTransfer';
+import { execCommand } from '../../lib/shell';
 import { GuardResult } from '../../model';
-import { execCommand } from '../../shell/execIn';
-import { OperationCase } from '../small/SmallCase';
+import { listServersCommand } from './guards';
 import { versionOf } from './leadershipTransfer';
-import { listServersCommand } from '../small/guards/askServers';
-import { failedGuard } from '../small/guards/refuse';
+import { failedGuard, OperationCase } from './OperationCase';
 
 /**
  * Autopilot's word of every other server: it is a voter, is reached and has

@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe, RepairAction, RepairGuard } from '../../model';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 /** What the plugin would do, in short; a person's commands stand beside it. */

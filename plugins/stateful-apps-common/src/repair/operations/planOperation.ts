@@ -1,21 +1,20 @@
-import { isLive } from '../../assess/context/isLive';
-import { unknownReason } from '../../assess/context/whyUnknown';
+import { isLive, unknownReason } from '../../assess/contextQueries';
 import { AppInputs, RepairPlan, RepairRequest } from '../../model';
-import { showPodsCommand } from '../guards/showPods';
+import { showPodsCommand } from '../commands';
 import { planWithoutSteps } from '../planWithoutSteps';
-import { createOperationCase } from './OperationCase';
 import { planForceLeave } from './forceLeave';
-import { planFreeRollout } from '../small/freeRollout';
+import {
+  createOperationCase,
+  OperationCase,
+  OperationResult,
+} from './OperationCase';
 import { planRecreateClaim } from './recreateClaim';
 import { planRefreshVolume } from './refreshVolume';
 import { planReleasePod } from './releasePod';
 import { planRemovePeer } from './removePeer';
-import { planRestart } from './restart';
-import { planRestartPod } from '../small/restartPod';
-import { planRollBack } from './rollout';
+import { planRestart, planRestartPod } from './restart';
+import { planFreeRollout, planRollBack } from './rollout';
 import { planScale } from './scale';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
 
 /** All that touches one server, one claim or the set itself. @internal */
 export type OperationRequest = Exclude<

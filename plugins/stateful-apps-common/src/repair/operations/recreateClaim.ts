@@ -1,17 +1,15 @@
-import { isLive } from '../../assess/context/isLive';
-import { unknownReason } from '../../assess/context/whyUnknown';
+import { isLive, unknownReason } from '../../assess/contextQueries';
 import { isClaimRecreated } from '../consul/facts/serverState';
-import { hasLeaderGuard } from '../small/guards/hasLeader';
-import { noOtherActorGuard } from '../small/guards/nobodyActs';
+import { hasLeaderGuard, noOtherActorGuard } from './guards';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { othersHaveDataGuard } from './othersHaveDataGuard';
-import { failedGuard } from '../small/guards/refuse';
+import {
+  awaitHealthyStep,
+  deleteClaimStep,
+  replaceClaimPodSteps,
+} from './steps';
+import { podToReplace } from './targets';
 import { volumeIsGoneGuard } from './volumeIsGoneGuard';
-import { podToReplace } from '../small/podToReplace';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
-import { awaitHealthyStep } from './steps';
-import { deleteClaimStep } from '../small/steps/deleteClaim';
-import { replaceClaimPodSteps } from '../small/steps/giveWay';
 
 /** A claim that is gone, or has lost its volume, is made anew: for the same pod where that has no node yet, else for the next one. @internal */
 export function planRecreateClaim(

@@ -1,16 +1,14 @@
 import { isClaimRecreated } from '../consul/facts/serverState';
-import { hasLeaderGuard } from '../small/guards/hasLeader';
-import { noOtherActorGuard } from '../small/guards/nobodyActs';
+import { hasLeaderGuard, noOtherActorGuard } from './guards';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { othersHaveDataGuard } from './othersHaveDataGuard';
-import { failedGuard } from '../small/guards/refuse';
-import { podToReplace } from '../small/podToReplace';
-import { pickServer } from './targets';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
-import { awaitHealthyStep } from './steps';
-import { deleteClaimStep } from '../small/steps/deleteClaim';
-import { replaceClaimPodSteps } from '../small/steps/giveWay';
-import { saveSnapshotStep } from '../small/steps/saveSnapshot';
+import {
+  awaitHealthyStep,
+  deleteClaimStep,
+  replaceClaimPodSteps,
+  saveSnapshotStep,
+} from './steps';
+import { pickServer, podToReplace } from './targets';
 
 /** One server starts anew on an empty claim, and copies the data from the others. @internal */
 export function planRefreshVolume(

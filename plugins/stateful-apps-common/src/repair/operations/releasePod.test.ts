@@ -1,7 +1,7 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs } from '../../model';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { planRepair } from '../planRepair.part';
+import { AppInputs } from '../../model';
+import { planRepair } from '../planRepair';
 
 const lost = loadFixture('node-lost-terminating');
 

@@ -1,15 +1,11 @@
-import { isLive } from '../../assess/context/isLive';
-import { unknownReason } from '../../assess/context/whyUnknown';
+import { isLive, unknownReason } from '../../assess/contextQueries';
 import { keepsData } from '../../forecast/replicaFacts';
-import { GuardResult, LossStatement, PodFacts } from '../../model';
 import { shellCommand } from '../../lib/shell';
+import { GuardResult, LossStatement, PodFacts } from '../../model';
 import { findLostHost } from '../consul/fencing/lostHosts';
-import { failedGuard } from '../small/guards/refuse';
-import { podOf } from '../small/podOf';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
-import { awaitHealthyStep } from './steps';
-import { deletePodsStep } from '../small/steps/deletePods';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import { awaitHealthyStep, deletePodsStep } from './steps';
+import { podOf } from './targets';
 
 /** A node that does not answer may still run the pod. That its machine is off only a person can know. */
 function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {

@@ -1,15 +1,11 @@
-import { configurationFact } from '../../assess/consul/configurationFact';
-import { ServerStatus } from '../../assess/consul/Fate';
+import { configurationFact } from '../../assess/consul/evidence';
+import { ServerStatus } from '../../assess/consul/serverStatus';
+import { execCommand, quote } from '../../lib/shell';
 import { GuardResult } from '../../model';
-import { execCommand } from '../../shell/execIn';
-import { quote } from '../../lib/shell';
-import { awaitLeaderStep } from '../steps/awaitLeader';
-import { listServersCommand } from '../small/guards/askServers';
-import { hasLeaderGuard } from '../small/guards/hasLeader';
-import { failedGuard } from '../small/guards/refuse';
+import { awaitLeaderStep } from '../consul/steps/sharedSteps';
+import { hasLeaderGuard, listServersCommand } from './guards';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { pickServer } from './targets';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
 
 /** What each fate means for a server that is to be given up. */
 const SAID: Record<ServerStatus, [GuardResult['outcome'], string]> = {

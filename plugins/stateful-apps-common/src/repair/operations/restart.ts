@@ -1,15 +1,48 @@
-import { GuardResult, RepairStep } from '../../model';
 import { shellCommand } from '../../lib/shell';
-import { forecastAllowsGuard } from './guards';
-import { hasLeaderGuard } from '../small/guards/hasLeader';
-import { noOtherActorGuard } from '../small/guards/nobodyActs';
-import { failedGuard } from '../small/guards/refuse';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
-import { awaitHealthyStep } from './steps';
-import { changeSetStep } from '../small/steps/changeSet';
-import { deletePodsStep } from '../small/steps/deletePods';
+import { GuardResult, RepairStep } from '../../model';
+import {
+  forecastAllowsGuard,
+  hasLeaderGuard,
+  noOtherActorGuard,
+} from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
+import { podToReplace } from './targets';
+
+/** One pod is replaced by another; a leader hands over first. @internal */
+export function planRestartPod(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
+  const pod = podToReplace(subject, ordinal);
+  if ('guard' in pod) return pod;
+  const { name } = pod;
+  return {
+    guards: [
+      noOtherActorGuard(subject),
+      ...(subject.consul ? [hasLeaderGuard(subject)] : []),
+      forecastAllowsGuard(subject, {
+        type: 'delete-pods',
+        ordinals: [ordinal],
+      }),
+    ],
+    why: warnOfElection(
+      subject,
+      [ordinal],
+      `Another pod takes the place of ${name}, with its name and its claims.`,
+    ),
+    untouched: ['the StatefulSet and its claims', 'all other pods'],
+    steps: () => {
+      const other = subject.servers.find(it => it.ordinal !== ordinal);
+      return [
+        ...transferLeadershipSteps(subject, [ordinal]),
+        deletePodsStep([pod]),
+        awaitHealthyStep(subject, { pod: other?.name }),
+      ];
+    },
+  };
+}
 
 /** Followers first, the highest ordinal first; the leader last, so that there is one change of leaders only. */
 function restartOrder({ context, servers }: OperationCase) {

@@ -1,17 +1,13 @@
 import { locateData } from '../../assess/volumes/dataLocation';
 import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
-import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { runQuestion } from '../../forecast/forecast';
-import { LossStatement } from '../../model';
+import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { shellCommand } from '../../lib/shell';
-import { forecastAllowsGuard } from './guards';
-import { noOtherActorGuard } from '../small/guards/nobodyActs';
-import { failedGuard } from '../small/guards/refuse';
-import { OperationCase } from '../small/SmallCase';
-import { OperationResult } from '../small/SmallPlan';
-import { awaitHealthyStep } from './steps';
-import { changeSetStep } from '../small/steps/changeSet';
+import { LossStatement } from '../../model';
+import { forecastAllowsGuard, noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
+import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import { awaitHealthyStep, changeSetStep } from './steps';
 
 /** Another number of replicas. @internal */
 export function planScale(

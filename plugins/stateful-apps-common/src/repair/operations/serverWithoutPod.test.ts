@@ -1,6 +1,6 @@
 import { replacePods } from '../../assess/__testUtils__/replacePods';
 import { RepairGuard } from '../../model';
-import { planRepair } from '../planRepair.part';
+import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
 const inputs = replacePods([1], 120);

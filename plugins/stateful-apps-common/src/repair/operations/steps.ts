@@ -1,8 +1,10 @@
 import { expectedVoters } from '../../assess/consul/outsideServers';
-import { RepairStep } from '../../model';
-import { execCommand } from '../../shell/execIn';
-import { quote, shellCommand } from '../../lib/shell';
-import { OperationCase } from '../small/SmallCase';
+import { listNames } from '../../lib/format';
+import { execCommand, quote, shellCommand } from '../../lib/shell';
+import { ClaimFacts, PodFacts, RepairAction, RepairStep } from '../../model';
+import { Survivor } from '../consul/facts/RepairFacts';
+import { snapshotFile } from '../consul/steps/commands';
+import { OperationCase } from './OperationCase';
 
 /**
  * Waits until the app is as it is wanted: Consul's servers all vote and have
@@ -44,5 +46,99 @@ export function awaitHealthyStep(
       ? `${voters} servers vote. A new one votes some 10 s after it has caught up.`
       : `${replicas} of ${replicas} pods are ready.`,
     action: { type: 'await', until: isConsul ? 'voters' : 'ready' },
+  };
+}
+
+type Change = Extract<RepairAction, { type: 'change-set' }>['change'];
+
+/** @param command - what follows `kubectl -n …`. @internal */
+export function changeSetStep(
+  { context: { set } }: OperationCase,
+  change: Change,
+  told: { sentence: string; command: string; expects: string },
+): RepairStep {
+  return {
+    sentence: told.sentence,
+    commands: [`kubectl -n ${quote(set.namespace ?? '')} ${told.command}`],
+    expects: told.expects,
+    action: { type: 'change-set', setUid: set.uid, change },
+  };
+}
+
+/** Before its pod: the next pod would take it as it is. @internal */
+export function deleteClaimStep(
+  { name, namespace, uid }: ClaimFacts,
+  sentence: string,
+): RepairStep {
+  return {
+    sentence,
+    commands: [
+      shellCommand`kubectl -n ${namespace} delete pvc ${name} --wait=false`,
+    ],
+    expects: 'It is Terminating, and gone once no pod uses it.',
+    isPointOfNoReturn: true,
+    action: { type: 'delete-claim', claim: name, claimUid: uid },
+  };
+}
+
+/** The StatefulSet makes others of these names. @internal */
+export function deletePodsStep(
+  pods: readonly PodFacts[],
+  options: { isForced?: boolean; sentence?: string } = {},
+): RepairStep {
+  const { isForced, sentence } = options;
+  const names = pods.map(({ name }) => name);
+  const flags = isForced ? ' --force --grace-period=0' : '';
+  return {
+    sentence: sentence ?? `Delete ${listNames(names)}.`,
+    commands: [
+      shellCommand`kubectl -n ${pods[0].namespace} delete pod ${names}` + flags,
+    ],
+    expects: `The StatefulSet makes ${
+      names.length > 1 ? 'others' : 'another one'
+    } of the same name.`,
+    action: {
+      type: 'delete-pods',
+      pods: pods.map(({ name, uid }) => ({ pod: name, podUid: uid })),
+      ...(isForced && { gracePeriodSeconds: 0 }),
+    },
+  };
+}
+
+/**
+ * Has the pod of a claim that was deleted make room for the next one. One
+ * without a node does not hold its claim and starts on the new one: it may run
+ * by the time when this step comes.
+ *
+ * @internal
+ */
+export function replaceClaimPodSteps(
+  pod: PodFacts,
+  sentence?: string,
+): RepairStep[] {
+  return pod.nodeName ? [deletePodsStep([pod], { sentence })] : [];
+}
+
+const IN_POD = '/tmp/consul.snap';
+
+/** Saves all that the servers have before one of them gives it up. @internal */
+export function saveSnapshotStep(
+  subject: OperationCase,
+  { name, pin }: Survivor,
+): RepairStep {
+  const { set } = subject.context;
+  const file = snapshotFile(subject);
+  const save = `consul snapshot save ${IN_POD} >&2 && cat ${IN_POD} && rm ${IN_POD}`;
+  const token = set.app.consul?.acl
+    ? ` It takes a management token; the plugin copies the data of ${name} instead.`
+    : '';
+  return {
+    sentence: `Save a snapshot of all data outside of the cluster.${token}`,
+    commands: [
+      `${execCommand(set, name, `sh -c ${quote(save)}`)} > ${file}`,
+      `tar -tzf ${file} | grep state.bin`,
+    ],
+    expects: 'state.bin. Keep the file until all is well again.',
+    action: { type: 'save-snapshot', server: pin },
   };
 }

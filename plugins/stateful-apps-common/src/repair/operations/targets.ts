@@ -1,8 +1,41 @@
-import { GuardResult } from '../../model';
+import { GuardResult, PodFacts } from '../../model';
 import { Survivor } from '../consul/facts/RepairFacts';
-import { listServersCommand } from '../small/guards/askServers';
-import { failedGuard } from '../small/guards/refuse';
-import { OperationCase } from '../small/SmallCase';
+import { listServersCommand } from './guards';
+import { failedGuard, OperationCase } from './OperationCase';
+
+/** @returns the pod of an identity, or why there is none to do anything with. @internal */
+export function podOf(
+  { context }: OperationCase,
+  ordinal: number,
+): PodFacts | GuardResult {
+  const name = `${context.set.name}-${ordinal}`;
+  const pod = context.slots.find(slot => slot.ordinal === ordinal)?.pod;
+  return pod ?? failedGuard('Applies', `There is no pod ${name} now.`);
+}
+
+/** @returns the pod of an identity that is to give way to another, or why it cannot. @internal */
+export function podToReplace(
+  subject: OperationCase,
+  ordinal: number,
+): PodFacts | GuardResult {
+  const pod = podOf(subject, ordinal);
+  return 'guard' in pod || !pod.deletionTimestamp
+    ? pod
+    : failedGuard('Applies', `${pod.name} is being deleted already.`);
+}
+
+/** Pods that do not get ready by themselves, the lowest ordinal first. @internal */
+export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
+  return context.slots.flatMap(({ ordinal, pod, role }) => {
+    const identity = identities.get(ordinal);
+    const isBroken =
+      role === 'replica' &&
+      identity?.state === 'needs-person' &&
+      !identity.pod?.ready &&
+      !pod?.deletionTimestamp;
+    return pod && isBroken ? [pod] : [];
+  });
+}
 
 /** The server that is asked for what all of them take in: the leader, if it answers itself. @internal */
 export function pickServer(subject: OperationCase): Survivor | GuardResult {

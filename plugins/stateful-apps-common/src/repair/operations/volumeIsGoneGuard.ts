@@ -1,12 +1,10 @@
 import { evidence } from '../../assess/checks/check';
-import { isLive } from '../../assess/context/isLive';
-import { unknownReason } from '../../assess/context/whyUnknown';
-import { listNames } from '../../assess/listNames';
-import { GuardResult, PodFacts } from '../../model';
+import { isLive, unknownReason } from '../../assess/contextQueries';
+import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { releaseVolumeCommand } from '../guards/freeVolume';
-import { OperationCase } from '../small/SmallCase';
-import { failedGuard } from '../small/guards/refuse';
+import { GuardResult, PodFacts } from '../../model';
+import { releaseVolumeCommand } from '../commands';
+import { failedGuard, OperationCase } from './OperationCase';
 
 const GUARD = 'GoneForGood';
 

@@ -1,10 +1,12 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/context/createContext';
+import { createContext } from '../../assess/context';
 import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
 import { awaitNext } from '../transitions/awaitNext';
-import { hasTimedOut } from '../moves/hasWaited';
-import { isForwardOnly } from '../moves/isForwardOnly';
-import { unfinishedWork } from '../moves/unfinishedWork';
+import {
+  hasTimedOut,
+  isForwardOnly,
+  unfinishedWork,
+} from '../transitions/progress';
 import { planRestore } from './planRestore';
 
 /** How long a restore waits for an app that is not visible, or for an unknown precheck. */

@@ -1,7 +1,5 @@
-import { isLive } from '../../assess/context/isLive';
-import { unknownReason } from '../../assess/context/whyUnknown';
-import { createForecastCase } from '../../forecast/ForecastCase';
-import { ForecastCase } from '../../forecast/ForecastCase.part';
+import { isLive, unknownReason } from '../../assess/contextQueries';
+import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import {
   AppInputs,
   ConsulProbe,
@@ -12,11 +10,10 @@ import {
   RestoreRequest,
   stringifyAppRef,
 } from '../../model';
-import { showPodsCommand } from '../guards/showPods';
+import { showPodsCommand } from '../commands';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
-import { restoreSteps } from './restoreSteps';
-import { describeSelection, isPartial } from './selection';
+import { describeSelection, isPartial, restoreSteps } from './restoreSteps';
 
 type Backup = NonNullable<RepairPlan['backup']>;
 

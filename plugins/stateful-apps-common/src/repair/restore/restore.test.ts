@@ -1,9 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
 import { AppInputs, RepairRun, RestoreRequest } from '../../model';
 import { approvedRun, quorumLostInputs, withProbe } from '../__testUtils__';
+import { whyNoConsent } from '../consent';
 import { describeRun } from '../describeRun';
 import { nextMove } from '../nextMove';
-import { whyNoConsent } from '../consent';
 import { planRestore } from './planRestore';
 
 const healthy = loadFixture('consul-healthy');

@@ -1,10 +1,22 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
-import { AssessContext } from '../../assess/context/AssessContext';
+import { AssessContext } from '../../assess/context';
+import { quote, serverRequestCommand, shellCommand } from '../../lib/shell';
 import { RepairStep, RestoreRequest } from '../../model';
-import { serverRequestCommand } from '../../shell/askServer';
-import { quote, shellCommand } from '../../lib/shell';
-import { consulCli, execWithToken } from '../steps/consulCli';
-import { describeSelection, isPartial } from './selection';
+import { consulCli, execWithToken } from '../consul/steps/commands';
+
+type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
+
+/** Whether a restore changes selected keys only. @internal */
+export function isPartial({ keys, prefix }: Selection): boolean {
+  return keys !== undefined || prefix !== undefined;
+}
+
+/** What a restore replaces, as the object of a sentence. @internal */
+export function describeSelection({ keys, prefix }: Selection): string {
+  if (prefix !== undefined) return `the keys under "${prefix}"`;
+  if (keys === undefined) return 'all data';
+  return keys.length === 1 ? `the key "${keys[0]}"` : `${keys.length} keys`;
+}
 
 const IN_POD = '/tmp/consul.snap';
 

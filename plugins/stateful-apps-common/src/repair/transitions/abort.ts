@@ -1,5 +1,6 @@
 import { RepairAction, RepairMove, RepairRun } from '../../model';
-import { requireOperator } from '../moves/needsPerson';
+import { describeLeftovers, requireOperator } from './instructions';
+import { startedChanges } from './progress';
 
 /** What takes back what a step changed, by the type of its action. */
 const TAKES_BACK: Partial<Record<RepairAction['type'], RepairAction['type']>> =
@@ -28,4 +29,42 @@ export function abortEarly(run: RepairRun, why: string): RepairMove {
     if (steps[step]?.outcome !== 'done') return { move: 'do', step, why };
   }
   return { move: 'end', state: 'stopped', why };
+}
+
+/** Ends a small repair that has begun. What it did is not taken back, and so it is named. */
+export function abortHalfway(run: RepairRun, why: string): RepairMove {
+  const begun = startedChanges(run).join(' ');
+  return {
+    move: 'end',
+    state: 'stopped',
+    why: `${why} What it had begun is not taken back: ${begun}`,
+  };
+}
+
+/**
+ * Ends a repair whose point of no return was decided on, and of which nothing
+ * was done: what it has prepared may not stay. A `peers.json` would be read at
+ * the next start of Consul, whenever that is.
+ *
+ * @param isTooLate - whether that was tried for long enough.
+ */
+export function undoAndAbort(
+  run: RepairRun,
+  step: number,
+  why: string,
+  isTooLate: boolean,
+): RepairMove {
+  if (!isTooLate) return { move: 'take-back', step, why };
+  const { action } = run.plan.steps[step];
+  const todo =
+    action?.type === 'recover-peers'
+      ? `Consul was not restarted. Do not go on, and delete the file raft/peers.json in ${action.servers
+          .map(({ pod }) => pod)
+          .join(' and ')} before Consul starts there again.`
+      : 'No pod was deleted. Do not go on with this plan.';
+  return {
+    move: 'end',
+    state: 'needs-person',
+    why: `${why} ${todo}${describeLeftovers(run)}`,
+  };
 }

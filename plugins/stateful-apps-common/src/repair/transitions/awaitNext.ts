@@ -1,10 +1,23 @@
-import { AppInputs, RepairMove, RepairRun } from '../../model';
-import { CONDITIONS } from '../moves/conditions';
-import { bootstrapInstructions } from '../moves/formAnew';
-import { continueWithoutInstructions } from './instructions';
-import { dueSince, hasTimedOut } from '../moves/hasWaited';
-import { rejoinInstructions } from '../moves/joinAnew';
-import { pendingEffect } from '../moves/unseenEffect';
+import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
+import {
+  Condition,
+  leaderCondition,
+  readyCondition,
+  votersCondition,
+} from './conditions';
+import { pendingEffect } from './effects';
+import {
+  bootstrapInstructions,
+  continueWithoutInstructions,
+  rejoinInstructions,
+} from './instructions';
+import { dueSince, hasTimedOut } from './progress';
+
+const CONDITIONS: Record<RepairCondition, Condition> = {
+  leader: leaderCondition,
+  voters: votersCondition,
+  ready: readyCondition,
+};
 
 /** A change of a moment ago may not be seen yet. */
 const SEEN_MS = 2_000;

@@ -1,8 +1,51 @@
-import { AppInputs, RepairPlan, RepairRun } from '../../model';
-import { planRepair } from '../planRepair.part';
-import { isForwardOnly } from '../moves/isForwardOnly';
+import {
+  AppInputs,
+  RepairAction,
+  RepairPlan,
+  RepairRequest,
+  RepairRun,
+} from '../../model';
+import { planRepair } from '../planRepair';
+import { pendingChange } from './effects';
 import { findChangedPin } from './pins';
-import { recheckGuards } from '../moves/refusedNow';
+import { isForwardOnly } from './progress';
+
+/** Whether there is still something that an action would change. */
+function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
+  if (action.type === 'delete-pods') {
+    return action.pods.some(({ podUid }) =>
+      inputs.pods.some(
+        ({ uid, deletionTimestamp }) =>
+          uid === podUid &&
+          (action.gracePeriodSeconds === 0 || !deletionTimestamp),
+      ),
+    );
+  }
+  return pendingChange(inputs, action) !== undefined;
+}
+
+/**
+ * Asks the guards of a small repair that has begun once more, before it changes
+ * anything else: another server may have failed since.
+ *
+ * @returns what is against it now.
+ */
+function recheckGuards(
+  { plan, request }: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): string | undefined {
+  const { action } = plan.steps[step];
+  if (!action || !isLeftToDo(inputs, action)) return undefined;
+  // Once the template is back, what is left is a roll-out that broken pods hold up.
+  const isBack =
+    request.repair === 'roll-back' && action.type === 'delete-pods';
+  const asked: RepairRequest = isBack ? { repair: 'free-rollout' } : request;
+  const refusal = planRepair(inputs, asked)?.guards.find(
+    ({ outcome }) => outcome !== 'pass',
+  );
+  return refusal && `${refusal.sentence} That has to be well first.`;
+}
 
 /** What has come between a plan and its next step. */
 export interface PlanDrift {

@@ -1,19 +1,88 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
-import { isLeaderless } from '../../assess/consul/isLeaderless';
-import { leaderSilence } from '../../assess/consul/leaderSilence';
+import { hasHadTimeToJoin } from '../../assess/consul/joinFailures';
 import {
   expectedVoters,
   isReadReplica,
   outsideServers,
 } from '../../assess/consul/outsideServers';
-import { ServerView } from '../../assess/consul/ServerView.part';
-import { trailingLogs } from '../../assess/consul/trailingLogs';
-import { hasHadTimeToJoin } from '../../assess/consul/joinFailures';
-import { AssessContext } from '../../assess/context/AssessContext';
-import { createContext } from '../../assess/context/createContext';
-import { ConsulProbe } from '../../model';
-import { Condition } from '../moves/conditions/Condition';
+import { trailingLogs } from '../../assess/consul/replication';
+import {
+  isLeaderless,
+  leaderSilence,
+  ServerView,
+} from '../../assess/consul/serverView';
+import { AssessContext, createContext } from '../../assess/context';
+import { isAvailable } from '../../assess/identityState';
+import { AppInputs, ConsulProbe, RepairRun } from '../../model';
 import { leadsWithoutData } from './leadsWithoutData';
+
+/** What a step waits for. */
+export interface Condition {
+  /** Whether it is seen, or never will be, and the sentence that says so or what is missing. */
+  check(
+    inputs: AppInputs,
+    run: RepairRun,
+  ): { isMet: boolean; isHopeless?: boolean; sentence: string };
+  /** After this time it will not come by itself. */
+  limitMs: number;
+}
+
+/** The kubelet waits up to five minutes before it starts a container again that has ended often, and an election takes some 12 s more. */
+export const leaderCondition: Condition = {
+  limitMs: 7 * 60_000,
+  check(inputs, run) {
+    const { quorum, quorumLost, voters } = assessConsul(createContext(inputs));
+    if (!quorum.leader || quorumLost) {
+      return { isMet: false, sentence: 'There is no leader yet.' };
+    }
+    const ids = [...voters.keys()].map(({ nodeId }) => nodeId);
+    return (
+      leadsWithoutData(inputs, run, quorum.leader, ids) ?? {
+        isMet: true,
+        sentence: `${quorum.leader} leads.`,
+      }
+    );
+  },
+};
+
+export const readyCondition: Condition = {
+  limitMs: 15 * 60_000,
+  check(inputs, { plan, steps, request }) {
+    const context = createContext(inputs);
+    const { set } = context;
+    const { generation, status } = set;
+    const deleted = new Set(
+      plan.steps.flatMap(({ action }, index) =>
+        action?.type === 'delete-pods' && steps[index].startedAt
+          ? action.pods.map(({ podUid }) => podUid)
+          : [],
+      ),
+    );
+    // Others are not what a repair of one pod is about.
+    const meant = context.slots.filter(
+      ({ ordinal }) => !('ordinal' in request) || ordinal === request.ordinal,
+    );
+    const keepsRevision = (ordinal: number) =>
+      set.updateStrategy === 'OnDelete' ||
+      ordinal < set.startOrdinal + set.partition;
+    const waiting = meant.filter(
+      ({ role, pod, ordinal }) =>
+        role === 'condemned' ||
+        !pod ||
+        pod.deletionTimestamp ||
+        deleted.has(pod.uid) ||
+        (pod.revision !== status.updateRevision && !keepsRevision(ordinal)) ||
+        !isAvailable(context, pod),
+    );
+    if (waiting.length > 0) {
+      const names = waiting.map(({ name }) => name).join(' and ');
+      return { isMet: false, sentence: `Not as it is to be yet: ${names}.` };
+    }
+    return (status.observedGeneration ?? 0) >= generation
+      ? { isMet: true, sentence: 'All pods are ready.' }
+      : { isMet: false, sentence: 'The change is being taken up.' };
+  },
+};
 
 /** Autopilot's `ServerStabilizationTime`, as Consul has it by itself. Of a cluster that has just formed all servers vote at once. */
 const STABLE_MS = 10_000;

@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe, RepairAction } from '../../model';
+import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../../model';
 
 function consulProbes({ probes }: AppInputs): ConsulProbe[] {
   return [...probes.values()].flatMap(probe =>
@@ -59,4 +59,23 @@ export function pendingChange(
     default:
       return undefined;
   }
+}
+
+/**
+ * What the steps before did and is not seen yet. What was so before looks the
+ * same as what is so again.
+ *
+ * @returns `undefined` once all of it is seen.
+ */
+export function pendingEffect(
+  { plan, steps }: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): string | undefined {
+  for (const [index, { action }] of plan.steps.slice(0, step).entries()) {
+    const why =
+      steps[index].startedAt && action && pendingChange(inputs, action);
+    if (why) return why;
+  }
+  return undefined;
 }

@@ -5,8 +5,7 @@ import {
   quorumLostInputs,
 } from '../__testUtils__/quorumLostInputs';
 import { runOf } from '../__testUtils__/runOf';
-import { leaderCondition } from '../moves/conditions/leader';
-import { votersCondition } from './conditions';
+import { leaderCondition, votersCondition } from './conditions';
 
 const run = runOf(onEmptyDir(quorumLostInputs()));
 /** None of its servers is the one that was to go on with its data. */

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { Condition } from '../moves/conditions/Condition';
+import { Condition } from './conditions';
 
 /** Whether new servers have begun from nothing since the repair was approved. Else others may have the data of one that is gone by now. */
 function isLostSince({ raft }: AppInputs, { approvedAt }: RepairRun): boolean {

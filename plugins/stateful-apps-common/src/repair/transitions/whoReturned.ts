@@ -1,4 +1,4 @@
-import { firstAliveServer } from '../../assess/consul/aliveAmong';
+import { firstAliveServer } from '../../assess/consul/leave';
 import { AppInputs, RepairRun } from '../../model';
 
 /**

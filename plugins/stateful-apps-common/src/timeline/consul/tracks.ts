@@ -1,7 +1,38 @@
 import { evidence } from '../../assess/checks/check';
-import { Observation } from '../Observation';
-import { servers } from '../servers';
-import { Track } from '../Track';
+import { AppView, MemberView } from '../../model';
+import { Observation, Track } from '../Track';
+
+/** A server of the app's own cluster, with the identity that runs it. @internal */
+export interface Server {
+  member: MemberView;
+  /** Left out for one without an identity in the set. */
+  ordinal?: number;
+}
+
+/** What raft calls a server that gossip has no name for; several may have it. */
+const NAMELESS = '(unknown)';
+
+/**
+ * The servers that are known, by name. Clients are no part of it: a cluster may
+ * have thousands, which come and go. `undefined` where nobody tells who belongs
+ * to the cluster.
+ *
+ * @internal
+ */
+function servers(view: AppView): ReadonlyMap<string, Server> | undefined {
+  const all = new Map<string, Server>();
+  for (const member of view.otherMembers) {
+    if (member.role !== 'server' || member.name === NAMELESS) continue;
+    all.set(member.name, { member });
+  }
+  let told = false;
+  for (const { member, ordinal } of view.identities) {
+    if (!member) continue;
+    all.set(member.name, { member, ordinal });
+    told = told || member.gossip !== 'unknown';
+  }
+  return told ? all : undefined;
+}
 
 const LEADER = 'leader';
 const NONE = 'none';
@@ -56,6 +87,121 @@ export const leaderTrack: Track = {
       reason: 'LeaderElected',
       sentence: `${leader} was elected leader${again}${when}.`,
       evidence: [evidence(`Consul/${leader}`, '/v1/status/leader', leader)],
+    };
+  },
+};
+
+const STATES: ReadonlySet<MemberView['gossip']> = new Set([
+  'alive',
+  'left',
+  'failed',
+]);
+
+function sentenceOf(name: string, from?: string, to?: string): string {
+  if (to === 'failed') return `${name} has failed: the others cannot reach it.`;
+  if (to === 'left') return `${name} has left the cluster.`;
+  return from ? `${name} is back in the cluster.` : `${name} has joined.`;
+}
+
+const REASONS = new Map([
+  ['alive', 'MemberJoined'],
+  ['left', 'MemberLeft'],
+  ['failed', 'MemberFailed'],
+]);
+
+/** Which servers gossip knows, and how. @internal */
+export const memberTrack: Track = {
+  name: 'member',
+  read({ view }) {
+    const known = servers(view);
+    if (!known) return undefined;
+    return new Map(
+      [...known].map(([name, { member }]) => [
+        name,
+        STATES.has(member.gossip) ? member.gossip : undefined,
+      ]),
+    );
+  },
+  describe({ subject, from, to }, { view }) {
+    const reason = REASONS.get(to ?? '');
+    const server = servers(view)?.get(subject);
+    if (!reason || !server) return undefined;
+    const { ordinal, member } = server;
+    return {
+      lane: 'member',
+      ...(ordinal !== undefined && { ordinal }),
+      reason,
+      sentence: sentenceOf(subject, from, to),
+      evidence: [
+        evidence(`Consul/${subject}`, '/v1/agent/members', to, member.probedAt),
+      ],
+    };
+  },
+};
+
+/** The id that each Consul server keeps in its data directory. @internal */
+export const nodeIdTrack: Track = {
+  name: 'node-id',
+  read({ view }) {
+    return new Map(
+      view.identities.map(({ ordinal, member }) => [
+        String(ordinal),
+        member?.nodeId,
+      ]),
+    );
+  },
+  describe({ subject, from, to }, { view }) {
+    const identity = view.identities.find(it => String(it.ordinal) === subject);
+    if (!identity || !from || !to) return undefined;
+    const { ordinal, name, member } = identity;
+    return {
+      lane: 'member',
+      ordinal,
+      reason: 'StartedWithoutData',
+      sentence: `${name} started without its earlier data: it has a new Consul node id.`,
+      evidence: [
+        evidence(`Consul/${name}`, '/v1/agent/self', to, member?.probedAt),
+      ],
+    };
+  },
+};
+
+const VOTER = 'voter';
+const NO_VOTE = 'no vote';
+
+/** Which servers have a vote in raft. @internal */
+export const voterTrack: Track = {
+  name: 'voter',
+  read({ view }) {
+    const known = servers(view);
+    if (!known) return undefined;
+    return new Map(
+      [...known].map(([name, { member }]) => {
+        if (member.voter === undefined) return [name, undefined];
+        return [name, member.voter ? VOTER : NO_VOTE];
+      }),
+    );
+  },
+  describe({ subject, from, to }, { view }) {
+    const server = servers(view)?.get(subject);
+    if (!server || !to || (!from && to === NO_VOTE)) return undefined;
+    const { ordinal, member } = server;
+    const gains = to === VOTER;
+    return {
+      lane: 'member',
+      ...(ordinal !== undefined && { ordinal }),
+      reason: gains ? 'BecameVoter' : 'LostVote',
+      sentence: gains
+        ? `${subject} has become a voter.`
+        : `${subject} has no vote any more.`,
+      evidence: [
+        evidence(
+          `Consul/${subject}`,
+          '/v1/operator/raft/configuration',
+          to,
+          member.probedAt,
+        ),
+      ],
     };
   },
 };

@@ -11,10 +11,10 @@ import {
   keyRecord,
   streamOf,
 } from '../../../__testUtils__/snapshots';
-import { openDatabase } from '../../../database/openDatabase';
+import { openDatabase } from '../../../lib/database/openDatabase';
 import { NewBackup } from '../../types';
-import { backupPaths } from '../manifest';
 import { createBackupStorage } from '../createBackupStorage';
+import { backupPaths } from '../manifest';
 import { testKey } from './keys';
 
 export const APP = { cluster: 'prod', namespace: 'shop', name: 'consul' };

@@ -1,26 +1,35 @@
-import { AppCheck } from '../../appChecks/AppCheck';
-import { checkBootstrapExpect } from '../../consul/checks/formation';
-import { checkChanging } from '../../appChecks/checkChanging';
-import { checkDeadVoters } from '../../appChecks/checkDeadVoters';
-import { checkDeleting } from '../../appChecks/checkDeleting';
-import { checkElecting } from '../../appChecks/checkElecting';
-import { checkExcluded } from '../../appChecks/checkExcluded';
+import { AppVerdict, FailureMode } from '../../../model';
+import { checkQuorum } from '../../consul/checks/checkQuorum';
+import {
+  checkBootstrapExpect,
+  checkForming,
+} from '../../consul/checks/formation';
 import { checkFormed } from '../../consul/checks/formationFailures';
 import { checkFormerAddress } from '../../consul/checks/formerAddress';
-import { checkForming } from '../../appChecks/checkForming';
-import { checkStalePeers } from '../../consul/checks/peers';
-import { checkIdentities } from './identities';
-import { checkLeaves } from '../../appChecks/checkLeaves';
-import { checkLoaded } from './availability';
-import { checkNoLeader } from '../../consul/checks/leadership';
-import { checkQuorum } from '../../consul/checks/checkQuorum';
+import {
+  checkElecting,
+  checkNoLeader,
+  checkTwoLeaders,
+  checkViews,
+} from '../../consul/checks/leadership';
+import {
+  checkDeadVoters,
+  checkExcluded,
+  checkLeaves,
+  checkStalePeers,
+} from '../../consul/checks/peers';
 import { checkQuorumKnown } from '../../consul/checks/quorumConfirmation';
-import { checkReadable } from '../../appChecks/checkReadable';
 import { checkRecreated } from '../../consul/checks/recreated';
-import { checkRollout } from './rollout';
-import { checkScaledToZero } from '../../appChecks/checkScaledToZero';
-import { checkTwoLeaders } from '../../appChecks/checkTwoLeaders';
-import { checkViews } from '../../appChecks/checkViews';
+import { seenSince } from '../../contextQueries';
+import { AppCase, AppCheck } from './AppCheck';
+import {
+  checkDeleting,
+  checkLoaded,
+  checkReadable,
+  checkScaledToZero,
+} from './availability';
+import { checkHealthy, checkIdentities } from './identities';
+import { checkChanging, checkRollout } from './rollout';
 
 /**
  * The order in which an app is judged, which is that of `FAILURE_MODES`.
@@ -75,3 +84,47 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkRollout,
   checkFormerAddress,
 ];
+
+/** Reasons of a replica that explain why a quorum is missing. */
+const CAUSES = new Set(['KilledByProbe', 'RejoinAgeExceeded', 'SharedVolume']);
+
+const EFFECTS: readonly FailureMode[] = [
+  'AllLost',
+  'QuorumLost',
+  'QuorumAway',
+  'RecreatedEmpty',
+  'NoLeader',
+];
+
+/** A verdict on the quorum outranks those on replicas, and must not hide its own cause. @internal */
+function withCause({ identities }: AppCase, verdict: AppVerdict): AppVerdict {
+  const cause = identities.find(it => CAUSES.has(it.verdict.reason));
+  if (!cause || !EFFECTS.includes(verdict.reason)) return verdict;
+  // After a data loss, the steps that protect the remaining data come first.
+  const isEnough =
+    verdict.reason === 'QuorumAway' || verdict.reason === 'NoLeader';
+  return {
+    ...verdict,
+    state: 'needs-person',
+    sentence: `${verdict.sentence} ${cause.view.name}: ${cause.verdict.sentence}`,
+    ...(isEnough && { next: cause.verdict.next }),
+  };
+}
+
+function findVerdict(item: AppCase): AppVerdict {
+  for (const { check } of APP_CHECKS) {
+    const verdict = check(item);
+    if (!verdict) continue;
+    if (verdict.state === 'healthy') return verdict;
+    return { since: seenSince(item.context, [verdict.reason]), ...verdict };
+  }
+  return checkHealthy(item);
+}
+
+/** The one verdict on an app. It names invalid annotations, because it may rest on a wrong guess then. @internal */
+export function assessVerdict(item: AppCase): AppVerdict {
+  const verdict = withCause(item, findVerdict(item));
+  const errors = item.context.set.app.annotationErrors;
+  if (!errors) return verdict;
+  return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };
+}

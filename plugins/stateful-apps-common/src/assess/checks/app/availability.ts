@@ -1,7 +1,8 @@
 import { AppVerdict, ResourceName } from '../../../model';
+import { isLive, unknownReason } from '../../contextQueries';
 import { evidence } from '../check';
-import { AppCase } from './AppCheck';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { nextStep } from '../nextStep';
+import { AppCase, AppCheck } from './AppCheck';
 
 /** What keeps a healthy pod from being a healthy identity: its claims, if it has any, and its node. */
 function restsOn({ context, identities }: AppCase): ResourceName[] {
@@ -55,6 +56,82 @@ export const checkLoaded: AppCheck = {
       evidence: loading.map(resource =>
         evidence(resource, 'watch', 'loading', freshness.get(resource)?.since),
       ),
+    };
+  },
+};
+
+/** What every verdict rests on. Other resources degrade only what is read from them. */
+const NEEDED: ResourceName[] = ['statefulsets', 'pods'];
+
+/** Without the set and its pods of now nothing is known. @internal */
+export const checkReadable: AppCheck = {
+  modes: ['Unreadable'],
+  check({ context }) {
+    const resource = NEEDED.find(each => !isLive(context, each));
+    if (!resource) return undefined;
+    const freshness = context.freshness.get(resource);
+    const isDenied = freshness?.state === 'forbidden';
+    return {
+      state: 'unknown',
+      reason: 'Unreadable',
+      sentence: `Not known how it is: ${unknownReason(context, resource)}.`,
+      next: nextStep(
+        isDenied
+          ? `Grant the credential of this cluster the read role in namespace ${context.set.namespace}, and check that the namespace still exists.`
+          : 'The watch is opened again by itself.',
+        freshness?.since,
+      ),
+      evidence: [
+        evidence(
+          resource,
+          'watch',
+          freshness?.state ?? 'loading',
+          freshness?.since,
+        ),
+      ],
+    };
+  },
+};
+
+/** A set that is being deleted has nothing else to say. @internal */
+export const checkDeleting: AppCheck = {
+  modes: ['Deleting'],
+  check({ context }) {
+    const { name, deletionTimestamp, terminationGracePeriodSeconds } =
+      context.set;
+    if (!deletionTimestamp) return undefined;
+    return {
+      state: 'healing',
+      reason: 'Deleting',
+      sentence: 'The StatefulSet is being deleted.',
+      next: nextStep(
+        'Its pods end first, and then it is gone.',
+        deletionTimestamp,
+        terminationGracePeriodSeconds * 1000,
+      ),
+      evidence: [
+        evidence(
+          `StatefulSet/${name}`,
+          'metadata.deletionTimestamp',
+          deletionTimestamp,
+        ),
+      ],
+    };
+  },
+};
+
+/** No identity is expected, and none is left. @internal */
+export const checkScaledToZero: AppCheck = {
+  modes: ['ScaledToZero'],
+  check({ context, identities }) {
+    if (context.set.replicas > 0 || identities.length > 0) return undefined;
+    return {
+      state: 'healthy',
+      reason: 'ScaledToZero',
+      sentence: 'Scaled to 0: nothing is expected to run.',
+      evidence: [
+        evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', 0),
+      ],
     };
   },
 };

@@ -1,7 +1,18 @@
-import { AppVerdict, FailureMode } from '../../../model';
-import { AppCase } from './AppCheck';
-import { AppCheck } from '../../appChecks/AppCheck';
-import { latestStep } from '../../appChecks/latestStep';
+import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../model';
+import { configurationFact } from '../../consul/evidence';
+import { evidence } from '../check';
+import { AppCase, AppCheck } from './AppCheck';
+
+/** Of what several wait for the one that takes longest; one without a time only where none has any. @internal */
+export function latestStep(
+  steps: ReadonlyArray<NextStep | undefined>,
+): NextStep | undefined {
+  let latest: NextStep | undefined;
+  for (const step of steps) {
+    if (step && (!latest || (step.by ?? '') > (latest.by ?? ''))) latest = step;
+  }
+  return latest;
+}
 
 /** As many facts as a reader takes in; the identities themselves have the rest. */
 const EVIDENCE = 4;
@@ -57,5 +68,50 @@ export function checkIdentities(...modes: FailureMode[]): AppCheck {
       }
       return undefined;
     },
+  };
+}
+
+function countOf({ leader, voters, aliveVoters, needed }: QuorumView): string {
+  return `leader ${leader}, ${aliveVoters} of ${voters} voters alive, ${needed} needed`;
+}
+
+function readySentence({ identities, context }: AppCase): string {
+  const { replicas } = context.set;
+  return replicas === 1
+    ? 'Its one identity is ready.'
+    : `${identities.length} of ${replicas} identities are ready.`;
+}
+
+/** Of an app of kind `other`, nothing shows whether it works. */
+function scopeSentence({ context: { set } }: AppCase): string {
+  const { kind, candidate } = set.app;
+  if (kind !== 'other') return '';
+  const scope = ' Only pods and volumes were checked.';
+  return candidate?.endpoint
+    ? `${scope} Container ${candidate.endpoint.container} looks like Consul, but did not answer as a server on port ${candidate.endpoint.port}.`
+    : scope;
+}
+
+/** What is left when no check has found anything. @internal */
+export function checkHealthy(item: AppCase): AppVerdict {
+  const { context, consul, rollout } = item;
+  const { name, status } = context.set;
+  const details = consul ? consul.quorum.sentence : readySentence(item);
+  return {
+    state: 'healthy',
+    reason: 'Healthy',
+    sentence: `Healthy. ${details}${scopeSentence(item)}${
+      rollout.sentence ? ` ${rollout.sentence}` : ''
+    }`,
+    evidence: [
+      ...(consul
+        ? [configurationFact(context, consul, countOf(consul.quorum))]
+        : []),
+      evidence(
+        `StatefulSet/${name}`,
+        'status.readyReplicas',
+        status.readyReplicas,
+      ),
+    ],
   };
 }

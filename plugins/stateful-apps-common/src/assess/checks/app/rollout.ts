@@ -1,15 +1,17 @@
-import { AppVerdict } from '../../../model';
+import { wholeSeconds } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { nextStep } from '../nextStep.part';
-import { operatorStep } from '../personStep';
-import { AssessContext } from '../../context/AssessContext';
-import { seenSince } from '../../contextQueries';
-import { timeSince } from '../../context/timeSince';
-import { hasJoinedCluster } from '../../identities/isTakenIn';
+import { AppVerdict } from '../../../model';
+import { ConsulFinding } from '../../consul/assessConsul';
+import { isForming } from '../../consul/checks/formation';
+import { leaderFacts } from '../../consul/evidence';
+import { AssessContext } from '../../context';
+import { seenSince, timeSince } from '../../contextQueries';
+import { hasJoinedCluster } from '../../identityState';
+import { isAccessDenied } from '../../probeAccess';
 import { THRESHOLDS } from '../../thresholds';
-import { wholeSeconds } from '../../wholeSeconds';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { evidence } from '../check';
+import { nextStep, operatorStep } from '../nextStep';
+import { AppCase, AppCheck } from './AppCheck';
 
 const OBSERVED_GENERATION = 'status.observedGeneration';
 
@@ -75,6 +77,67 @@ export const checkRollout: AppCheck = {
           status.updateRevision ?? '',
         ),
       ],
+    };
+  },
+};
+
+/** Fewer voters than an election needs have said themselves that they are there. */
+function rests(consul: ConsulFinding): boolean {
+  const answered = [...consul.voters.keys()].filter(entry =>
+    consul.views.some(view => view.slot === entry.slot),
+  );
+  return answered.length < (consul.quorum.needed ?? 0);
+}
+
+/** What is changing, while nobody can tell yet what it comes to. */
+function whatChanges(item: AppCase, consul: ConsulFinding) {
+  const { identities } = item;
+  if (isForming(item)) return undefined;
+  const isMoving = identities.some(
+    ({ verdict }) => verdict.mode === 'Changing' || verdict.state === 'healing',
+  );
+  if (consul.quorumLost) return 'servers are gone';
+  if (consul.quorum.canLose === undefined) {
+    if (isAccessDenied(item.context)) return undefined;
+    const hasNoLeader = consul.views.some(({ probe }) => probe.leader === '');
+    return isMoving || hasNoLeader ? 'servers do not answer' : undefined;
+  }
+  return !consul.leader.entry && rests(consul)
+    ? 'the leader is gone'
+    : undefined;
+}
+
+/** What the servers say of the leader; where none of them says anything, that. */
+function evidenceOf({ identities }: AppCase, { views }: ConsulFinding) {
+  return views.length > 0
+    ? leaderFacts(views)
+    : identities.flatMap(({ verdict }) => verdict.evidence).slice(0, 3);
+}
+
+/**
+ * Something has just happened, and the answers that tell what it comes to are
+ * still of before. It is bounded: what stays so has another name.
+ *
+ * @internal
+ */
+export const checkChanging: AppCheck = {
+  modes: ['Changing'],
+  check(item) {
+    const { context, consul } = item;
+    const what = consul && whatChanges(item, consul);
+    if (!what) return undefined;
+    const since = seenSince(context, ['Changing']);
+    if ((timeSince(context, since) ?? 0) > THRESHOLDS.silence) return undefined;
+    return {
+      state: 'unknown',
+      reason: 'Changing',
+      sentence: `It is changing: ${what}. What it comes to shows in a moment.`,
+      next: nextStep(
+        'The servers are asked each second.',
+        since,
+        THRESHOLDS.silence,
+      ),
+      evidence: evidenceOf(item, consul),
     };
   },
 };

@@ -1,8 +1,8 @@
-import { IdentityView } from '../../../model';
+import { FailureMode, IdentityView, Verdict } from '../../../model';
 import { ConsulFinding } from '../../consul/assessConsul';
-import { AssessContext } from '../../context/AssessContext';
-import { IdentitySlot } from '../../context/IdentitySlot';
+import { AssessContext, IdentitySlot } from '../../context';
 import { Rollout } from '../../rollout';
+import { Check } from '../check';
 
 /** One identity with all that its state is concluded from. @internal */
 export interface IdentityCase {
@@ -13,3 +13,12 @@ export interface IdentityCase {
   rollout: Rollout;
   consul?: ConsulFinding;
 }
+
+/** What is concluded about an identity, and what that makes of the app. @internal */
+export interface IdentityVerdict extends Verdict {
+  /** The verdict on the app, if nothing that goes before it is found. */
+  mode: FailureMode;
+}
+
+/** @internal */
+export type IdentityCheck = Check<IdentityCase, IdentityVerdict>;

@@ -1,7 +1,69 @@
-import { FailureMode } from '../../../model';
-import { operatorStep } from '../personStep';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { ANNOTATION_WEB_PATH } from '../../../annotations';
+import { FailureMode, MemberView } from '../../../model';
+import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
+import { checkMember } from '../../consul/checks/member';
+import { withRejoinAge } from '../../consul/checks/rejoinAge';
+import { isLive, seenSince, unknownReason } from '../../contextQueries';
+import { evidence, firstVerdict } from '../check';
+import { operatorStep } from '../nextStep';
+import { checkPage } from './checkPage';
+import { checkContainers } from './containers';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { checkNode } from './node';
+import {
+  checkCondemned,
+  checkMissing,
+  checkOverdue,
+  checkTerminating,
+} from './podLifecycle';
+import { checkProbeKills } from './probeKills';
+import { checkPodReady } from './readiness';
+import { checkScheduled } from './scheduling';
+import { checkSharedVolume } from './sharedVolume';
+import { checkStart } from './start';
+import { checkClaims, checkMounts } from './storage';
+
+/** Nothing about an identity is known while its pods are not. @internal */
+const checkReadable: IdentityCheck = ({ context, slot }) => {
+  if (isLive(context, 'pods')) return undefined;
+  const freshness = context.freshness.get('pods');
+  return {
+    state: 'unknown',
+    mode: 'Unreadable',
+    reason: 'PodsUnknown',
+    sentence: `Not known: ${unknownReason(context, 'pods')}.`,
+    evidence: [
+      evidence(`Pod/${slot.name}`, 'watch', freshness?.state ?? 'loading'),
+    ],
+  };
+};
+
+function describeMembers(member: MemberView): string {
+  if (member.role === 'client') return 'a client agent';
+  return member.raft === 'leader' ? 'leads' : 'follows';
+}
+
+/** What is left when no check has found anything. @internal */
+function checkHealthy({ view }: IdentityCase): IdentityVerdict {
+  const { member, page } = view;
+  let sentence = 'Ready.';
+  if (member) sentence = `Ready; ${describeMembers(member)}.`;
+  if (page?.status === 403 || page?.status === 404) {
+    sentence = `Ready; answers ${page.path ?? '/'} with ${
+      page.status
+    }. To check a page, set the annotation ${ANNOTATION_WEB_PATH}.`;
+  }
+  if (page?.sibling === 'same') {
+    sentence = 'Ready; serves the same page as others.';
+  }
+  return {
+    state: 'healthy',
+    mode: 'Healthy',
+    reason: 'Healthy',
+    sentence,
+    evidence: [],
+  };
+}
 
 /** What a pod may have from its template that keeps it from getting ready. */
 const BY_TEMPLATE: ReadonlySet<FailureMode> = new Set<FailureMode>([
@@ -23,7 +85,7 @@ const BY_NODE: ReadonlySet<string> = new Set(['FailedCreatePodSandBox']);
  *
  * @internal
  */
-export function withRollout(
+function withRollout(
   { context, slot }: IdentityCase,
   verdict: IdentityVerdict,
 ): IdentityVerdict {
@@ -46,5 +108,40 @@ export function withRollout(
         ? `Correct the pod template or roll it back, and then delete pod ${name}: it is not replaced by itself.`
         : `Delete pod ${name}: the template was changed since, and the StatefulSet waits for this pod before it goes on.`,
     ),
+  };
+}
+
+/** From what makes all else unknown, over what keeps a pod from running, to what the app in it says. */
+const IDENTITY_CHECKS: readonly IdentityCheck[] = [
+  checkReadable,
+  checkName,
+  checkNode,
+  checkOverdue,
+  checkCondemned,
+  checkClaims,
+  checkLeftData,
+  checkMissing,
+  checkTerminating,
+  checkSharedVolume,
+  checkProbeKills,
+  checkContainers,
+  checkScheduled,
+  checkMounts,
+  checkStart,
+  checkJoin,
+  checkPodReady,
+  checkPage,
+  checkMember,
+];
+
+/** The one verdict on an identity. @internal */
+export function assessIdentity(item: IdentityCase): IdentityVerdict {
+  const first = firstVerdict(IDENTITY_CHECKS, item);
+  if (!first) return checkHealthy(item);
+  const found = withRejoinAge(item, first);
+  const { context, slot } = item;
+  return {
+    since: seenSince(context, [found.reason], slot.ordinal),
+    ...withRollout(item, found),
   };
 }

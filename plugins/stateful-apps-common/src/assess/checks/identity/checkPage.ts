@@ -1,18 +1,18 @@
 import { ANNOTATION_SAME_PAGE } from '../../../annotations';
-import { PageView } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { operatorStep } from '../personStep';
+import { PageView } from '../../../model';
+import {
+  answerStep,
+  returnMode,
+  silenceMode,
+  silenceStep,
+} from '../../consul/checks/memberFailureModes';
+import { isStarting } from '../../consul/checks/memberState';
 import { seenSince } from '../../contextQueries';
-import { expectsIndex } from '../../web';
-import { emptyVolumeReason } from '../../web/whyEmpty';
-import { answerStep } from '../../identityChecks/answerStep';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
-import { isStarting } from '../../identityChecks/isStarting';
-import { returnMode } from '../../consul/checks/memberFailureModes';
-import { silenceMode } from '../../identityChecks/silenceMode';
-import { silenceStep } from '../../identityChecks/silenceStep';
+import { emptyVolumeReason, expectsIndex } from '../../web';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** What web servers answer for a directory without an index, and for a page that is not there. */
 const NO_PAGE = new Set([403, 404]);

@@ -1,11 +1,15 @@
-import { ContainerFacts, FailureMode, NextStep, PodFacts } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { operatorStep } from '../personStep';
-import { timeSince } from '../../context/timeSince';
+import {
+  ContainerFacts,
+  FailureMode,
+  NextStep,
+  PodFacts,
+} from '../../../model';
+import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCase, IdentityCheck } from './IdentityCheck';
 
 /** Reasons that a container waits for and that time does not end. */
 const FAILURES = new Map<string, [FailureMode, string]>([

@@ -1,11 +1,10 @@
 import { NodeFacts, PodFacts } from '../../../model';
+import { AssessContext } from '../../context';
+import { isLive } from '../../contextQueries';
+import { EXPECTED_DURATIONS } from '../../thresholds';
 import { evidence } from '../check';
-import { nextStep } from '../nextStep.part';
-import { operatorStep } from '../personStep';
-import { AssessContext } from '../../context/AssessContext';
-import { isLive } from '../../context/isLive';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { nextStep, operatorStep } from '../nextStep';
+import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /**
  * A pod on a machine that does not answer may still run there. Kubernetes

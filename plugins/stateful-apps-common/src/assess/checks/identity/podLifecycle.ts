@@ -1,14 +1,31 @@
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { nextStep } from '../nextStep.part';
-import { operatorStep } from '../personStep';
-import { seenSince } from '../../contextQueries';
-import { timeSince } from '../../context/timeSince';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { THRESHOLDS } from '../../thresholds';
-import { failedCreate } from '../../identityChecks/failedCreate';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { EventFacts, NextStep, PodFacts } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
+import { probedAt } from '../../consul/checks/memberState';
+import { AssessContext } from '../../context';
+import { seenSince, timeSince } from '../../contextQueries';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { evidence } from '../check';
+import { nextStep, operatorStep } from '../nextStep';
+import { IdentityCheck } from './IdentityCheck';
+
+/** The newest word of the controller on this pod, if it is that it failed. @internal */
+export function failedCreate(
+  context: AssessContext,
+  name: string,
+): EventFacts | undefined {
+  const { events } = context.inputs;
+  for (let index = events.length - 1; index >= 0; index -= 1) {
+    const event = events[index];
+    if (event.involved.kind !== 'StatefulSet') continue;
+    if (!event.message.includes(` ${name} `)) continue;
+    if (event.reason === 'SuccessfulCreate') return undefined;
+    // The claim of the pod before goes first, and a new one is made with the new pod.
+    if (event.message.endsWith(' is being deleted')) return undefined;
+    if (event.reason === 'FailedCreate') return event;
+  }
+  return undefined;
+}
 
 /** Said while a new pod is due at once. */
 const REASON = 'PodMissing';
@@ -70,5 +87,88 @@ export const checkMissing: IdentityCheck = item => {
     sentence: 'It has no pod; the StatefulSet makes a new one.',
     next: nextStep('Its new pod starts.', since, EXPECTED_DURATIONS.podStart),
     evidence: facts,
+  };
+};
+
+function endOf(pod: PodFacts | undefined): NextStep {
+  const { deletionTimestamp, deletionGracePeriodSeconds: grace = 0 } =
+    pod ?? {};
+  return deletionTimestamp
+    ? nextStep(
+        'Its pod ends, and no new one is made.',
+        probedAt(deletionTimestamp, grace),
+        grace * 1000,
+      )
+    : nextStep('The StatefulSet ends its pod once its turn comes.');
+}
+
+/** Outside of the set's ordinals: on its way out. @internal */
+export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
+  if (slot.role !== 'condemned') return undefined;
+  const { replicas } = context.set;
+  const waits = view.waitsFor ? `; waits for ${view.waitsFor}` : '';
+  const wanted =
+    replicas === 1 ? 'the one replica' : `among the ${replicas} replicas`;
+  return {
+    state: 'healing',
+    mode: 'Scaling',
+    reason: 'Condemned',
+    sentence: `Not ${wanted}; is being removed${waits}.`,
+    next: endOf(slot.pod),
+    evidence: [
+      evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', replicas),
+    ],
+  };
+};
+
+/** A pod that is being deleted. @internal */
+export const checkTerminating: IdentityCheck = item => {
+  const { pod } = item.slot;
+  if (!pod?.deletionTimestamp) return undefined;
+  const { deletionTimestamp, deletionGracePeriodSeconds: grace } = pod;
+  return {
+    state: 'healing',
+    mode: returnMode(item),
+    reason: 'Terminating',
+    sentence: 'Its pod is ending and will be replaced.',
+    next: nextStep(
+      'The old pod ends, then a new one starts.',
+      probedAt(deletionTimestamp, grace),
+      (grace ?? 0) * 1000 + EXPECTED_DURATIONS.podStart,
+    ),
+    evidence: [
+      evidence(
+        `Pod/${pod.name}`,
+        'metadata.deletionTimestamp',
+        deletionTimestamp,
+      ),
+    ],
+  };
+};
+
+/** A pod that should have ended and has not. One that is wanted no more holds up roll-outs as well. @internal */
+export const checkOverdue: IdentityCheck = ({ context, slot }) => {
+  const { pod, role } = slot;
+  const overdue = timeSince(context, pod?.deletionTimestamp) ?? 0;
+  if (!pod || overdue <= THRESHOLDS.terminating) return undefined;
+  return {
+    state: 'needs-person',
+    mode: 'TerminatingStuck',
+    reason: 'TerminatingStuck',
+    sentence:
+      role === 'condemned'
+        ? 'It is wanted no more, and its pod should have ended and has not.'
+        : 'Its old pod should have ended and has not; no new one is made before.',
+    next: operatorStep(
+      'Look what holds it, a finalizer or its node.',
+      shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+    ),
+    evidence: [
+      evidence(
+        `Pod/${pod.name}`,
+        'metadata.deletionTimestamp',
+        pod.deletionTimestamp,
+      ),
+    ],
   };
 };

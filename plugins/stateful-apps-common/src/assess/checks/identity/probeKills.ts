@@ -1,11 +1,10 @@
-import { ContainerFacts, EventFacts } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { operatorStep } from '../personStep';
-import { timeSince } from '../../context/timeSince';
+import { ContainerFacts, EventFacts } from '../../../model';
+import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCase, IdentityCheck } from './IdentityCheck';
 
 const REASON = 'KilledByProbe';
 const KILL =

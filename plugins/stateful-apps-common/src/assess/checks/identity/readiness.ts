@@ -1,18 +1,12 @@
-import { PodFacts } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { nextStep } from '../nextStep.part';
-import { operatorStep } from '../personStep';
-import { seenSince } from '../../contextQueries';
-import { timeSince } from '../../context/timeSince';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { isAvailable } from '../../identities/isAvailable';
-import { isReady } from '../../identities/isReady';
-import { podReason } from '../../identityState';
-import { THRESHOLDS } from '../../thresholds';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { PodFacts } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
+import { seenSince, timeSince } from '../../contextQueries';
+import { isAvailable, isReady, podReason } from '../../identityState';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { evidence } from '../check';
+import { nextStep, operatorStep } from '../nextStep';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 function ended(item: IdentityCase, pod: PodFacts): IdentityVerdict {
   const reason = pod.reason ?? `Pod${pod.phase}`;

@@ -1,14 +1,12 @@
 import { FailureMode } from '../../../model';
-import { evidence } from '../check';
-import { nextStep } from '../nextStep.part';
-import { operatorStep } from '../personStep';
-import { AssessContext } from '../../context/AssessContext';
-import { IdentitySlot } from '../../context/IdentitySlot';
-import { timeSince } from '../../context/timeSince';
+import { returnMode } from '../../consul/checks/memberFailureModes';
+import { AssessContext, IdentitySlot } from '../../context';
+import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims } from '../../volumes/sharedVolumes';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
-import { returnMode } from '../../consul/checks/memberFailureModes';
+import { evidence } from '../check';
+import { nextStep, operatorStep } from '../nextStep';
+import { IdentityCheck } from './IdentityCheck';
 
 const BRING_BACK =
   'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';

@@ -1,11 +1,9 @@
-import { evidence } from '../check';
-import { operatorStep } from '../personStep';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
+import { serverContainer, timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims, sharedDataVolume } from '../../volumes/sharedVolumes';
-import { IdentityCase } from './IdentityCheck';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** What the scheduler and the attach controller say about a volume that is tied to another node or pod. */
 const HELD_ELSEWHERE =

@@ -1,12 +1,12 @@
-import { EventFacts, PodFacts } from '../../../model';
-import { asSentence } from '../../../raw/asSentence';
+import { asSentence } from '../../../lib/json';
 import { shellCommand } from '../../../lib/shell';
-import { evidence } from '../check';
-import { operatorStep } from '../personStep';
+import { EventFacts, PodFacts } from '../../../model';
+import { stalledReason } from '../../consul/checks/memberState';
 import { podReason } from '../../identityState';
 import { THRESHOLDS } from '../../thresholds';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
-import { stalledReason } from '../../identityChecks/standstillOf';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** The kubelet's word that a pod does not get what its containers share, which is its network above all. */
 const NO_SANDBOX = 'FailedCreatePodSandBox';

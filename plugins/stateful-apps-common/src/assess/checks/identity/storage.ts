@@ -1,9 +1,12 @@
 import { shellCommand } from '../../../lib/shell';
-import { operatorStep } from '../personStep';
-import { isLive } from '../../context/isLive';
+import { stalledReason } from '../../consul/checks/memberState';
+import { isLive } from '../../contextQueries';
+import { THRESHOLDS } from '../../thresholds';
 import { explainClaim } from '../../volumes/explainClaim';
 import { namedClaims } from '../../volumes/sharedVolumes';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { evidence } from '../check';
+import { operatorStep } from '../nextStep';
+import { IdentityCheck } from './IdentityCheck';
 
 /** What a person does about a claim, by why it is not bound. */
 const REMEDIES = new Map([
@@ -46,4 +49,33 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
     };
   }
   return undefined;
+};
+
+const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
+
+/** A volume that is bound and does not get to the pod's node. @internal */
+export const checkMounts: IdentityCheck = ({ context, slot }) => {
+  const { pod } = slot;
+  if (pod?.phase !== 'Pending') return undefined;
+  const { forMs, events } = stalledReason(context, pod);
+  if (forMs < THRESHOLDS.pending) return undefined;
+  const failure = events.findLast(({ reason }) => FAILURES.has(reason));
+  if (!failure) return undefined;
+  return {
+    state: 'needs-person',
+    mode: 'VolumeUnavailable',
+    reason: failure.reason,
+    sentence: `A volume does not get to node ${pod.nodeName}: ${failure.message}`,
+    next: operatorStep(
+      'See to it that the volume is let go where it was used before, or that its server can be reached.',
+    ),
+    evidence: [
+      evidence(
+        `Event/${failure.name}`,
+        'message',
+        failure.message,
+        failure.lastTimestamp,
+      ),
+    ],
+  };
 };

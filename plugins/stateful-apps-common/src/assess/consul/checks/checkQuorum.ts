@@ -1,3 +1,5 @@
+import { listNames } from '../../../lib/format';
+import { shellCommand } from '../../../lib/shell';
 import {
   AppVerdict,
   Evidence,
@@ -6,27 +8,24 @@ import {
   NextStep,
   worstOf,
 } from '../../../model';
-import { shellCommand } from '../../../lib/shell';
+import { AppCase, AppCheck } from '../../checks/app/AppCheck';
+import { latestStep } from '../../checks/app/identities';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
-import { advertisedHost } from '../advertisedHost';
+import { operatorStep } from '../../checks/nextStep';
+import { AssessContext } from '../../context';
+import { advertisedHost } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
+import { leaderFacts, voterFacts } from '../evidence';
 import { formerIdentity } from '../formerServers';
-import { leaderFacts } from '../leaderFacts';
-import { RosterEntry } from '../RosterEntry';
-import { ServerView } from '../ServerView.part';
-import { voterFacts } from '../voterFacts';
-import { AssessContext } from '../../context/AssessContext';
-import { findFormerServers } from '../../history/formerAmong';
-import { mostUpToDate } from '../../history/furthest';
-import { hasDivergedLog } from '../history/raftMarks';
-import { listNames } from '../../listNames';
-import { AppCase } from '../../checks/app/AppCheck';
-import { AppCheck } from '../../appChecks/AppCheck';
+import {
+  findFormerServers,
+  hasDivergedLog,
+  mostUpToDate,
+} from '../history/raftMarks';
+import { RosterEntry } from '../roster';
+import { ServerView } from '../serverView';
 import { describeBackups } from './describeBackups';
-import { isVoterSetConfirmed } from '../../appChecks/isConfirmed';
-import { latestStep } from '../../appChecks/latestStep';
-import { unreachableServers } from '../../appChecks/unreachedServers';
+import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
 
 /** What keeps the quorum: who is lost, and whether they come back. */
 function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {

@@ -1,7 +1,7 @@
 import { ANNOTATION_SNAPSHOTS } from '../../../annotations';
-import { AssessContext } from '../../context/AssessContext';
-import { timeSince } from '../../context/timeSince';
-import { wholeSeconds } from '../../wholeSeconds';
+import { wholeSeconds } from '../../../lib/format';
+import { AssessContext } from '../../context';
+import { timeSince } from '../../contextQueries';
 
 const HOUR_MS = 3_600_000;
 

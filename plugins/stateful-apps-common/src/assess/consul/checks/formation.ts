@@ -1,10 +1,80 @@
 import { shellCommand } from '../../../lib/shell';
+import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { serverContainer, timeSince } from '../../contextQueries';
+import { EXPECTED_DURATIONS } from '../../thresholds';
+import { hasHadTimeToJoin, selfFact } from '../joinFailures';
 import { outsideJoins } from '../joinTargets';
 import { outsideServers } from '../outsideServers';
-import { hasHadTimeToJoin, selfFact } from '../joinFailures';
-import { AppCheck } from '../../appChecks/AppCheck';
+
+/**
+ * Whether a Consul has never had a leader, for all that is remembered: its
+ * servers are still looking for each other.
+ *
+ * @internal
+ */
+export function isForming({ context, identities, consul }: AppCase): boolean {
+  if (!consul || context.inputs.raft || consul.leader.entry) return false;
+  if (consul.empty) return true;
+  const isFirst = ({ view }: AppCase['identities'][number]) => !view.replaced;
+  const hasJustStarted = context.slots.every(slot => {
+    const { startedAt } = serverContainer(context, slot) ?? {};
+    return (timeSince(context, startedAt) ?? 0) < EXPECTED_DURATIONS.forming;
+  });
+  return (
+    identities.some(({ verdict }) => verdict.mode === 'Forming') ||
+    (context.inputs.incarnations !== undefined &&
+      hasJustStarted &&
+      identities.every(isFirst))
+  );
+}
+
+/**
+ * Servers that wait for each other, to bootstrap a new cluster. Whatever
+ * `isForming` says yes to has its verdict here, or others that leave it out
+ * would let it pass for healthy.
+ *
+ * @internal
+ */
+export const checkForming: AppCheck = {
+  modes: ['Forming'],
+  check(item) {
+    const { context, consul } = item;
+    if (!consul || !isForming(item)) return undefined;
+    const { name, replicas, app } = context.set;
+    const expected = app.bootstrapExpect ?? replicas;
+    const { length } = consul.views;
+    const starts = context.slots.flatMap(
+      slot => serverContainer(context, slot)?.startedAt ?? [],
+    );
+    return {
+      state: 'healing',
+      reason: 'Forming',
+      sentence: `A new cluster is forming: ${length} of ${expected} servers answer${
+        consul.empty ? ', none has data' : ''
+      }.`,
+      next: nextStep(
+        `The servers elect a leader once all ${expected} have found each other.`,
+        starts.sort().pop(),
+        EXPECTED_DURATIONS.forming,
+      ),
+      evidence: [
+        evidence(`StatefulSet/${name}`, 'spec.replicas', replicas),
+        ...consul.views
+          .slice(0, 3)
+          .map(({ slot, probe }) =>
+            evidence(
+              `Consul/${slot.name}`,
+              '/v1/status/peers',
+              JSON.stringify(probe.peers ?? 'unknown'),
+              probe.at,
+            ),
+          ),
+      ],
+    };
+  },
+};
 
 /** Empty servers that wait for more than there will ever be. @internal */
 export const checkBootstrapExpect: AppCheck = {

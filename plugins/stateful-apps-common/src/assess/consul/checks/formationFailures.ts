@@ -1,23 +1,23 @@
 import { shellCommand } from '../../../lib/shell';
+import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
+import { operatorStep } from '../../checks/nextStep';
+import { AssessContext } from '../../context';
+import { seenSince } from '../../contextQueries';
+import { isReady } from '../../identityState';
 import { ConsulFinding } from '../assessConsul';
-import { failsToForm } from '../failsToForm';
-import { outsideJoins } from '../joinTargets';
-import { expectedVoters, outsideServers } from '../outsideServers';
-import { ServerView } from '../ServerView.part';
 import {
   diagnoseIsolation,
+  failsToForm,
   findConflict,
   hasHadTimeToJoin,
   isIsolated,
   JoinCause,
   selfFact,
 } from '../joinFailures';
-import { AssessContext } from '../../context/AssessContext';
-import { seenSince } from '../../contextQueries';
-import { isReady } from '../../identities/isReady';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { outsideJoins } from '../joinTargets';
+import { expectedVoters, outsideServers } from '../outsideServers';
+import { ServerView } from '../serverView';
 
 function serversSeen({ probe }: ServerView): number {
   const alive = probe.members?.filter(

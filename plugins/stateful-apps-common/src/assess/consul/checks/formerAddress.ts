@@ -1,19 +1,16 @@
-import { execCommand } from '../../../shell/execIn';
-import { quote } from '../../../lib/shell';
-import { operatorStep } from '../../checks/personStep';
+import { execCommand, quote } from '../../../lib/shell';
+import { AppCheck } from '../../checks/app/AppCheck';
+import { operatorStep } from '../../checks/nextStep';
+import { AssessContext, IdentitySlot } from '../../context';
+import { serverContainer } from '../../contextQueries';
+import { THRESHOLDS } from '../../thresholds';
+import { hostOf } from '../addresses';
+import { gossipFacts, voterFacts } from '../evidence';
 import {
   canTransferLeadership,
   transferUnsupportedReason,
 } from '../leadershipTransfer';
-import { gossipFacts } from '../evidence';
-import { hostOf } from '../addresses';
-import { RosterEntry } from '../RosterEntry';
-import { voterFacts } from '../voterFacts';
-import { AssessContext } from '../../context/AssessContext';
-import { IdentitySlot } from '../../context/IdentitySlot';
-import { serverContainer } from '../../context/serverContainer';
-import { THRESHOLDS } from '../../thresholds';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { RosterEntry } from '../roster';
 
 /** Whether a leader calls a voter leaving that has been back for a while, and has it in raft where it was before. */
 function isHeldForLeaving(

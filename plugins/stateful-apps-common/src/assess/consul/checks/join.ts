@@ -1,16 +1,40 @@
+import { execCommand, quote } from '../../../lib/shell';
 import { StatefulSetFacts } from '../../../model';
-import { execCommand } from '../../../shell/execIn';
-import { quote } from '../../../lib/shell';
-import { operatorStep } from '../../checks/personStep';
-import { advertisedHost } from '../advertisedHost';
-import { ServerView } from '../ServerView.part';
+import { evidence } from '../../checks/check';
+import { IdentityCheck } from '../../checks/identity/IdentityCheck';
+import { operatorStep } from '../../checks/nextStep';
+import { advertisedHost } from '../addresses';
 import {
   diagnoseIsolation,
   findConflict,
   hasHadTimeToJoin,
   isIsolated,
 } from '../joinFailures';
-import { IdentityCheck } from '../../identityChecks/IdentityVerdict';
+import { findLeftoverMembers } from '../leave';
+import { ServerView } from '../serverView';
+
+/** A pod of somebody else under the identity's name keeps the set from making its own. @internal */
+export const checkName: IdentityCheck = ({ slot }) => {
+  const pod = slot.foreignPod;
+  if (!pod || slot.pod) return undefined;
+  const owner = pod.owner
+    ? `${pod.owner.kind} ${pod.owner.name}`
+    : 'somebody else';
+  return {
+    state: 'needs-person',
+    mode: 'PodNotCreated',
+    reason: 'NameTaken',
+    sentence: `A pod of ${owner} has the name ${slot.name}; the StatefulSet cannot make its own.`,
+    next: operatorStep(`Delete pod ${pod.name} if nobody needs it.`),
+    evidence: [
+      evidence(
+        `Pod/${pod.name}`,
+        'metadata.ownerReferences',
+        pod.owner?.uid ?? 'none',
+      ),
+    ],
+  };
+};
 
 function gossipAddress(view: ServerView): string | undefined {
   const host = advertisedHost(view);
@@ -63,5 +87,34 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
         )
       : operatorStep(cause.fix),
     evidence: cause.evidence,
+  };
+};
+
+/**
+ * The quorum waits for a server whose data are whole, and its identity does not
+ * start on them by itself. How far its pod has come does not matter then.
+ *
+ * @internal
+ */
+export const checkLeftData: IdentityCheck = ({ context, slot, consul }) => {
+  if (!consul?.quorumLost) return undefined;
+  const away = [...consul.voters.keys()].filter(
+    entry => consul.serverStatuses.get(entry) === 'away',
+  );
+  const left = findLeftoverMembers(context, away).find(
+    it => it.slot.ordinal === slot.ordinal,
+  );
+  if (!left) return undefined;
+  return {
+    state: 'needs-person',
+    mode: 'MemberFailed',
+    reason: 'DataLeft',
+    sentence: `It does not start on its data: they are ${left.where}.`,
+    next: operatorStep(
+      left.volume
+        ? 'Have the volume bound again: the plan of the repair says how.'
+        : 'Put the data directory back where it was, in the pod template. If its pod is not replaced then, delete it.',
+    ),
+    evidence: [left.evidence],
   };
 };

@@ -1,12 +1,63 @@
-import { operatorStep } from '../../checks/personStep';
+import { AppCase, AppCheck } from '../../checks/app/AppCheck';
+import { evidence } from '../../checks/check';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { seenSince, serverContainer, timeSince } from '../../contextQueries';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { ConsulFinding } from '../assessConsul';
-import { leaderFacts } from '../leaderFacts';
-import { seenSince } from '../../contextQueries';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
-import { THRESHOLDS } from '../../thresholds';
-import { AppCase } from '../../checks/app/AppCheck';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { leaderFacts } from '../evidence';
+
+/** Two servers that both hold themselves for the leader: two histories may be growing. @internal */
+export const checkTwoLeaders: AppCheck = {
+  modes: ['TwoLeaders'],
+  check({ consul }) {
+    const claimants = consul?.leader.claimants ?? [];
+    if (claimants.length < 2) return undefined;
+    const names = claimants.map(view => view.slot.name).join(' and ');
+    const cause = claimants.every(
+      ({ probe }) => probe.config?.bootstrapExpect === 1,
+    )
+      ? ' Each has bootstrap-expect 1 or -bootstrap, which lets it form a cluster alone.'
+      : '';
+    return {
+      state: 'needs-person',
+      reason: 'TwoLeaders',
+      sentence: `${names} both say that they lead: the cluster is split, and each part may take writes of its own.${cause}`,
+      next: operatorStep(
+        'Find out which of them has the data that count before you repair anything; what only the other one has is lost when they are joined.',
+      ),
+      evidence: claimants.map(({ slot, probe }) =>
+        evidence(
+          `Consul/${slot.name}`,
+          '/v1/agent/self Stats.raft',
+          `Leader, term ${probe.raft?.term ?? 'unknown'}, index ${
+            probe.raft?.lastLogIndex ?? 'unknown'
+          }`,
+          probe.at,
+        ),
+      ),
+    };
+  },
+};
+
+/** Enough voters are alive, and none of them leads yet. @internal */
+export const checkElecting: AppCheck = {
+  modes: ['Electing'],
+  check({ context, consul }) {
+    if (!consul || consul.leader.entry) return undefined;
+    if (consul.quorum.canLose === undefined) return undefined;
+    return {
+      state: 'healing',
+      reason: 'Electing',
+      sentence: `A leader is being elected. ${consul.quorum.sentence}`,
+      next: nextStep(
+        'Writes go on once there is a leader.',
+        seenSince(context, ['Electing', 'Changing']),
+        EXPECTED_DURATIONS.election,
+      ),
+      evidence: leaderFacts(consul.views),
+    };
+  },
+};
 
 /** For how long so many voters run, on machines that answer, that they could have elected a leader. */
 function quorumFor(
@@ -65,6 +116,41 @@ export const checkNoLeader: AppCheck = {
         'Look at the logs of the servers for why they do not vote for each other: network, clocks, or disks that are too slow.',
       ),
       evidence: leaderFacts(consul.views),
+    };
+  },
+};
+
+/** Servers that name different leaders: between two elections for a moment, or split. @internal */
+export const checkViews: AppCheck = {
+  modes: ['Changing', 'ViewsDisagree'],
+  check({ context, consul }) {
+    if (!consul) return undefined;
+    const named = [...consul.leader.named].filter(([leader]) => leader !== '');
+    if (named.length < 2) return undefined;
+    const since = seenSince(context, ['Changing', 'ViewsDisagree']);
+    const isLasting =
+      (timeSince(context, since) ?? 0) > THRESHOLDS.disagreement;
+    return {
+      state: 'unknown',
+      reason: isLasting ? 'ViewsDisagree' : 'Changing',
+      since,
+      sentence: `The servers name ${named.length} different leaders; who is right is not known yet.`,
+      next: isLasting
+        ? nextStep(
+            'Look at the network between the servers, and repair nothing before they agree.',
+            since,
+          )
+        : nextStep(
+            'Between two elections they agree again within seconds.',
+            since,
+            THRESHOLDS.disagreement,
+          ),
+      evidence: leaderFacts(
+        named.flatMap(
+          ([leader]) =>
+            consul.views.find(({ probe }) => probe.leader === leader) ?? [],
+        ),
+      ),
     };
   },
 };

@@ -1,22 +1,69 @@
-import { MemberView } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
+import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
-import { nextStep } from '../../checks/nextStep.part';
-import { operatorStep } from '../../checks/personStep';
-import { seenSince } from '../../contextQueries';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { THRESHOLDS } from '../../thresholds';
-import { checkLeaderSeen } from './replication';
-import { checkLogBehind } from '../../identityChecks/checkLogBehind';
+import {
+  IdentityCase,
+  IdentityCheck,
+  IdentityVerdict,
+} from '../../checks/identity/IdentityCheck';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { seenSince, serverContainer, timeSince } from '../../contextQueries';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import {
+  answerStep,
+  returnMode,
+  silenceMode,
+  silenceStep,
+} from './memberFailureModes';
+import { gossipOf, hasAnswered, isStarting } from './memberState';
 import { checkRaftMember } from './raftMember';
-import { checkSilentMember } from '../../identityChecks/checkSilentMember';
-import { gossipOf } from '../../identityChecks/gossipOf';
-import { hasAnswered } from '../../identityChecks/hasAnswered';
-import { IdentityCase } from '../../checks/identity/IdentityCheck';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
-import { returnMode } from './memberFailureModes';
+import { checkLeaderSeen, checkLogBehind } from './replication';
+
+const REASON = 'MemberUnknown';
+
+/** What came of asking it, if it was asked; of one that answers, what each says of it where they disagree. */
+function factsOf(
+  item: IdentityCase,
+  { gossip, probedAt }: MemberView,
+  why: string,
+): Evidence[] {
+  const { slot, consul } = item;
+  const isDisputed = probedAt !== undefined && gossip === 'unknown';
+  const said = isDisputed ? gossipOf(item, () => true) : [];
+  if (said.length > 0) return said;
+  const silent = consul?.unanswered.find(each => each.slot === slot);
+  const at = probedAt ?? silent?.probe.at;
+  return [evidence(`${at ? 'Consul' : 'Pod'}/${slot.name}`, 'probe', why, at)];
+}
+
+/** A Consul server that does not say what it is doing, or not enough of it. @internal */
+const checkSilentMember: IdentityCheck = item => {
+  const { context, slot, view } = item;
+  const { member } = view;
+  if (!member) return undefined;
+  const why = member.error ?? 'It gave no answer.';
+  const facts = factsOf(item, member, why);
+  if (isStarting(item)) {
+    return {
+      state: 'healing',
+      mode: returnMode(item),
+      reason: 'Starting',
+      sentence: 'Its server has just started and has not answered yet.',
+      next: answerStep(item),
+      evidence: facts,
+    };
+  }
+  const since = seenSince(context, [REASON], slot.ordinal);
+  const mode = silenceMode(item, since);
+  return {
+    state: 'unknown',
+    mode,
+    reason: REASON,
+    sentence: `Not known what its Consul server is doing: ${why}`,
+    next: silenceStep(item, mode, since),
+    evidence: facts,
+  };
+};
 
 const GONE: ReadonlySet<MemberView['gossip']> = new Set<MemberView['gossip']>([
   'failed',

@@ -1,11 +1,17 @@
-import { FailureMode, PodFacts } from '../../../model';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { isReady } from '../../identities/isReady';
-import { failedLeave } from '../../identityChecks/failedLeave';
+import { shellCommand } from '../../../lib/shell';
+import { FailureMode, NextStep, PodFacts } from '../../../model';
 import { IdentityCase } from '../../checks/identity/IdentityCheck';
-import { isMissed } from './memberState';
+import {
+  accessStep,
+  nextStep,
+  operatorStep,
+  unreachableStep,
+} from '../../checks/nextStep';
+import { serverContainer, timeSince } from '../../contextQueries';
+import { isReady } from '../../identityState';
+import { isProbeBlocked } from '../../probeAccess';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { failedLeave, isMissed } from './memberState';
 
 /** Whether a pod that is not ready was ready before: its condition has changed since its containers run. */
 function wasReady(pod: PodFacts): boolean {
@@ -63,4 +69,69 @@ export function returnMode(item: IdentityCase): FailureMode {
   }
   if (wasCutShort(item)) return 'LeaveCutShort';
   return isFirst(item) ? 'Forming' : 'Healing';
+}
+
+/**
+ * What the silence of a member makes of the app. One that has just begun is a
+ * change; what it comes to shows soon.
+ *
+ * @param since - when it began, as far as it was seen.
+ * @internal
+ */
+export function silenceMode(item: IdentityCase, since: string): FailureMode {
+  const { context, slot } = item;
+  const { probes, previous } = context.inputs;
+  if (isProbeBlocked(context, slot)) return 'AccessPrevented';
+  if (!slot.pod || !probes.has(slot.pod.uid)) return 'StillLoading';
+  const hasJustBegun =
+    previous !== undefined &&
+    (timeSince(context, since) ?? 0) < THRESHOLDS.silence;
+  return hasJustBegun ? 'Changing' : 'MemberUnknown';
+}
+
+/**
+ * What is expected of a member that says nothing.
+ *
+ * @param mode - what its silence makes of the app.
+ * @param since - when it began, as far as it was seen.
+ * @returns `undefined` for one that has yet to be asked.
+ * @internal
+ */
+export function silenceStep(
+  { context, slot }: IdentityCase,
+  mode: FailureMode,
+  since: string,
+): NextStep | undefined {
+  const { namespace, app } = context.set;
+  switch (mode) {
+    case 'AccessPrevented':
+      return accessStep();
+    case 'Changing':
+      return nextStep(
+        app.kind === 'consul'
+          ? 'It is asked each second; the other servers notice within ten seconds if it is gone.'
+          : 'It is asked each second.',
+        since,
+        THRESHOLDS.silence,
+      );
+    case 'MemberUnknown':
+      return (
+        unreachableStep(context, slot) ??
+        operatorStep(
+          'Look at its log.',
+          shellCommand`kubectl -n ${namespace} logs ${slot.name}`,
+        )
+      );
+    default:
+      return undefined;
+  }
+}
+
+/** What a server does first that has just started. @internal */
+export function answerStep({ context, slot }: IdentityCase): NextStep {
+  return nextStep(
+    'Its server answers.',
+    serverContainer(context, slot)?.startedAt,
+    THRESHOLDS.firstAnswer,
+  );
 }

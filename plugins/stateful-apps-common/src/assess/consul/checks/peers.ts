@@ -1,13 +1,32 @@
+import { listNames } from '../../../lib/format';
+import { execCommand, quote } from '../../../lib/shell';
 import { AppVerdict } from '../../../model';
-import { execCommand } from '../../../shell/execIn';
-import { quote } from '../../../lib/shell';
-import { operatorStep } from '../../checks/personStep';
-import { voterFacts } from '../voterFacts';
-import { seenSince } from '../../contextQueries';
-import { timeSince } from '../../context/timeSince';
-import { listNames } from '../../listNames';
+import { AppCheck } from '../../checks/app/AppCheck';
+import { checkIdentities } from '../../checks/app/identities';
+import { evidence } from '../../checks/check';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { seenSince, timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { voterFacts } from '../evidence';
+import { firstAliveServer } from '../leave';
+
+/** Voters that are not alive still count for the quorum. @internal */
+export const checkDeadVoters: AppCheck = {
+  modes: ['Healing'],
+  check({ context, consul }) {
+    if (!consul || consul.deadVoters.length === 0) return undefined;
+    const since = seenSince(context, ['Healing', 'LeaveCutShort']);
+    const names = listNames(consul.deadVoters.map(entry => entry.name));
+    return {
+      state: 'healing',
+      reason: 'Healing',
+      since,
+      sentence: `A lost server still counts as a voter until the leader removes it: ${names}. ${consul.quorum.sentence}`,
+      next: nextStep('The leader removes it.', since, THRESHOLDS.ghost),
+      evidence: voterFacts(context, consul, consul.deadVoters),
+    };
+  },
+};
 
 /**
  * Voters that exist no more. The leader removes them within seconds, unless it
@@ -46,5 +65,54 @@ export const checkStalePeers: AppCheck = {
       ),
       evidence: voterFacts(context, consul, ghosts),
     };
+  },
+};
+
+/** Raft takes a server for one of its own whose log has grown apart from the others', and tells of no error. @internal */
+export const checkExcluded: AppCheck = {
+  modes: ['ExcludedReturned'],
+  check({ context, consul }) {
+    const leftOut = new Set(context.inputs.leftOut);
+    for (const { slot, probe } of consul?.views ?? []) {
+      const nodeId = firstAliveServer(leftOut, probe);
+      if (!nodeId) continue;
+      const { name = nodeId, address } =
+        probe.members?.find(it => it.nodeId === nodeId) ?? {};
+      return {
+        state: 'needs-person',
+        reason: 'ExcludedReturned',
+        sentence: `A repair has left out a server that is there again, as ${name}: two histories may be growing under the same numbers.`,
+        next: operatorStep(
+          `End it at once${
+            address ? ` at ${address}` : ''
+          }, and delete all its data with the file node-id. Then compare the keys of all servers.`,
+        ),
+        evidence: [
+          evidence(
+            `Consul/${slot.name}`,
+            '/v1/agent/members',
+            `node ${nodeId}, alive`,
+            probe.at,
+          ),
+        ],
+      };
+    }
+    return undefined;
+  },
+};
+
+const identities = checkIdentities('LeaveCutShort');
+
+/** Servers that come back later than they might, as those before them could not say goodbye. @internal */
+export const checkLeaves: AppCheck = {
+  modes: identities.modes,
+  check(item) {
+    const verdict = identities.check(item);
+    return (
+      verdict && {
+        ...verdict,
+        sentence: `${verdict.sentence} The server before was killed while it was leaving, and the others wait for it first.`,
+      }
+    );
   },
 };

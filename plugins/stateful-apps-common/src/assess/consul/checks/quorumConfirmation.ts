@@ -1,15 +1,66 @@
-import { Evidence, NextStep } from '../../../model';
+import { listNames, wholeSeconds } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { accessStep } from '../../checks/accessStep';
+import { Evidence, FailureMode, NextStep } from '../../../model';
+import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
-import { unreachableStep } from '../../checks/nextStep';
+import {
+  accessStep,
+  operatorStep,
+  unreachableStep,
+} from '../../checks/nextStep';
+import { AssessContext } from '../../context';
+import { isAccessDenied } from '../../probeAccess';
 import { ConsulFinding } from '../assessConsul';
-import { AssessContext } from '../../context/AssessContext';
-import { isAccessDenied } from '../../context/isKeptOut';
-import { listNames } from '../../listNames';
-import { AppCheck } from '../../appChecks/AppCheck';
-import { isForming } from '../../appChecks/isForming';
+import { isForming } from './formation';
+
+const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
+  'AllLost',
+  'QuorumAway',
+  'QuorumLost',
+]);
+
+/**
+ * Whether a server has told the voters since the last of them went. Those that
+ * leave as they end are no voters any more, and an answer of before does not
+ * know that yet.
+ *
+ * @internal
+ */
+export function isVoterSetConfirmed({
+  context,
+  identities,
+  consul,
+}: AppCase): boolean {
+  const { previous } = context.inputs;
+  const told = consul?.countedBy?.probe.at;
+  if (!previous || !told || LOST.has(previous.verdict.reason)) return true;
+  return identities.every(
+    ({ verdict }) => !verdict.since || wholeSeconds(told) > verdict.since,
+  );
+}
+
+/** A server that may run on, as nobody could end it. @internal */
+export interface UnreachableServer {
+  name: string;
+  /** Its machine, which does not answer. */
+  node: string;
+}
+
+/** Servers that raft once had whose pods are gone, and whose kubelets have not heard of it. @internal */
+export function unreachableServers({
+  inputs,
+  nodes,
+}: AssessContext): UnreachableServer[] {
+  const incarnations = [
+    ...inputs.history.map(({ from }) => from),
+    ...Object.values(inputs.incarnations ?? {}),
+  ];
+  return (inputs.raft?.servers ?? []).flatMap(({ nodeId, node: name }) => {
+    const last = incarnations.findLast(item => item.nodeId === nodeId);
+    const node = nodes.get(last?.nodeName ?? '');
+    return node && node.ready !== 'True' ? [{ name, node: node.name }] : [];
+  });
+}
 
 /** What was asked and not answered, by whom, and when. */
 function factsOf(

@@ -1,25 +1,30 @@
-import { Evidence, MemberView } from '../../../model';
 import { shellCommand } from '../../../lib/shell';
+import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
-import { nextStep } from '../../checks/nextStep.part';
-import { operatorStep } from '../../checks/personStep';
-import { configurationFact } from '../configurationFact';
-import { failsToForm } from '../failsToForm';
-import { gossipFacts } from '../evidence';
-import { matchesNodeName } from '../isNamedAs';
-import { lastSeenWith } from '../lastSeenWith';
-import { leaderFacts } from '../leaderFacts';
+import {
+  IdentityCase,
+  IdentityCheck,
+  IdentityVerdict,
+} from '../../checks/identity/IdentityCheck';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { seenSince, serverContainer, timeSince } from '../../contextQueries';
+import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { matchesNodeName } from '../addresses';
+import { configurationFact, gossipFacts, leaderFacts } from '../evidence';
+import { lastSeenWith } from '../formerServers';
+import { failsToForm } from '../joinFailures';
 import { isReadReplica } from '../outsideServers';
-import { seenSince } from '../../contextQueries';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
-import { EXPECTED_DURATIONS } from '../../expectedTimes';
-import { THRESHOLDS } from '../../thresholds';
-import { failedLeave } from '../../identityChecks/failedLeave';
-import { formerServer } from '../../identityChecks/formerServer';
-import { IdentityCase } from '../../checks/identity/IdentityCheck';
-import { IdentityCheck, IdentityVerdict } from '../../identityChecks/IdentityVerdict';
+import { RosterEntry } from '../roster';
 import { returnMode } from './memberFailureModes';
+import { failedLeave } from './memberState';
+
+/** The server that an identity had before, where that one runs on without its pod. @internal */
+function formerServer({ slot, consul }: IdentityCase): RosterEntry | undefined {
+  return [...(consul?.serverStatuses ?? [])].find(
+    ([entry, fate]) =>
+      fate === 'alive' && !entry.slot && matchesNodeName(entry.name, slot.name),
+  )?.[0];
+}
 
 type Conclusion = Omit<IdentityVerdict, 'evidence'>;
 

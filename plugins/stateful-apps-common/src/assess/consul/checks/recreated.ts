@@ -1,10 +1,10 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
-import { AppVerdict, RaftMark } from '../../../model';
+import { wholeSeconds } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
+import { AppVerdict, RaftMark } from '../../../model';
+import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
-import { wholeSeconds } from '../../wholeSeconds';
-import { AppCheck } from '../../appChecks/AppCheck';
+import { operatorStep } from '../../checks/nextStep';
 import { describeBackups } from './describeBackups';
 
 /**

@@ -1,14 +1,14 @@
+import { execCommand, quote, shellCommand } from '../../../lib/shell';
 import { FailureMode } from '../../../model';
-import { execCommand } from '../../../shell/execIn';
-import { quote, shellCommand } from '../../../lib/shell';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/personStep';
+import {
+  IdentityCase,
+  IdentityVerdict,
+} from '../../checks/identity/IdentityCheck';
+import { operatorStep } from '../../checks/nextStep';
+import { serverContainer, timeSince } from '../../contextQueries';
 import { observeAgent } from '../../observeAgent';
-import { serverContainer } from '../../context/serverContainer';
-import { timeSince } from '../../context/timeSince';
 import { locateData } from '../../volumes/dataLocation';
-import { IdentityCase } from '../../checks/identity/IdentityCheck';
-import { IdentityVerdict } from '../../identityChecks/IdentityVerdict';
 
 const DAY_MS = 86_400_000;
 const DEFAULT_MAX_MS = 7 * DAY_MS;

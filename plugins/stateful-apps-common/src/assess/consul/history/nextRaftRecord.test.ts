@@ -1,7 +1,7 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
 import { loadFixture } from '../../../__fixtures__';
-import { AppInputs, ConsulProbe, RaftRecord } from '../../../model';
+import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
 import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
+import { AppInputs, ConsulProbe, RaftRecord } from '../../../model';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from './nextRaftRecord';
 

@@ -1,11 +1,17 @@
 import { AppInputs, RaftRecord, RecordedServer } from '../../../model';
-import { raftAnswersOf, RaftAnswer } from './raftAnswers';
-import { findFormerServers } from '../../history/formerAmong';
-import { mostUpToDate } from '../../history/furthest';
-import { isAhead } from '../../history/isAhead';
-import { hasDivergedLog } from './raftMarks';
-import { isLossAccepted } from '../../history/isLossAccepted';
-import { ReportingServer, pickReportingServer } from '../../history/tellerOf';
+import {
+  pickReportingServer,
+  RaftAnswer,
+  raftAnswersOf,
+  ReportingServer,
+} from './raftAnswers';
+import {
+  findFormerServers,
+  hasDivergedLog,
+  isAhead,
+  isLossAccepted,
+  mostUpToDate,
+} from './raftMarks';
 
 /** Gossip forgets lost servers in time, and raft then calls them `(unknown)`. */
 function withNames(

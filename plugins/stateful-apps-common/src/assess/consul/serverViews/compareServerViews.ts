@@ -1,9 +1,122 @@
-import { AppInputs, ServerViews } from '../../../model';
-import { createContext } from '../../context/createContext';
-import { createComparison } from '../../serverViews/createComparison';
-import { DIFFERENCE_CHECKS } from '../../serverViews/differences';
-import { serverAnswers } from '../../serverViews/serverAnswers';
-import { describeMissingAnswers } from '../../serverViews/whatIsMissing';
+import { wholeSeconds } from '../../../lib/format';
+import {
+  AppInputs,
+  ConsulProbe,
+  ServerAnswers,
+  ServerViews,
+} from '../../../model';
+import { AssessContext, createContext } from '../../context';
+import { ServerView } from '../serverView';
+import {
+  Comparison,
+  createComparison,
+  DifferenceCheck,
+  peersOf,
+} from './comparison';
+import {
+  findGossipMismatch,
+  findKnownElsewhere,
+  findUnseenVoters,
+} from './gossipDifferences';
+import {
+  findEmptyServers,
+  findLaggingLogs,
+  findLeaderMismatch,
+  findPeerMismatch,
+  findTermMismatch,
+  findTwoLeaders,
+} from './raftDifferences';
+
+/** All that is looked for, the grave first. @internal */
+const DIFFERENCE_CHECKS: readonly DifferenceCheck[] = [
+  findTwoLeaders,
+  findLeaderMismatch,
+  findEmptyServers,
+  findUnseenVoters,
+  findPeerMismatch,
+  findTermMismatch,
+  findLaggingLogs,
+  findKnownElsewhere,
+  findGossipMismatch,
+];
+
+type State = NonNullable<ServerAnswers['state']>;
+
+const STATES: Readonly<
+  Record<NonNullable<ConsulProbe['raft']>['state'], State>
+> = {
+  Leader: 'leader',
+  Follower: 'follower',
+  Candidate: 'candidate',
+  Shutdown: 'shutdown',
+  Unknown: 'unknown',
+};
+
+/** What one server told. @internal */
+function serverAnswers(
+  view: ServerView,
+  { sights, nameAt }: Comparison,
+): ServerAnswers {
+  const { slot, probe } = view;
+  const { raft, leader } = probe;
+  const members = sights.byServer.get(slot.ordinal);
+  const peers = peersOf(view, nameAt);
+  return {
+    ordinal: slot.ordinal,
+    name: slot.name,
+    at: wholeSeconds(probe.at),
+    ...(members && { members }),
+    ...(raft && { state: STATES[raft.state] }),
+    ...(leader !== undefined && { leader: leader && nameAt(leader) }),
+    ...(raft?.term !== undefined && { term: raft.term }),
+    ...(raft?.lastLogIndex !== undefined && { lastIndex: raft.lastLogIndex }),
+    ...(raft?.lastLogTerm !== undefined && { lastTerm: raft.lastLogTerm }),
+    ...(peers && { peers }),
+  };
+}
+
+/** Told by the leader about all: no view of its own. */
+const AUTOPILOT = '/v1/operator/autopilot/';
+
+/** What servers did not tell, and why; those with the same reason together. @internal */
+function describeMissingAnswers(
+  { slots }: AssessContext,
+  answered: readonly ServerView[],
+  compared: readonly ServerView[],
+  silent: ReadonlyMap<number, string>,
+): ServerViews['notTold'] {
+  const reasons = new Map<string, string[]>();
+  const add = (name: string, why: string) => {
+    const servers = reasons.get(why) ?? [];
+    if (!servers.includes(name)) servers.push(name);
+    reasons.set(why, servers);
+  };
+  for (const { ordinal, name } of slots) {
+    const why = silent.get(ordinal);
+    if (why !== undefined) add(name, why);
+  }
+  for (const view of answered) {
+    const { slot, probe } = view;
+    for (const { endpoint, message } of probe.errors) {
+      if (endpoint.includes(AUTOPILOT)) continue;
+      const isNamed = message.includes(endpoint);
+      add(slot.name, isNamed ? message : `${endpoint}: ${message}`);
+    }
+    if (probe.members?.length === 0) {
+      add(slot.name, 'Access control hides the members: node:read is missing.');
+    }
+    if (probe.omittedClients) {
+      add(slot.name, `${probe.omittedClients} client agents are not listed.`);
+    }
+    if (!compared.includes(view)) {
+      add(
+        slot.name,
+        'It was asked earlier than the others: what it said is shown, and not compared.',
+      );
+    }
+  }
+  return [...reasons].map(([why, servers]) => ({ servers, why }));
+}
 
 /** Consul takes no more than a handful of servers. */
 const SERVERS = 50;

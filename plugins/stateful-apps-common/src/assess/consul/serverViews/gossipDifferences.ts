@@ -1,7 +1,36 @@
+import { listNames } from '../../../lib/format';
 import { GossipSight } from '../../../model';
-import { ServerView } from '../ServerView.part';
-import { listNames } from '../../listNames';
-import { DifferenceCheck } from '../../serverViews/Comparison';
+import { hostOf } from '../addresses';
+import { ServerView } from '../serverView';
+import { DifferenceCheck } from './comparison';
+
+/** Members that others know at the address of an earlier pod. @internal */
+export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
+  sights.members.flatMap((member, column) => {
+    const by = views.filter(
+      ({ slot }) => sights.byServer.get(slot.ordinal)?.[column].address,
+    );
+    if (by.length === 0) return [];
+    const addresses = new Set(
+      by.map(({ slot }) => sights.byServer.get(slot.ordinal)![column].address!),
+    );
+    const know = by.length === 1 ? 'knows' : 'know';
+    return [
+      {
+        reason: 'KnownElsewhere',
+        servers: by.map(({ slot }) => slot.ordinal),
+        fields: ['members'],
+        member,
+        sentence: `${listNames(
+          by.map(({ slot }) => slot.name),
+        )} ${know} ${member} at ${listNames([
+          ...addresses,
+        ])}, where it is no more.`,
+        explanation:
+          'That is its earlier pod. A server that comes back with its data is known anew within seconds; one without gets its name back after half a minute.',
+      },
+    ];
+  });
 
 type Status = GossipSight['status'];
 
@@ -49,3 +78,44 @@ export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
       },
     ];
   });
+
+/** Voters that no server sees alive. @internal */
+export const findUnseenVoters: DifferenceCheck = ({
+  views,
+  reference,
+  roster,
+  nameAt,
+}) => {
+  const voters = reference?.probe.raftServers?.filter(({ voter }) => voter);
+  if (!reference || !voters) return [];
+  if (!views.some(({ probe }) => probe.members?.length)) return [];
+  const unseen = voters.filter(({ nodeId }) => {
+    const entry = roster.find(it => it.nodeId === nodeId);
+    const isHere = views.some(({ slot }) => slot === entry?.slot);
+    const seen = [...(entry?.words.values() ?? [])];
+    return (
+      !isHere &&
+      !seen.some(({ status }) => status === 'alive' || status === 'leaving')
+    );
+  });
+  if (unseen.length === 0) return [];
+  const names = unseen.map(({ address }) => {
+    const name = nameAt(address);
+    return `${name === address ? 'one' : name} at ${
+      hostOf(address) ?? address
+    }`;
+  });
+  const voter = unseen.length === 1 ? 'a voter' : 'voters';
+  return [
+    {
+      reason: 'VoterUnseen',
+      servers: [reference.slot.ordinal],
+      fields: ['peers'],
+      sentence: `${
+        reference.slot.name
+      } has ${voter} in raft that no server sees alive: ${listNames(names)}.`,
+      explanation:
+        'A leader removes lost servers within a minute, as long as a majority is left. Without a leader nobody does, and they go on to count in every election.',
+    },
+  ];
+};

@@ -1,8 +1,26 @@
-import { ServerDifference } from '../../../model';
-import { ServerView } from '../ServerView.part';
-import { listNames } from '../../listNames';
-import { Comparison, DifferenceCheck } from '../../serverViews/Comparison';
-import { isEmpty } from '../../serverViews/isEmpty';
+import { listNames } from '../../../lib/format';
+import { RaftPeerView, ServerDifference } from '../../../model';
+import { entriesBehind, trailingLogs } from '../replication';
+import { ServerView } from '../serverView';
+import { Comparison, DifferenceCheck, isEmpty, peersOf } from './comparison';
+
+/** @internal */
+export const findTwoLeaders: DifferenceCheck = ({ views }) => {
+  const leaders = views.filter(({ probe }) => probe.raft?.state === 'Leader');
+  if (leaders.length < 2) return [];
+  return [
+    {
+      reason: 'TwoLeaders',
+      servers: leaders.map(({ slot }) => slot.ordinal),
+      fields: ['state'],
+      sentence: `${listNames(
+        leaders.map(({ slot }) => slot.name),
+      )} each hold themselves for the leader.`,
+      explanation:
+        'Only the one in the highest term can have the votes of a majority. The other steps down as soon as it hears of that; what it is told until then does not count.',
+    },
+  ];
+};
 
 const ordinals = (views: readonly ServerView[]) =>
   views.map(({ slot }) => slot.ordinal);
@@ -56,4 +74,125 @@ export const findLeaderMismatch: DifferenceCheck = comparison => {
     });
   }
   return found;
+};
+
+/** Servers that are in another term than the reference. @internal */
+export const findTermMismatch: DifferenceCheck = ({ views, reference }) => {
+  const term = reference?.probe.raft?.term;
+  if (!reference || term === undefined) return [];
+  return views.flatMap(view => {
+    const own = view.probe.raft?.term;
+    if (own === undefined || own === term || isEmpty(view)) return [];
+    return [
+      {
+        reason: 'OtherTerm',
+        servers: [view.slot.ordinal],
+        fields: ['term'],
+        sentence: `${view.slot.name} is in term ${own}, ${reference.slot.name} in term ${term}.`,
+        explanation:
+          own > term
+            ? 'Whoever stands for election begins a new term. This server did, and the others have not voted for it.'
+            : 'Each election begins a new term. This server has not heard of the last one.',
+      },
+    ];
+  });
+};
+
+/** By what two sets of peers are compared: node ids, which outlive addresses, where both servers tell them. */
+function keyOf({ probe }: ServerView, byNodeId: boolean): string | undefined {
+  const keys = byNodeId
+    ? probe.raftServers?.map(({ nodeId, voter }) => `${nodeId} ${voter}`)
+    : probe.peers;
+  return keys && [...keys].sort().join();
+}
+
+function differ(a: ServerView, b: ServerView): boolean {
+  const byNodeId = Boolean(a.probe.raftServers && b.probe.raftServers);
+  const [one, other] = [keyOf(a, byNodeId), keyOf(b, byNodeId)];
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+function list({ nameAt }: Comparison, view: ServerView): string {
+  const withVote = ({ name, voter }: RaftPeerView) =>
+    voter === false ? `${name} (no vote)` : name;
+  return listNames((peersOf(view, nameAt) ?? []).map(withVote)) || 'nobody';
+}
+
+/** Servers that have others in raft than the reference has. @internal */
+export const findPeerMismatch: DifferenceCheck = comparison => {
+  const { views, reference } = comparison;
+  if (!reference) return [];
+  return views
+    .filter(view => !isEmpty(view) && differ(view, reference))
+    .map(view => ({
+      reason: 'OtherPeers',
+      servers: [view.slot.ordinal],
+      fields: ['peers'],
+      sentence: `${view.slot.name} has ${list(comparison, view)} in raft; ${
+        reference.slot.name
+      } has ${list(comparison, reference)}.`,
+      explanation:
+        'The configuration comes with the log, and that of the leader counts. If the difference stays, this server does not get the log.',
+    }));
+};
+
+/**
+ * Entries by which the log of a server is shorter. Two servers that were asked
+ * at different moments cannot be compared while somebody writes; a leader's
+ * word on both can.
+ */
+function lacks(view: ServerView, reference: ServerView): number {
+  const { raft } = reference.probe;
+  if (raft?.state === 'Leader') {
+    return entriesBehind(view.probe.nodeId, reference);
+  }
+  return (
+    (raft?.lastLogIndex ?? 0) - (view.probe.raft?.lastLogIndex ?? Infinity)
+  );
+}
+
+/** Servers whose log is far behind that of the reference. @internal */
+export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
+  if (!reference) return [];
+  return views.flatMap(view => {
+    const behind = lacks(view, reference);
+    if (behind <= trailingLogs(reference) || isEmpty(view)) return [];
+    return [
+      {
+        reason: 'LogBehind',
+        servers: [view.slot.ordinal],
+        fields: ['log'],
+        sentence: `${view.slot.name} is ${behind} entries behind ${reference.slot.name}.`,
+        explanation: `Up to ${trailingLogs(
+          reference,
+        )} are usual while there is much to write. More than that and Consul does not call the server healthy.`,
+      },
+    ];
+  });
+};
+
+/** Servers without data beside one that has some. @internal */
+export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
+  const empty = views.filter(isEmpty);
+  if (!reference || isEmpty(reference) || empty.length === 0) return [];
+  const names = listNames(empty.map(({ slot }) => slot.name));
+  const [are, know, have] =
+    empty.length === 1 ? ['is', 'knows', 'has'] : ['are', 'know', 'have'];
+  return [
+    {
+      reason: 'Empty',
+      servers: empty.map(({ slot }) => slot.ordinal),
+      fields: [
+        ...(reference.probe.leader ? (['leader'] as const) : []),
+        'term',
+        'log',
+        'peers',
+      ],
+      sentence: `${names} ${are} empty: ${
+        empty.length === 1 ? 'it' : 'they'
+      } ${know} no servers in raft and ${have} no log.`,
+      explanation:
+        'A server that starts without data waits until a leader takes it in and sends it everything. Without a leader it waits for ever.',
+    },
+  ];
 };

@@ -1,7 +1,7 @@
 import { loadManifest } from '../../../__fixtures__/loadManifest';
 import { ConsulConfigFacts, DetectedApp } from '../../../model';
-import { completeApp, withoutTemplateSettings } from './completeApp';
 import { detectApp } from '../detectApp';
+import { completeApp, withoutTemplateSettings } from './completeApp';
 
 /** As the config map of the consul-k8s chart has it. */
 const CHART: ConsulConfigFacts = {

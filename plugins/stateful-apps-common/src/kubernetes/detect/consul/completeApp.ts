@@ -1,11 +1,11 @@
+import { cleanText } from '../../../lib/text';
 import {
   ConsulConfigFacts,
   ConsulTraits,
   DetectedApp,
   DetectedSetting,
 } from '../../../model';
-import { cleanText } from '../../../lib/text';
-import { formatEnabled } from '../switched';
+import { formatEnabled } from './settings';
 
 type Configs = readonly ConsulConfigFacts[];
 

@@ -1,7 +1,4 @@
-import { asFlag } from '../../../raw/asFlag';
-import { asInteger } from '../../../raw/asInteger';
-import { asList } from '../../../raw/asList';
-import { asRecord } from '../../../raw/asRecord';
+import { asFlag, asInteger, asList, asRecord } from '../../../lib/json';
 import { TemplateContainer } from '../templateContainer';
 
 /** Settings of Consul that stand in the template as configuration text. @internal */
@@ -80,4 +77,9 @@ export function readConsulConfig(container: TemplateContainer): ConsulConfig {
       (item): item is string => typeof item === 'string',
     ),
   };
+}
+
+/** Whether env gives Consul's commands in a container a token. @internal */
+export function hasToken({ env }: Pick<TemplateContainer, 'env'>): boolean {
+  return env.has('CONSUL_HTTP_TOKEN') || env.has('CONSUL_HTTP_TOKEN_FILE');
 }

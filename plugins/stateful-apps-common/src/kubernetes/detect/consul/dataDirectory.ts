@@ -1,9 +1,9 @@
-import { DetectedSetting } from '../../../model';
 import { cleanText } from '../../../lib/text';
+import { DetectedSetting } from '../../../model';
+import { TemplateContainer } from '../templateContainer';
 import { ConsulConfig } from './config';
 import { ConsulFlags } from './flags';
 import { readHcl } from './hcl';
-import { TemplateContainer } from '../templateContainer';
 
 type Found = [source: DetectedSetting['source'], path: string];
 

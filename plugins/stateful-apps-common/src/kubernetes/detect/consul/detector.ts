@@ -1,19 +1,54 @@
+import { cleanText } from '../../../lib/text';
 import { DetectedApp } from '../../../model';
-import { AppDetector } from '../AppDetector';
-import { baseName } from '../baseName';
+import { AppDetector, baseName, TemplateContainer } from '../templateContainer';
+import { ConsulConfig, readConsulConfig } from './config';
 import { consulEndpoint } from './endpoint';
-import { consulSettings } from './settings';
-import { consulTraits } from './traits';
-import { readConsulConfig } from './config';
 import {
+  ConsulFlags,
   isConsulImage,
   isOfficialImage,
   readConsulFlags,
 } from './flags';
 import { hclFlag, readHcl } from './hcl';
-import { TemplateContainer } from '../templateContainer';
-import { unreadableConfigSources } from '../unreadPlaces';
-import { wrongPortProbes } from '../wrongPortProbes';
+import { wrongPortProbes } from './probes';
+import { consulSettings } from './settings';
+import { consulTraits } from './traits';
+
+/** The official image's entry point reads configuration here without being told. */
+const CONFIG_DIRECTORY = '/consul/config';
+const VALUE_LENGTH = 256;
+const MAX_PLACES = 16;
+
+/** Where the agent may get settings that the pod template does not show. @internal */
+function unreadableConfigSources(
+  container: TemplateContainer,
+  found: ConsulFlags | undefined,
+  config: ConsulConfig,
+  bitnami: boolean,
+): string[] {
+  const hasEntryPoint = found?.entryPoint === 'agent';
+  const places = [
+    ...(container.isTruncated ? ['arguments or env past the size limit'] : []),
+    ...(found?.flags.get('config-dir') ?? []),
+    ...(found?.flags.get('config-file') ?? []),
+    ...container.mountPaths.filter(
+      path =>
+        `${path}/`.startsWith(`${CONFIG_DIRECTORY}/`) ||
+        (hasEntryPoint && `${CONFIG_DIRECTORY}/`.startsWith(`${path}/`)),
+    ),
+    ...(config.unreadable ? ['CONSUL_LOCAL_CONFIG'] : []),
+    ...(bitnami ? ['/opt/bitnami/consul/conf'] : []),
+    ...(!found && !bitnami ? ['the start command'] : []),
+    // The entry point writes CONSUL_LOCAL_CONFIG to a file, wherever it comes from.
+    ...(found?.entryPoint && container.envIsOpen ? ['envFrom'] : []),
+    ...(hasEntryPoint && !isOfficialImage(container) ? ['the image'] : []),
+    // A variable among the flags may stand for any of them.
+    ...container.words.filter(word => /^\$[{(]?\w+[})]?$/.test(word)),
+  ];
+  return [...new Set(places)]
+    .slice(0, MAX_PLACES)
+    .map(place => cleanText(place, VALUE_LENGTH));
+}
 
 /** Flags that only a server is given. */
 const SERVER_FLAGS = ['bootstrap-expect', 'bootstrap', 'dev'];

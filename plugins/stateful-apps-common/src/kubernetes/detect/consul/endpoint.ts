@@ -1,7 +1,7 @@
 import { DetectedSetting } from '../../../model';
+import { TemplateContainer } from '../templateContainer';
 import { ConsulConfig } from './config';
 import { readHcl } from './hcl';
-import { TemplateContainer } from '../templateContainer';
 
 type Source = DetectedSetting['source'];
 

@@ -1,5 +1,4 @@
-import { baseName } from '../baseName';
-import { TemplateContainer } from '../templateContainer';
+import { baseName, TemplateContainer } from '../templateContainer';
 
 const ENTRY_POINT = 'docker-entrypoint.sh';
 const IMAGE_NAMES = new Set(['consul', 'consul-enterprise']);

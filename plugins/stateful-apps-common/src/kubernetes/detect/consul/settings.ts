@@ -1,11 +1,16 @@
-import { redactJoinAddress } from '../../../consul/showJoin';
-import { DetectedSetting } from '../../../model';
 import { cleanText } from '../../../lib/text';
-import { ConsulEndpoint } from './endpoint';
+import { redactJoinAddress } from '../../../members/consul/values';
+import { DetectedSetting } from '../../../model';
+import { hasToken } from './config';
 import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
-import { hasToken } from '../hasToken';
+import { ConsulEndpoint } from './endpoint';
 import { aclInHcl, readHcl } from './hcl';
-import { formatEnabled } from '../switched';
+
+/** A switch as settings show it. @internal */
+export function formatEnabled(on: boolean | undefined): string | undefined {
+  if (on === undefined) return undefined;
+  return on ? 'enabled' : 'off';
+}
 
 type Source = DetectedSetting['source'];
 type Candidate = [Source, string | number | boolean | undefined];

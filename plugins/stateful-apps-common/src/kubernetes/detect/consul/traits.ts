@@ -1,11 +1,13 @@
-import { ArgumentFacts, ConsulCommandAccess, ConsulTraits } from '../../../model';
 import { cleanText } from '../../../lib/text';
-import { leaderDependentRequest } from './probes';
-import { baseName } from '../baseName';
-import { hasToken } from '../hasToken';
-import { ConsulConfig } from './config';
+import {
+  ArgumentFacts,
+  ConsulCommandAccess,
+  ConsulTraits,
+} from '../../../model';
+import { baseName, TemplateContainer } from '../templateContainer';
+import { ConsulConfig, hasToken } from './config';
 import { aclInHcl, hclFlag, readHcl } from './hcl';
-import { TemplateContainer } from '../templateContainer';
+import { leaderDependentRequest } from './probes';
 
 const VALUE_LENGTH = 256;
 

@@ -1,21 +1,33 @@
 import { findSource } from '../../../advise/source';
-import { advertisedHost } from '../../../assess/consul/advertisedHost';
+import { advertisedHost } from '../../../assess/consul/addresses';
 import { assessConsul } from '../../../assess/consul/assessConsul';
+import { isAhead } from '../../../assess/consul/history/raftMarks';
 import { keepsRaftData } from '../../../assess/consul/keepsData';
-import { ServerView } from '../../../assess/consul/ServerView.part';
-import { AssessContext } from '../../../assess/context/AssessContext';
-import { createContext } from '../../../assess/context/createContext';
-import { serverContainer } from '../../../assess/context/serverContainer';
-import { isAhead } from '../../../assess/history/isAhead';
+import { ServerView } from '../../../assess/consul/serverView';
+import { AssessContext, createContext } from '../../../assess/context';
+import { serverContainer } from '../../../assess/contextQueries';
 import { planRollout } from '../../../assess/rollout';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { AppInputs } from '../../../model';
 import { fenceOf } from '../fencing/fenceOf';
-import { isEmptyServer } from '../../facts/isNewcomer';
-import { knownServers } from '../../facts/knownServers';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { Survivor } from './RepairFacts';
-import { withDeletedNodes } from '../../facts/withEveryMachine';
+import { knownServers } from './knownServers';
+import { RepairFacts, Survivor } from './RepairFacts';
+import { isEmptyServer } from './serverState';
+
+/**
+ * A machine that Kubernetes does not have any more may register again, with its
+ * disks: a server starts on them for as long as its claim stands.
+ *
+ * @returns the same, as if every disk could be reached whose volume is claimed.
+ * @internal
+ */
+function withDeletedNodes(inputs: AppInputs): AppInputs {
+  const claimed = new Set(inputs.claims.map(({ volumeName }) => volumeName));
+  const persistentVolumes = inputs.persistentVolumes.map(volume =>
+    claimed.has(volume.name) ? { ...volume, pinnedToNodes: undefined } : volume,
+  );
+  return { ...inputs, persistentVolumes };
+}
 
 const RAFT_PORT = '8300';
 
@@ -96,4 +108,15 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
         fence: fenceOf(context, consul.views, server),
       })),
   };
+}
+
+/**
+ * The nodes whose Leases a plan for a lost quorum has to know: those that ran a
+ * lost server and are ready.
+ *
+ * @public
+ */
+export function nodesToHear(inputs: AppInputs): string[] {
+  const lost = gatherRepairFacts(inputs)?.lost ?? [];
+  return [...new Set(lost.flatMap(({ fence }) => fence.lease ?? []))];
 }

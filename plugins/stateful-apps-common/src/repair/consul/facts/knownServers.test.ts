@@ -1,6 +1,6 @@
 import { AppInputs, ConsulMemberFacts, IdentityChange } from '../../../model';
 import { LOST_AT, quorumLostInputs, withProbe } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 const inputs = quorumLostInputs();
 const [first, second] = inputs.history;

@@ -13,7 +13,7 @@ import {
   withoutServer,
   withProbe,
 } from '../../__testUtils__/quorumLostInputs';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 describe('fenceOf', () => {
   const inputs = quorumLostInputs();

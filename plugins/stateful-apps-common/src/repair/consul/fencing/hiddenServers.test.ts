@@ -4,7 +4,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 it('knows empty servers that access control hides by their peers', () => {
   const inputs = [1, 2].reduce(hideServer, onEmptyDir(quorumLostInputs()));

@@ -1,9 +1,11 @@
 import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context/AssessContext';
+import { AssessContext } from '../../../assess/context';
 import { Evidence } from '../../../model';
-import { hostOffCommand } from '../../facts/machineOffCommand';
-import { hostOffEvidence } from '../../facts/offEvidence';
-import { hostOffConfirmations } from '../../facts/offWords';
+import {
+  hostOffCommand,
+  hostOffConfirmations,
+  hostOffEvidence,
+} from '../../confirmations';
 
 /** By which an administrator tells Kubernetes the same for all pods of a node. */
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';

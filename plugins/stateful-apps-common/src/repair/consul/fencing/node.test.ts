@@ -1,12 +1,12 @@
-import { AppInputs, NodeFacts, NodeLeaseFacts } from '../../../model';
 import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
+import { AppInputs, NodeFacts, NodeLeaseFacts } from '../../../model';
 import {
   LOST_AT,
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__/quorumLostInputs';
-import { nodesToHear } from '../../nodesToHear';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
+import { nodesToHear } from '../facts/gatherRepairFacts';
 
 const inputs = onEmptyDir(quorumLostInputs());
 const LATER = '2026-11-22T14:37:30Z';

@@ -1,12 +1,14 @@
 import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context/AssessContext';
-import { isLive } from '../../../assess/context/isLive';
-import { timeSince } from '../../../assess/context/timeSince';
-import { unknownReason } from '../../../assess/context/whyUnknown';
-import { NodeFacts } from '../../../model';
+import { AssessContext } from '../../../assess/context';
+import {
+  isLive,
+  timeSince,
+  unknownReason,
+} from '../../../assess/contextQueries';
 import { shellCommand } from '../../../lib/shell';
-import { PodTermination } from '../../facts/Ending';
-import { Fence } from '../../facts/Fence';
+import { NodeFacts } from '../../../model';
+import { PodTermination } from '../facts/knownServers';
+import { Fence } from '../facts/RepairFacts';
 import { findLostHost } from './lostHosts';
 
 /**

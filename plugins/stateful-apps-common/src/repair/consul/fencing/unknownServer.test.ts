@@ -1,5 +1,5 @@
-import { AppInputs, ConsulProbe } from '../../../model';
 import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
+import { AppInputs, ConsulProbe } from '../../../model';
 import {
   LOST_IDS,
   onEmptyDir,
@@ -7,7 +7,7 @@ import {
   withoutServer,
   withProbe,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 import { gatherRepairFacts } from '../facts/gatherRepairFacts';
 
 const inputs = onEmptyDir(quorumLostInputs());

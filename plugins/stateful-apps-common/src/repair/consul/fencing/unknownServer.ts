@@ -1,13 +1,13 @@
-import { ServerView } from '../../../assess/consul/ServerView.part';
-import { AssessContext } from '../../../assess/context/AssessContext';
-import { Fence } from '../../facts/Fence';
-import { isEmptyServer } from '../../facts/isNewcomer';
-import { isOnLostNode } from '../../facts/isOnLostNode';
-import { KnownServer } from '../../facts/KnownServer';
-import { leaveCommand } from '../../facts/leaveCommand';
-import { hostOffCommand } from '../../facts/machineOffCommand';
-import { hostOffEvidence } from '../../facts/offEvidence';
-import { hostOffConfirmations } from '../../facts/offWords';
+import { ServerView } from '../../../assess/consul/serverView';
+import { AssessContext } from '../../../assess/context';
+import { leaveCommand } from '../../commands';
+import {
+  hostOffCommand,
+  hostOffConfirmations,
+  hostOffEvidence,
+} from '../../confirmations';
+import { Fence, KnownServer } from '../facts/RepairFacts';
+import { isEmptyServer, isOnLostNode } from '../facts/serverState';
 
 /** Without a leader nothing is written: the end of the log tells this outage from any other. */
 function outageOf(views: readonly ServerView[]): string {

@@ -1,5 +1,5 @@
 import { GuardResult, RepairGuard } from '../../../model';
-import { RepairFacts } from '../../facts/RepairFacts';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /** What a guard finds; `undefined` where it does not apply to this repair. @internal */
 export interface Guard {

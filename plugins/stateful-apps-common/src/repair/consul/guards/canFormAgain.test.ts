@@ -6,7 +6,7 @@ import {
   withoutServer,
   withProbe,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 const inputs = quorumLostInputs();
 const { statefulSet, nodes } = inputs;

@@ -1,12 +1,90 @@
 import { evidence } from '../../../assess/checks/check';
+import { failedCreate } from '../../../assess/checks/identity/podLifecycle';
 import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
-import { execCommand } from '../../../shell/execIn';
-import { usesAcls } from '../../facts/usesAcls';
-import { changedTemplate } from '../../guards/changedTemplate';
+import { listNames } from '../../../lib/format';
+import { execCommand, shellCommand } from '../../../lib/shell';
+import { Evidence, StatefulSetFacts } from '../../../model';
+import { showStatefulSetCommand } from '../../commands';
+import { usesAcls } from '../aclPermissions';
+import { RepairFacts } from '../facts/RepairFacts';
 import { Guard } from './Guard';
-import { showStatefulSetCommand } from '../../guards/showSet';
-import { describeAbsentServers } from '../../guards/whyAway';
+
+/** The revision of the pod that is made next under an ordinal. */
+function nextRevision(
+  { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
+  ordinal: number,
+): string | undefined {
+  const isHeld =
+    updateStrategy === 'RollingUpdate' && ordinal < startOrdinal + partition;
+  return isHeld ? status.currentRevision : status.updateRevision;
+}
+
+/**
+ * With `OnDelete` a change of the template waits for somebody to delete the
+ * pods. All of them at once, and the last copy of the data with them, is no way
+ * to try it: each has to come back as it is, or as a server that answers.
+ *
+ * @returns `undefined` where they do.
+ * @internal
+ */
+function changedTemplate({
+  context: { set, slots, inputs },
+  survivors: [best],
+  newcomers,
+}: RepairFacts): ReturnType<Guard['check']> {
+  const kept = slots.find(({ ordinal }) => ordinal === best.ordinal)?.pod;
+  const tried = new Set(
+    slots.flatMap(({ pod, name }) =>
+      pod && (pod === kept || newcomers.includes(name)) ? [pod.revision] : [],
+    ),
+  );
+  const changed = slots.flatMap(({ role, pod, ordinal }) => {
+    const next = nextRevision(set, ordinal);
+    const isSame = next === pod?.revision || tried.has(next);
+    return role === 'replica' && pod && next && !isSame ? [pod] : [];
+  });
+  if (changed.length === 0) return undefined;
+  const names = listNames(changed.map(({ name }) => name));
+  const before = inputs.controllerRevisions.find(
+    ({ name }) => name === kept?.revision,
+  );
+  return {
+    outcome: 'fail',
+    sentence: `${names} would come back with another pod template, and nobody knows yet whether Consul runs with it. Go back to that of ${best.name} first, and change it again once all is well.`,
+    evidence: changed.map(({ name, revision }) =>
+      evidence(`Pod/${name}`, 'controller-revision-hash', revision),
+    ),
+    command: before
+      ? shellCommand`kubectl -n ${set.namespace} rollout undo statefulset/${set.name} --to-revision=${before.revision}`
+      : showStatefulSetCommand(set),
+  };
+}
+
+/** What Kubernetes says of servers that do not run: of a quota that is used up, or of an image that is not to be had. @internal */
+function describeAbsentServers({
+  context,
+  survivors,
+  newcomers,
+}: Pick<RepairFacts, 'context' | 'survivors' | 'newcomers'>): Evidence[] {
+  const running = new Set([...survivors.map(it => it.name), ...newcomers]);
+  return context.slots.flatMap(({ role, name, pod }) => {
+    if (role !== 'replica' || running.has(name)) return [];
+    const failure = pod ? undefined : failedCreate(context, name);
+    if (failure) {
+      const { message, lastTimestamp } = failure;
+      return [
+        evidence(`Event/${failure.name}`, 'message', message, lastTimestamp),
+      ];
+    }
+    const containers = pod?.containers ?? [];
+    return containers.flatMap(({ state, reason = '', message }) =>
+      state === 'waiting'
+        ? [evidence(`Pod/${name}`, reason || state, message ?? '')]
+        : [],
+    );
+  });
+}
 
 /** Asked only where the survivors' data go with their containers. @internal */
 export const canFormAgainGuard: Guard = {

@@ -1,8 +1,14 @@
 import { evidence } from '../../../assess/checks/check';
-import { timeSince } from '../../../assess/context/timeSince';
-import { serverRequestCommand } from '../../../shell/askServer';
-import { lossSeenSince } from '../../facts/lossSeenSince';
+import { timeSince } from '../../../assess/contextQueries';
+import { execCommand, serverRequestCommand } from '../../../lib/shell';
+import { GuardResult } from '../../../model';
+import { RepairFacts } from '../facts/RepairFacts';
+import { lossSeenSince } from '../facts/serverState';
+import { bestSurvivorGuard } from './bestSurvivor';
+import { canFormAgainGuard } from './canFormAgain';
 import { Guard } from './Guard';
+import { nobodyElseActsGuard } from './nobodyElseActs';
+import { noWayBackGuard } from './noWayBack';
 
 /** How long the loss has to be seen: an election, or a server that is slow to answer, looks the same at first. */
 const SEEN_MS = 30_000;
@@ -68,3 +74,59 @@ export const quorumLostGuard: Guard = {
     };
   },
 };
+
+/** @internal */
+export const lostServersFencedGuard: Guard = {
+  name: 'LostServersFenced',
+  check({ lost, survivors: [survivor], context }) {
+    const fenceEvidence = lost.flatMap(({ fence }) => fence.evidence);
+    // Voters that nobody reaches are called “(unknown)” there.
+    const peers =
+      survivor &&
+      execCommand(
+        context.set,
+        survivor.name,
+        'consul operator raft list-peers -stale',
+      );
+    const open = lost.filter(({ fence }) => fence.state === 'open');
+    const waiting = lost.filter(({ fence }) => fence.state === 'waiting');
+    const [first] = [...open, ...waiting];
+    if (first) {
+      const { name, nodeId, fence } = first;
+      const { command = peers } = fence;
+      const id = nodeId ? ` (node id ${nodeId})` : '';
+      return {
+        outcome: open.length > 0 ? 'fail' : 'unknown',
+        sentence: `${name}${id} ${fence.why}.`,
+        evidence: fenceEvidence,
+        ...(command && { command }),
+      };
+    }
+    return {
+      outcome: 'pass',
+      sentence:
+        lost.length > 0
+          ? lost.map(({ name, fence }) => `${name} ${fence.why}.`).join(' ')
+          : 'No other server was ever in raft.',
+      evidence: fenceEvidence,
+      ...(peers && { command: peers }),
+    };
+  },
+};
+
+const GUARDS: readonly Guard[] = [
+  quorumLostGuard,
+  noWayBackGuard,
+  lostServersFencedGuard,
+  bestSurvivorGuard,
+  nobodyElseActsGuard,
+  canFormAgainGuard,
+];
+
+/** What every guard that applies has found. @internal */
+export function checkGuards(facts: RepairFacts): GuardResult[] {
+  return GUARDS.flatMap(({ name, check }) => {
+    const result = check(facts);
+    return result ? [{ guard: name, ...result }] : [];
+  });
+}

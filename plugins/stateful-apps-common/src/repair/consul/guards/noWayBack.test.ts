@@ -1,6 +1,6 @@
 import { AppInputs } from '../../../model';
 import { LOST_IDS, onClaims, quorumLostInputs } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 /** Two servers of three end at once whenever they start on the claims that they have. */
 function withBrokenClaims(): AppInputs {

@@ -1,13 +1,109 @@
-import { configurationFact } from '../../../assess/consul/configurationFact';
+import { configurationFact } from '../../../assess/consul/evidence';
 import { formerIdentity } from '../../../assess/consul/formerServers';
-import { findLeftoverMembers } from '../../../assess/consul/leave';
-import { listNames } from '../../../assess/listNames';
-import { isOnLostNode } from '../../facts/isOnLostNode';
-import { discardDataCommand } from '../../commands';
+import { isReachable } from '../../../assess/consul/keepsData';
+import {
+  findLeftoverMembers,
+  LeftoverMember,
+} from '../../../assess/consul/leave';
+import { RosterEntry } from '../../../assess/consul/roster';
+import { listNames } from '../../../lib/format';
+import { quote } from '../../../lib/shell';
+import { GuardResult } from '../../../model';
+import {
+  discardDataCommand,
+  leaveCommand,
+  releaseVolumeCommand,
+  showPodsCommand,
+} from '../../commands';
+import { RepairFacts } from '../facts/RepairFacts';
+import { isOnLostNode } from '../facts/serverState';
 import { Guard } from './Guard';
-import { forceLeaveHint } from '../../guards/haveLeave';
-import { retainedVolumesHint } from '../../guards/keptVolumes';
-import { showPodsCommand } from '../../guards/showPods';
+
+/**
+ * What a person does about a voter that may come back and ran outside of the
+ * set: only they can know what became of its disk.
+ *
+ * @param away - voters that may come back.
+ * @returns nothing where all of them are of the set.
+ * @internal
+ */
+function forceLeaveHint(
+  { context, survivors }: Pick<RepairFacts, 'context' | 'survivors'>,
+  away: readonly RosterEntry[],
+): string {
+  const [survivor] = survivors;
+  const stranger = away.find(
+    entry => !entry.slot && !formerIdentity(context, entry),
+  );
+  if (!stranger || !survivor) return '';
+  const { name } = stranger;
+  const leave = leaveCommand(context.set, survivor.name, name);
+  return ` Only once you have made sure that ${name} is off for good and that its data are deleted, have it leave: “${leave}”.`;
+}
+
+function namesOf(left: readonly LeftoverMember[]): string {
+  return listNames(left.map(({ slot }) => slot.name));
+}
+
+/**
+ * How a person brings servers back whose claims were deleted and whose volumes
+ * were kept. What has a volume in their place by now goes for it, and so has to
+ * be known to be empty.
+ *
+ * @returns `undefined` where no volume was kept.
+ * @internal
+ */
+function retainedVolumesHint(
+  { context, newcomers }: Pick<RepairFacts, 'context' | 'newcomers'>,
+  left: readonly LeftoverMember[],
+): Pick<GuardResult, 'outcome' | 'sentence' | 'command'> | undefined {
+  const found = left.filter(({ volume }) => volume);
+  if (found.length === 0) return undefined;
+  const ready = context.inputs.nodes.filter(node => node.ready === 'True');
+  const bindable = found.filter(({ volume }) =>
+    isReachable(context, volume, ready),
+  );
+  const kept = bindable.length > 0 ? bindable : found;
+  const volumes = kept.flatMap(({ volume }) => volume ?? []);
+  const [names, places] = [namesOf(kept), listNames(volumes)];
+  const where = `The data of ${names} are still on ${places}: only the claims were deleted.`;
+  const all = volumes.map(quote).join(' ');
+  const last = `Only if they can never be read again, give them up for good: “kubectl delete pv ${all}”.`;
+  if (bindable.length === 0) {
+    return {
+      outcome: 'fail',
+      sentence: `${where} Their disks are on machines that do not answer: bring one back, and they can be bound again. ${last}`,
+      command: `kubectl get pv ${all}`,
+    };
+  }
+  // A claim without a volume is bound at once, and has to stay.
+  const replaced = kept.filter(
+    ({ claim }) => context.claims.get(claim)?.volumeName,
+  );
+  const silent = namesOf(
+    replaced.filter(({ slot }) => !newcomers.includes(slot.name)),
+  );
+  if (silent) {
+    return {
+      outcome: 'unknown',
+      sentence: `${where} They can be bound again once it is certain that nothing is lost by it: have ${silent} answer first.`,
+      command: `kubectl get pv ${all}`,
+    };
+  }
+  const giveUp = discardDataCommand(
+    context,
+    replaced.map(({ slot }) => slot),
+  );
+  const commands = [
+    ...volumes.map(releaseVolumeCommand),
+    ...(giveUp ? [giveUp] : []),
+  ];
+  return {
+    outcome: 'fail',
+    sentence: `${where} Have them bound again by the command, rather than go on without them. ${last}`,
+    command: commands.join(' && '),
+  };
+}
 
 /** @internal */
 export const noWayBackGuard: Guard = {

@@ -5,7 +5,7 @@ import {
   quorumLostInputs,
   withoutServer,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 const LATER = 'consul-later';
 const KUBECTL = 'kubectl -n common-fixtures';

@@ -1,20 +1,117 @@
-import { describeSource } from '../../../advise/source/describeSource';
-import { findSource } from '../../../advise/source';
-import { pauseCommand } from '../../../advise/source/pauseCommand';
+import {
+  describeSource,
+  findSource,
+  pauseCommand,
+} from '../../../advise/source';
 import { evidence } from '../../../assess/checks/check';
-import { hasJoinedCluster } from '../../../assess/identities/isTakenIn';
+import { keepsRaftData } from '../../../assess/consul/keepsData';
+import { AssessContext, IdentitySlot } from '../../../assess/context';
+import { serverContainer } from '../../../assess/contextQueries';
+import { hasJoinedCluster } from '../../../assess/identityState';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../../../create/marks';
+} from '../../../create/manifests';
+import { listNames } from '../../../lib/format';
+import { shellCommand } from '../../../lib/shell';
 import { AdviceSource, GuardResult, StatefulSetFacts } from '../../../model';
+import { partitionCommand, showStatefulSetCommand } from '../../commands';
 import { findSourcePause } from '../../confirmations';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { cordonedSurvivor } from '../../guards/cordonedSurvivor';
+import { RepairFacts, Survivor } from '../facts/RepairFacts';
+import { dataVolumeOf } from '../facts/serverState';
 import { Guard } from './Guard';
-import { pauseRolloutHint } from '../../guards/holdRollout';
-import { showStatefulSetCommand } from '../../guards/showSet';
+
+/**
+ * Whoever drains a node cordons it first, and nothing tells whether the drain
+ * goes on. It would evict a server that the repair keeps, and an emptyDir goes
+ * with its pod. What lies on a claim does not, and the drain itself may wait
+ * for the repair: a disruption budget holds it while the quorum is lost.
+ *
+ * @returns `undefined` where no drain would take the data of a server that is
+ * left.
+ * @internal
+ */
+function cordonedSurvivor(
+  context: AssessContext,
+  survivors: readonly Survivor[],
+): ReturnType<Guard['check']> {
+  for (const { name, ordinal, nodeId } of survivors) {
+    const slot = context.slots.find(it => it.ordinal === ordinal);
+    const node = context.nodes.get(slot?.pod?.nodeName ?? '');
+    if (!slot || !node?.unschedulable) continue;
+    // A hostPath outlives the pod, too, and the next one may start elsewhere.
+    const hasClaim = dataVolumeOf(context, slot)?.claimName !== undefined;
+    if (hasClaim && keepsRaftData(context, slot, nodeId, 'pod')) continue;
+    return {
+      outcome: 'fail',
+      sentence: `${name} has data and runs on ${node.name}, which is cordoned: a drain would evict it in the middle of the repair. End the drain, if there is one, and uncordon the node by the command.`,
+      evidence: [evidence(`Node/${node.name}`, 'spec.unschedulable', true)],
+      command: shellCommand`kubectl uncordon ${node.name}`,
+    };
+  }
+  return undefined;
+}
+
+type RolloutSubject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;
+
+/** Identities whose pods do not get to run a later template. */
+function brokenSlots({ context }: RolloutSubject): IdentitySlot[] {
+  const { currentRevision } = context.set.status;
+  return context.slots.filter(slot => {
+    const { pod, role } = slot;
+    if (role !== 'replica' || !pod || pod.deletionTimestamp) return false;
+    const isLater = pod.revision !== currentRevision;
+    return isLater && serverContainer(context, slot)?.state !== 'running';
+  });
+}
+
+/** Whether no data go with a pod that raft counts on. */
+function isFree(
+  { context, consul }: RolloutSubject,
+  slot: IdentitySlot,
+): boolean {
+  const isInRaft = [...consul.serverStatuses.keys()].some(
+    entry => entry.raft && entry.slot === slot,
+  );
+  return !isInRaft || keepsRaftData(context, slot, undefined, 'pod');
+}
+
+/**
+ * How a person holds a roll-out while a lost quorum is repaired. One that is
+ * stuck would go on in the middle of it, once there is a leader, and take the
+ * server that was kept. Below the partition, pods are made anew by the template
+ * of before, also those that the later one has broken.
+ *
+ * @internal
+ */
+function pauseRolloutHint(
+  subject: RolloutSubject,
+): Required<Pick<GuardResult, 'sentence' | 'command'>> {
+  const { set } = subject.context;
+  const { namespace, startOrdinal, partition } = set;
+  const broken = brokenSlots(subject);
+  const last = Math.max(
+    ...subject.rollout.turns.keys(),
+    ...broken.map(({ ordinal }) => ordinal),
+  );
+  const hold = partitionCommand(set, last + 1 - startOrdinal);
+  const letGo = partitionCommand(set, partition);
+  const free = broken.filter(slot => isFree(subject, slot));
+  const pods = free.map(({ name }) => name);
+  const names = listNames(pods);
+  const remade = names
+    ? `, which has ${names} made anew by the template of before`
+    : '';
+  return {
+    sentence: `It would replace servers in the middle of the repair. Hold it by the command${remade}. Once all is well, and the template too, let it go on: “${letGo}”.`,
+    command: names
+      ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
+          ' && ',
+        )
+      : hold,
+  };
+}
 
 /** Without Consul and its survivors for a small repair: the forecast knows what its pods can bear. */
 type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &

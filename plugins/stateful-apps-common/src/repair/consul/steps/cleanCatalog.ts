@@ -1,8 +1,7 @@
+import { quote, serverPath } from '../../../lib/shell';
 import { RepairStep } from '../../../model';
-import { serverPath } from '../../../shell/askServer';
-import { quote } from '../../../lib/shell';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { usesAcls } from '../../facts/usesAcls';
+import { usesAcls } from '../aclPermissions';
+import { RepairFacts } from '../facts/RepairFacts';
 
 /**
  * Every server that may be in the catalog and runs no more, by raft's id, with

@@ -1,7 +1,35 @@
 import { LABEL_HELD } from '../../../annotations';
-import { ServiceFacts } from '../../../model';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { joinServices } from '../../steps/joinServices';
+import { quote } from '../../../lib/shell';
+import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../model';
+import { RepairFacts } from '../facts/RepairFacts';
+
+/**
+ * Names of the Services by which the servers may find each other, as
+ * `retry-join` has them.
+ *
+ * @returns `undefined` where it is not known how they do.
+ */
+function joinServices({
+  name,
+  namespace,
+  app,
+}: StatefulSetFacts): ReadonlySet<string> | undefined {
+  const join = app.settings.find(it => it.name === 'retry-join')?.value;
+  if (!join) return undefined;
+  if (join.startsWith('provider=')) return new Set();
+  // Of several values only the first is told.
+  const [first, ...others] = join.split(' ');
+  const [host, ...domain] = first.replace(/:\d+$/, '').split('.');
+  const isOfPod =
+    host.startsWith(`${name}-`) && /^\d+$/.test(host.slice(name.length + 1));
+  // Its siblings stand beside it.
+  if (isOfPod && domain.length > 0) return new Set([domain[0]]);
+  const isHere =
+    domain.length === 0 || domain[0] === namespace || domain[0].startsWith('$');
+  return others.length === 0 && isHere && /^[a-z][-a-z0-9]*$/.test(host)
+    ? new Set([host])
+    : undefined;
+}
 
 /** Every Service that selects the servers, or does again once it is let go. */
 function servicesOf({ context: { set, inputs } }: RepairFacts): ServiceFacts[] {
@@ -37,4 +65,35 @@ export function blockableServices(facts: RepairFacts): ServiceFacts[] {
 export function openServices(facts: RepairFacts): ServiceFacts[] {
   const held = blockableServices(facts);
   return servicesOf(facts).filter(service => !held.includes(service));
+}
+
+/** What clients write to a cluster that is still empty would be lost. @internal */
+export function clientTrafficSteps(
+  facts: RepairFacts,
+  type: 'hold-clients' | 'release-clients',
+): RepairStep[] {
+  const services = blockableServices(facts).map(({ name }) => name);
+  if (services.length === 0) return [];
+  const { set } = facts.context;
+  const holds = type === 'hold-clients';
+  const selector = { [LABEL_HELD]: holds ? 'true' : null };
+  const patch = quote(JSON.stringify({ spec: { selector } }));
+  const names = services.join(' and ');
+  return [
+    {
+      sentence: holds
+        ? `Keep clients away: Service ${names} selects no pods until the data are back.`
+        : `Let clients in again through Service ${names}.`,
+      commands: services.map(
+        name =>
+          `kubectl -n ${quote(set.namespace ?? '')} patch service ${quote(
+            name,
+          )} --type=merge -p ${patch}`,
+      ),
+      expects: holds
+        ? 'Its endpoints are gone. Clients that go to a pod by themselves have to wait, too: what they write before the data are back is lost.'
+        : 'Its endpoints are back.',
+      action: { type, services },
+    },
+  ];
 }

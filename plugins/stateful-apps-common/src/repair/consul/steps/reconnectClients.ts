@@ -1,6 +1,6 @@
 import { AppInputs, ClientAgent, RepairStep } from '../../../model';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { consulCli, execWithToken } from '../../steps/consulCli';
+import { RepairFacts } from '../facts/RepairFacts';
+import { consulCli, execWithToken } from './commands';
 
 /** Member addresses come from gossip, and end up in commands. */
 const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|[\da-f.]*:[\da-f:.]+)$/;

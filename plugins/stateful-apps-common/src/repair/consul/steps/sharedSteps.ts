@@ -1,8 +1,71 @@
+import { execCommand, quote, serverRequestCommand } from '../../../lib/shell';
 import { RepairStep } from '../../../model';
-import { execCommand } from '../../../shell/execIn';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { usesAcls } from '../../facts/usesAcls';
-import { consulCli } from '../../steps/consulCli';
+import { usesAcls } from '../aclPermissions';
+import { RepairFacts } from '../facts/RepairFacts';
+import { consulCli, dataFile } from './commands';
+
+/** @internal */
+export function awaitLeaderStep(
+  { context: { set } }: Pick<RepairFacts, 'context'>,
+  pod: string,
+  expects: string,
+  sentence = 'Wait for a leader.',
+): RepairStep {
+  const leader = serverRequestCommand(set, pod, 'status/leader');
+  return {
+    sentence,
+    commands: [`until ${leader} | grep :; do sleep 2; done`],
+    expects: `${expects} It takes about 12 s, and up to five minutes more where the container has ended often. After that stop waiting, and look at the log of ${pod}.`,
+    action: { type: 'await', until: 'leader' },
+  };
+}
+
+/** @internal */
+export function awaitVotersStep(
+  { context: { set } }: RepairFacts,
+  pod: string,
+): RepairStep {
+  const peers = serverRequestCommand(set, pod, 'status/peers');
+  return {
+    sentence: 'Watch the others join.',
+    commands: [
+      `until [ "$(${peers} | grep -o '"[^"]*"' | wc -l)" -ge ${set.replicas} ]; do sleep 2; done`,
+    ],
+    expects: `${set.replicas} servers are in raft. They catch up, vote some 10 s later, and the board is healthy.`,
+    action: { type: 'await', until: 'voters' },
+  };
+}
+
+/** The copies by which everything can be tried again, whatever goes wrong later. @internal */
+export function saveDataStep(facts: RepairFacts): RepairStep {
+  const { context, survivors } = facts;
+  const { set } = context;
+  return {
+    sentence: `Save the data of ${survivors
+      .map(({ name }) => name)
+      .join(' and ')} outside of the cluster.`,
+    commands: survivors.flatMap(({ name, nodeId, pin }) => {
+      const folder = quote(pin.dataPath);
+      const file = dataFile(facts, name);
+      const save = `tar -C ${folder} -czf - raft node-id`;
+      // With a configured `node_id`, Consul writes no such file.
+      const writeId = `cd ${folder} && { test -e node-id || printf %s ${quote(
+        nodeId,
+      )} > node-id; }`;
+      return [
+        `${execCommand(set, name, `sh -c ${quote(writeId)}`)} && ${execCommand(
+          set,
+          name,
+          save,
+        )} > ${file}`,
+        `tar -tzf ${file} | grep node-id`,
+      ];
+    }),
+    expects:
+      'node-id for each of them. Keep the files until all is well again.',
+    action: { type: 'save-data', servers: survivors.map(({ pin }) => pin) },
+  };
+}
 
 const KEY = 'stateful-apps/repaired';
 

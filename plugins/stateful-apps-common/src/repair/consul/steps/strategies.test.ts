@@ -1,6 +1,6 @@
 import { AppInputs, ConsulMemberFacts } from '../../../model';
 import { onEmptyDir, quorumLostInputs, withProbe } from '../../__testUtils__';
-import { planRepair } from '../../planRepair.part';
+import { planRepair } from '../../planRepair';
 
 const inputs = quorumLostInputs();
 

@@ -1,16 +1,61 @@
-import { RepairStep } from '../../../model';
 import { quote, shellCommand } from '../../../lib/shell';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { awaitLeaderStep } from '../../steps/awaitLeader';
-import { awaitVotersStep } from '../../steps/awaitVoters';
-import { clientTrafficSteps } from '../../steps/clients';
-import { consulCli, execWithToken } from '../../steps/consulCli';
-import { snapshotFile } from '../../steps/fileName';
+import { RepairStep } from '../../../model';
+import { RepairFacts } from '../facts/RepairFacts';
 import { cleanCatalogStep } from './cleanCatalog';
-import { rescuePodOf, verifyCopyStep } from './verifyCopy';
+import { clientTrafficSteps } from './clients';
+import {
+  consulCli,
+  execWithToken,
+  peersOf,
+  recoverCommands,
+  snapshotFile,
+} from './commands';
 import { clientAgentsOf, reconnectClientsStep } from './reconnectClients';
-import { saveDataStep } from '../../steps/saveData';
-import { verifyStep } from './sharedSteps';
+import {
+  awaitLeaderStep,
+  awaitVotersStep,
+  saveDataStep,
+  verifyStep,
+} from './sharedSteps';
+import { rescuePodOf, verifyCopyStep } from './verifyCopy';
+
+/** The survivors are told that they are all there is. @internal */
+export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
+  const { survivors, context } = facts;
+  const [best] = survivors;
+  const names = survivors.map(({ name }) => name);
+  const peers = peersOf(
+    survivors.map(({ nodeId: id, address }) => ({ id, address })),
+  );
+  const votes =
+    names.length > 1
+      ? ` Only ${best.name} votes at first, as nobody is further ahead; the others do once they have what it has.`
+      : '';
+  return [
+    saveDataStep(facts),
+    {
+      sentence: `Tell ${names.join(
+        ' and ',
+      )} who is left in raft, and restart Consul at once where it is. The pods stay: deleting one would have it leave.${votes}`,
+      commands: recoverCommands(
+        context.set,
+        survivors.map(({ pin }) => pin),
+        peers,
+      ),
+      expects: `The containers start again, and their logs say “found peers.json file, recovering Raft configuration”. Do not stop in between: the file raft/peers.json is read at the next start, whenever that is. If you have to, remove it again.`,
+      isPointOfNoReturn: true,
+      action: {
+        type: 'recover-peers',
+        servers: survivors.map(({ pin }) => pin),
+        peers,
+      },
+    },
+    awaitLeaderStep(facts, best.name, `${best.name} leads.`),
+    cleanCatalogStep(facts, best.name, false),
+    awaitVotersStep(facts, best.name),
+    verifyStep(facts),
+  ];
+}
 
 const IN_POD = '/tmp/consul.snap';
 

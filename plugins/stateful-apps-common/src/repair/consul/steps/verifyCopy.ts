@@ -1,10 +1,8 @@
+import { execCommand, quote, shellCommand } from '../../../lib/shell';
 import { RepairStep } from '../../../model';
-import { execCommand } from '../../../shell/execIn';
-import { quote, shellCommand } from '../../../lib/shell';
-import { RepairFacts } from '../../facts/RepairFacts';
-import { usesAcls } from '../../facts/usesAcls';
-import { consulCli, execWithToken } from '../../steps/consulCli';
-import { dataFile, snapshotFile } from '../../steps/fileName';
+import { usesAcls } from '../aclPermissions';
+import { RepairFacts } from '../facts/RepairFacts';
+import { consulCli, dataFile, execWithToken, snapshotFile } from './commands';
 
 const DATA = '/tmp/data';
 

@@ -1,4 +1,4 @@
-import { elect, followersOf, join, bootstrap } from './raft';
+import { bootstrap, elect, followersOf, join } from './raft';
 import { Pod, Replacement, Server, World } from './World';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';

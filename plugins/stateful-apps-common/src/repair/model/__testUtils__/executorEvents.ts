@@ -1,7 +1,7 @@
 import { RepairMove, RepairRun } from '../../../model';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair.part';
 import { whyNoConsent } from '../../consent';
+import { nextMove } from '../../nextMove';
+import { planRepair } from '../../planRepair';
 import { applyMove, unstage } from './applyMove';
 import { acceptsAll, APPROVALS } from './approvals';
 import { checkDone, checkEnd } from './checkEnd';

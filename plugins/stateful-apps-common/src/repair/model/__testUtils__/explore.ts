@@ -1,10 +1,10 @@
 import { copyOf } from './copyOf';
+import { environmentEvents } from './environmentEvents';
 import { passTime } from './events';
+import { executorEvents } from './executorEvents';
 import { factsOf, memoryOf } from './keyOf';
 import { observeCluster } from './observeCluster';
-import { executorEvents } from './executorEvents';
 import { Rules } from './Rules';
-import { environmentEvents } from './environmentEvents';
 import { violate } from './violate';
 import { Violation } from './Violation';
 import { World } from './World';

@@ -9,8 +9,8 @@ import {
   write,
 } from './events';
 import { lengthOf } from './logs';
-import { observeCluster } from './observeCluster';
 import { LONG_AGO } from './observe';
+import { observeCluster } from './observeCluster';
 import { elect } from './raft';
 import { World } from './World';
 
