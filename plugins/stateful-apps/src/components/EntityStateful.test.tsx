@@ -129,7 +129,9 @@ describe('EntityStateful', () => {
     expect(
       screen.getByText('persistentvolumeclaims still loading'),
     ).toBeInTheDocument();
-    expect(screen.getByText('Unknown')).toBeInTheDocument();
+    expect(
+      screen.getByRole('link', { name: /^StillLoading/ }).parentElement,
+    ).toHaveTextContent(/^Unknown/);
     expect(screen.queryByRole('alert')).not.toBeInTheDocument();
   });
 

@@ -27,7 +27,7 @@ describe('LiveAge', () => {
     const heartbeat = { type: 'heartbeat' as const, revision: 1, asOf: NOW };
     await act(async () => backend.send({ ...heartbeat, sentAt }));
     expect(
-      await screen.findByText(/^data of 1 min ago, nothing newer/),
+      await screen.findByText(/^data from 1 min ago, no newer/),
     ).toBeInTheDocument();
     expect(screen.queryByText('· live')).not.toBeInTheDocument();
     await act(async () => backend.send({ ...heartbeat, asOf: sentAt, sentAt }));

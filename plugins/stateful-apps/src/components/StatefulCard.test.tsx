@@ -80,8 +80,12 @@ describe('StatefulCard', () => {
   });
 
   it('keeps what it knows under a lost connection, and says how old it is', async () => {
-    const { backend } = show([consulView(3)]);
-    await backend.streamOpened();
+    // Streams of earlier tests can reach this backend too, so the app has its own name.
+    const ref = { cluster: 'practice', namespace: 'course', name: 'cut-off' };
+    const { backend } = show([consulView(3, { ref })]);
+    await waitFor(() =>
+      expect(backend.streamsAsked.join()).toContain('cut-off'),
+    );
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     await act(async () => backend.hangUp());
     expect(

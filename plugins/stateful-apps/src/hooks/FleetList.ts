@@ -1,6 +1,8 @@
 import {
   AppListView,
   AppSummary,
+  compareApps,
+  HEALTH_STATES,
   FleetStreamMessage,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../api';
@@ -14,7 +16,6 @@ import { Clock, systemClock } from './live/Clock';
 import { LiveSource, LiveStep } from './live/LiveSource';
 import { sentOf } from './live/sentOf';
 import { ToldRows } from './ToldRows';
-import { fleetOrder } from '../viewModel/fleetRows';
 
 /** How many rows are shown at first, and added when more are asked for. */
 const STEP = 50;
@@ -160,4 +161,17 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     const total = data.total - (data.items.length - items.length);
     return { ...data, items, total };
   }
+}
+
+/** Compares rows in the chosen order. By default only the state counts, worst first. */
+export function fleetOrder({
+  sort,
+  order,
+}: Pick<AppListQuery, 'sort' | 'order'>): (
+  a: AppSummary,
+  b: AppSummary,
+) => number {
+  if (sort || order) return compareApps(sort, order);
+  return (a, b) =>
+    HEALTH_STATES.indexOf(b.state) - HEALTH_STATES.indexOf(a.state);
 }

@@ -378,10 +378,10 @@ describe('the fields by which apps are created', () => {
 
     it('names the fields that are wrong and asks nobody', async () => {
       const asked = answer({ allowed: true, findings: [] });
-      await show({ servers: 4, name: 'Registry' });
+      await show({ servers: 4, name: 'my_app' });
       const alert = await screen.findByRole('alert');
       expect(alert).toHaveTextContent('servers: Must be odd');
-      expect(alert).toHaveTextContent('name: "Registry" is no name for an app');
+      expect(alert).toHaveTextContent('name: "my_app" is no name for an app');
       expect(asked).toEqual([]);
       await waitFor(() => expect(data().preflight).toBe('refused'));
     });

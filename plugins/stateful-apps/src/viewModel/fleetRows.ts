@@ -2,9 +2,7 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
-  compareApps,
   isDataAtRisk,
-  HEALTH_STATES,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from './Fact';
@@ -13,7 +11,6 @@ import { summarySentence } from './summarySentence';
 import { survivalText } from './survivalText';
 import { Translate } from '../Translate';
 import { visibleText } from './visibleText';
-import { AppListQuery } from '../api';
 
 /** One row of the fleet page, ready to be shown. */
 export interface FleetRow {
@@ -71,17 +68,4 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     backup: summary.backup,
     noBackup: t(kind === 'consul' ? 'fleet.noBackups' : 'fleet.notChanged'),
   };
-}
-
-/** Compares rows in the chosen order. By default only the state counts, worst first. */
-export function fleetOrder({
-  sort,
-  order,
-}: Pick<AppListQuery, 'sort' | 'order'>): (
-  a: AppSummary,
-  b: AppSummary,
-) => number {
-  if (sort || order) return compareApps(sort, order);
-  return (a, b) =>
-    HEALTH_STATES.indexOf(b.state) - HEALTH_STATES.indexOf(a.state);
 }

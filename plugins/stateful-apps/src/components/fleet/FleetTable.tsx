@@ -7,8 +7,9 @@ import { AppSortKey } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
 import { AppListQuery } from '../../api';
 import { FleetData } from '../../hooks/FleetData';
+import { fleetOrder } from '../../hooks/FleetList';
 import { useText } from '../../hooks/useText';
-import { fleetRow, fleetOrder } from '../../viewModel/fleetRows';
+import { fleetRow } from '../../viewModel/fleetRows';
 import { toneColor } from '../useToneStyles';
 import { FleetTableRow } from './FleetTableRow';
 

@@ -74,7 +74,7 @@ describe('the plan of a repair', () => {
     ).toHaveTextContent(
       'Repair: back up consul-0, delete all pods and restore…',
     );
-    expect(dialog).toHaveTextContent('All checks pass.');
+    expect(dialog).toHaveTextContent('All prechecks passed.');
     expect(dialog).toHaveTextContent(
       'Excluded servers cannot restart with their old data: passed.',
     );

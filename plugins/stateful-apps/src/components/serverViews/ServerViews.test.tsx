@@ -123,7 +123,7 @@ describe('Views side by side', () => {
       'emptydiffers',
       'nonediffers',
     ]);
-    expect(section).toHaveTextContent('Nobody leads.');
+    expect(section).toHaveTextContent('There is no leader.');
     expect(
       within(section)
         .getByText(/^consul-1 and consul-2 are empty/)
