@@ -1,14 +1,14 @@
-# What creating and deleting apps takes, with a ServiceAccount of its own. Who
-# holds it can read and change all Secrets, and run commands in all pods, of the
-# namespaces that it is bound in; it is therefore never the credential that
-# plugin-kubernetes has, which users reach through its proxy.
+# RBAC permissions to create and delete apps, with a dedicated ServiceAccount.
+# It can read and change all Secrets, and exec into all pods, in the namespaces
+# where it is bound. Never use it as the Kubernetes plugin's credential, which
+# users reach through that plugin's proxy.
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f create.yaml
 #     kubectl -n backstage create token stateful-apps-create --duration=8760h
 #
-# This file binds nothing. Bind the role in each namespace that apps may be
-# created in, and name the same ones in the configuration:
+# This file binds nothing. Bind the role in each namespace where apps may be
+# created, and list the same namespaces in the configuration:
 #
 #     kubectl -n <namespace> create rolebinding stateful-apps-create \
 #       --clusterrole=stateful-apps-create --serviceaccount=backstage:stateful-apps-create
@@ -17,7 +17,7 @@
 #       create:
 #         enabled: true
 #         clusters:
-#           - name: <name that plugin-kubernetes has for the cluster>
+#           - name: <cluster name in the Kubernetes plugin>
 #             namespaces: [<namespace>]
 #             serviceAccountToken: ${STATEFUL_APPS_CREATE_TOKEN}
 #
@@ -35,10 +35,9 @@ kind: ClusterRole
 metadata:
   name: stateful-apps-create
 rules:
-  # The objects of an app (the gateway's serveObject, serveObjects, serveApply
-  # and serveDelete). Server-side apply takes patch, and create besides where
-  # the object does not exist; get tells whose an object of this name is; list,
-  # by the app's labels, finds what there is to delete.
+  # The objects of an app. Server-side apply requires patch, and create for a
+  # new object. get shows which app an existing object belongs to. list finds
+  # the objects to delete by the app's labels.
   - apiGroups: ['']
     resources: [services, serviceaccounts, configmaps, secrets]
     verbs: [get, list, create, patch, delete]
@@ -48,41 +47,39 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, create, patch, delete]
-  # Consul's servers find each other with a Role of their own. Kubernetes lets
-  # nobody hand out rights that he has not: no Role can come of this rule but
-  # of the rights in this file.
+  # Consul servers discover each other with their own Role. Kubernetes prevents
+  # privilege escalation, so this rule can create only Roles with permissions
+  # that are in this file.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, create, patch, delete]
-  # The rights in that Role, which its maker needs to have. get is used as well
-  # to see that a pod is the one that is meant before a command is run in it
-  # (runInContainer), and list to find those of somebody else that carry the
-  # label of a new app (serveObjects).
+  # The permissions in that Role, which its creator must hold too. get also
+  # checks a pod's UID before an exec, and list finds other pods that already
+  # have a new app's label.
   - apiGroups: ['']
     resources: [pods]
     verbs: [get, list]
-  # Claims are made by Kubernetes, and deleted only where that is asked for.
+  # Kubernetes creates the PVCs. They are deleted only on request.
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
     verbs: [get, list, delete]
-  # To run `consul members` and `consul operator raft list-peers` in a server
-  # (execCommand): the WebSocket is a get, and newer API servers want create
-  # besides. Nothing but the members table, and who votes where access control
-  # hides it, depends on it.
+  # Runs `consul members` and `consul operator raft list-peers` in a server. The
+  # WebSocket is a get, and newer API servers also require create. Used only for
+  # the members table, and to list the voters if ACLs hide them.
   - apiGroups: ['']
     resources: [pods/exec]
     verbs: [get, create]
-  # Bound in a namespace, this is the right to get that namespace and no other.
+  # In a RoleBinding, this rule covers only the binding's own namespace.
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [get]
-# Which of these rights are missing is asked with SelfSubjectAccessReviews
-# (reviewAccess); every ServiceAccount may, by Kubernetes' system:basic-user.
+# The preflight finds missing permissions with SelfSubjectAccessReviews, which
+# system:basic-user allows for every ServiceAccount.
 ---
-# Only for createNamespaces. Nothing can be bound in a namespace that does not
-# exist yet, so that it takes both roles in the whole cluster, all Secrets of it
-# included. It is better to create and bind the namespaces beforehand, and to do
-# without this.
+# Only for createNamespaces. A role cannot be bound in a namespace that does not
+# exist yet, so both roles must be bound cluster-wide. That grants access to
+# every Secret in the cluster. Prefer to create the namespaces and their
+# RoleBindings beforehand.
 #
 #     kubectl create clusterrolebinding stateful-apps-create \
 #       --clusterrole=stateful-apps-create --serviceaccount=backstage:stateful-apps-create

@@ -1,27 +1,26 @@
-# What looking into the pods of one namespace takes, with a ServiceAccount of
-# its own: GET through the API server's proxy, by which members are asked, and
-# reading logs. Who holds it can read whatever these pods answer to GET, all keys
-# of a Consul cluster without ACLs, for example, and whatever they write, which
-# may hold secrets. It is therefore not part of the reading credential, which
-# every user of plugin-kubernetes' proxy shares.
+# RBAC permissions to probe the pods of one namespace and read their logs, with
+# a dedicated ServiceAccount. It can read everything that the pods return for a
+# GET, such as all keys of a Consul cluster without ACLs, and their logs, which
+# may contain secrets. Do not add these permissions to the read credential,
+# which all users of the Kubernetes plugin's proxy share.
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl -n backstage create serviceaccount stateful-apps-probe
 #     kubectl -n <namespace of the app> apply -f probe.yaml
 #     kubectl -n backstage create token stateful-apps-probe --duration=8760h
 #
-# Apply it in each namespace whose apps are to be asked; the ServiceAccount and
-# its token stay the same. Give the token to the backend:
+# Apply this file in each namespace to probe. The ServiceAccount and its token
+# stay the same. Give the token to the backend:
 #
 #     statefulApps:
 #       clusters:
-#         - name: <name that plugin-kubernetes has for the cluster>
+#         - name: <cluster name in the Kubernetes plugin>
 #           probe:
 #             serviceAccountToken: ${STATEFUL_APPS_PROBE_TOKEN}
 #
-# Leave the second rule out where no logs are to be shown. To allow single pods
-# only, add resourceNames to the rules, for the first in the form in which pods
-# are asked, which is scheme:pod:port, for the second their plain names:
+# Remove the second rule to disable logs. To allow only specific pods, add
+# resourceNames to the rules: scheme:pod:port for pods/proxy, and plain pod
+# names for pods/log:
 #
 #     resourceNames: ['http:consul-0:8500', 'http:consul-1:8500', 'http:consul-2:8500']
 apiVersion: rbac.authorization.k8s.io/v1
@@ -50,11 +49,11 @@ subjects:
     namespace: backstage
 ---
 # Only for Consul servers that require a token or a client certificate, which
-# pods/proxy does not pass on (see docs/consul-access.md), and as the fallback if
-# a firewall, NetworkPolicy or service mesh blocks pods/proxy. Repairs also use
-# this ServiceAccount's port-forward. It lets its holder
-# connect to every port of every pod of the namespace, also to those that listen
-# on the pod's loopback only; hence it is bound to nobody yet:
+# pods/proxy does not pass on (see docs/consul-access.md), and as the fallback
+# if a firewall, NetworkPolicy or service mesh blocks pods/proxy. Repairs also
+# use this ServiceAccount's port-forward. The role can connect to every port of
+# every pod in the namespace, including loopback-only ports, so this file does
+# not bind it:
 #
 #     kubectl -n <namespace of the app> create rolebinding stateful-apps-probe-connect \
 #       --role=stateful-apps-probe-connect --serviceaccount=backstage:stateful-apps-probe
@@ -63,11 +62,11 @@ kind: Role
 metadata:
   name: stateful-apps-probe-connect
 rules:
-  # The WebSocket is a get; from Kubernetes 1.35 on create is wanted besides.
+  # The WebSocket is a get. Kubernetes 1.35 and later also require create.
   - apiGroups: ['']
     resources: [pods/portforward]
     verbs: [get, create]
-  # To see that the pod is the one that is meant.
+  # Checks the pod's UID, so that a replaced pod is not mistaken for the server.
   - apiGroups: ['']
     resources: [pods]
     verbs: [get]

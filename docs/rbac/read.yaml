@@ -1,13 +1,15 @@
-# What the stateful apps backend reads: lists and watches, of no Secret and no
-# ConfigMap, and nothing that writes, reaches into a pod or reads its logs.
+# RBAC permissions with which the stateful apps backend lists and watches a
+# cluster. They allow no writes, no access to Secrets or ConfigMaps, and no
+# exec, proxy or logs.
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f read.yaml
 #     kubectl -n backstage create token stateful-apps-read --duration=8760h
 #
-# Give the token to plugin-kubernetes as `serviceAccountToken` of the cluster
-# (authProvider serviceAccount). If plugin-kubernetes has a credential already,
-# bind its subject to these roles in place of the ServiceAccount below.
+# Give the token to the Kubernetes plugin as the cluster's `serviceAccountToken`
+# (authProvider: serviceAccount). If the Kubernetes plugin already has a
+# credential, bind its subject to these roles instead of the ServiceAccount
+# below.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -54,9 +56,9 @@ subjects:
     name: stateful-apps-read
     namespace: backstage
 ---
-# For plans of repairs: by its Lease a kubelet says that it lives, and so that it
-# has ended what it ran before (serveNodeLease). Each is read by its name, and
-# only for nodes that ran a server which is lost.
+# For repair plans. A renewed Lease shows that a kubelet is alive, and so has
+# stopped its old containers. Leases are read by name, and only for nodes that
+# ran a lost server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -81,8 +83,8 @@ subjects:
     name: stateful-apps-read
     namespace: backstage
 ---
-# Optional, for the "YAML" of a pod, which plugin-kubernetes fetches with this
-# credential for whoever has the permission `kubernetes.proxy`.
+# Optional. Shows a pod's YAML, which the Kubernetes plugin fetches with this
+# credential for users with the permission `kubernetes.proxy`.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,16 +1,16 @@
-# What carrying out repairs takes, with a ServiceAccount of its own. Who holds it
-# can run commands in all pods of the namespaces that it is bound in, create pods
-# there and change the StatefulSets. So they can mount and read every Secret of
-# these namespaces, use every ServiceAccount there, and reach the nodes as far as
-# Pod Security admission lets a pod. It is therefore never the credential that
-# plugin-kubernetes has, which users reach through its proxy.
+# RBAC permissions for repairs, with a dedicated ServiceAccount. In the
+# namespaces where it is bound, it can exec into all pods, create pods and
+# change StatefulSets. It can therefore read every Secret and use every
+# ServiceAccount there, and reach the nodes as far as Pod Security admission
+# allows. Never use it as the Kubernetes plugin's credential, which users reach
+# through that plugin's proxy.
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f repair.yaml
 #     kubectl -n backstage create token stateful-apps-repair --duration=8760h
 #
-# This file binds nothing. Bind the role in each namespace whose apps may be
-# repaired, and name the same ones in the configuration:
+# This file binds nothing. Bind the role in each namespace where apps may be
+# repaired, and list the same namespaces in the configuration:
 #
 #     kubectl -n <namespace> create rolebinding stateful-apps-repair \
 #       --clusterrole=stateful-apps-repair --serviceaccount=backstage:stateful-apps-repair
@@ -20,7 +20,7 @@
 #         enabled: true
 #         backupKey: ${STATEFUL_APPS_BACKUP_KEY}
 #         clusters:
-#           - name: <name that plugin-kubernetes has for the cluster>
+#           - name: <cluster name in the Kubernetes plugin>
 #             namespaces: [<namespace>]
 #             serviceAccountToken: ${STATEFUL_APPS_REPAIR_TOKEN}
 apiVersion: v1
@@ -34,42 +34,41 @@ kind: ClusterRole
 metadata:
   name: stateful-apps-repair
 rules:
-  # The commands in servers (execCommand): the WebSocket is a get, and newer API
-  # servers want create besides. For single apps only, give this rule the
-  # resourceNames of their pods, and of <name of the StatefulSet>-rescue.
+  # Runs commands in servers. The WebSocket is a get, and newer API servers also
+  # require create. To allow only specific apps, add resourceNames with their
+  # pods and <StatefulSet name>-rescue.
   - apiGroups: ['']
     resources: [pods/exec]
     verbs: [get, create]
-  # To see that a pod is the one that is meant (requirePod), to delete the pods of
-  # a cluster that is made anew, and to create the one that proves the copy of its
-  # data: it gets an image and room of its own, and nothing of the namespace.
+  # Checks a pod's UID, deletes pods for a restart or rebuild, and creates the
+  # rescue pod that verifies a copy of the data. The rescue pod gets only an
+  # image and emptyDir volumes, and nothing from the namespace.
   - apiGroups: ['']
     resources: [pods]
     verbs: [get, create, delete]
-  # To take servers that no longer exist out of Consul's catalog, for which its
-  # program has no command (deleteCatalogNode), to read our own key with each server
-  # and compare the records of all at one index (digestRecords), and to see what a
-  # restore would take away (countKeys). Also to reconnect client agents and to
-  # write restored keys.
+  # Calls Consul's HTTP API to remove lost servers from the catalog, read the
+  # repair's marker key from each server, compare the servers' records, count
+  # the keys that a restore would replace, reconnect client agents and write
+  # restored keys.
   - apiGroups: ['']
     resources: [pods/proxy]
     verbs: [get, update]
-  # To keep clients away while a cluster is empty.
+  # Blocks client traffic while a cluster is empty.
   - apiGroups: ['']
     resources: [services]
     verbs: [patch]
-  # Of all replicas of the backend, one at a time repairs an app.
+  # A lock, so that only one backend replica repairs an app at a time.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, patch]
-  # Restart, scale and roll back, which take the revision that comes back.
+  # Restart, scale and roll back. A rollback reads the target revision.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, patch]
   - apiGroups: [apps]
     resources: [controllerrevisions]
     verbs: [get]
-  # A server starts anew on an empty claim once its old one is gone.
+  # Deletes a server's PVC, so that the server resyncs onto an empty one.
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
     verbs: [delete]

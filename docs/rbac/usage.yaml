@@ -1,13 +1,13 @@
-# How full volumes are, from the kubelets. It takes `get` on nodes/proxy, which
-# is a strong right: who holds it can run commands in every pod of the cluster.
-# It is therefore off unless you switch it on, and goes to the ServiceAccount
-# that asks members, never to the reading credential.
+# RBAC permission to read volume usage from the kubelets. Warning: `get` on
+# nodes/proxy also allows running commands in every pod of the cluster. The
+# feature is therefore disabled by default. Grant the role to the probe
+# ServiceAccount, never to the read credential.
 #
 #     kubectl apply -f usage.yaml       # after probe.yaml
 #
 #     statefulApps:
 #       clusters:
-#         - name: <name that plugin-kubernetes has for the cluster>
+#         - name: <cluster name in the Kubernetes plugin>
 #           usage: { kubeletStats: true }
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

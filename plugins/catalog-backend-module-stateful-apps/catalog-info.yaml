@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: stateful-apps-backstage-plugin-catalog-backend-module
   title: '@stateful-apps/backstage-plugin-catalog-backend-module'
-  description: 'Declares the annotations of stateful apps to the catalog, and the components of those created through the scaffolder'
+  description: 'Catalog module that declares the stateful apps annotations and provides components for apps created by the scaffolder'
 spec:
   type: backstage-backend-plugin-module
   lifecycle: experimental

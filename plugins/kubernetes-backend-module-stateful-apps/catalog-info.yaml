@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: stateful-apps-backstage-plugin-kubernetes-backend-module
   title: '@stateful-apps/backstage-plugin-kubernetes-backend-module'
-  description: 'The gateway: the one road from stateful apps to clusters, inside plugin-kubernetes'
+  description: 'Kubernetes plugin module that gives the stateful apps backend its gateway to clusters'
 spec:
   type: backstage-backend-plugin-module
   lifecycle: experimental

@@ -3,7 +3,7 @@ kind: Template
 metadata:
   name: consul-cluster
   title: Consul cluster
-  description: Consul servers that never share a node, leave gracefully and keep their data where you choose
+  description: Creates Consul servers with anti-affinity, graceful leave and the storage that you choose
   tags: [stateful, consul, kubernetes]
 spec:
   owner: maintainers
@@ -14,7 +14,7 @@ spec:
       properties:
         name:
           title: Name
-          description: Of the app and of its component in the catalog. Lower-case letters, digits and hyphens, beginning with a letter.
+          description: Names the app and its catalog component. Use lowercase letters, digits and hyphens, and start with a letter.
           type: string
           pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$'
           maxLength: 52
@@ -22,36 +22,36 @@ spec:
           ui:autofocus: true
         description:
           title: Description
-          description: What it is for, in a sentence.
+          description: What the app is for, in one sentence.
           type: string
           maxLength: 500
         owner:
           title: Owner
           description: >-
-            The group or user who looks after it. Owners see it and may delete
-            it: choose yourself or a group of yours, or you may not see it.
+            Owners can view and delete the app. Choose yourself or one of your
+            groups; otherwise you may lose access to it.
           type: string
           ui:field: StatefulAppOwnerPicker
           ui:options:
             catalogFilter:
               kind: [Group, User]
-        # A RepoUrlPicker cannot be left empty: it fills in a host by itself and
-        # then asks for the rest.
+        # Not a RepoUrlPicker, which cannot be left empty: it fills in a host
+        # and then requires the other parts.
         repository:
-          title: Repository for its catalog-info.yaml
+          title: Repository for catalog-info.yaml
           description: >-
-            On GitHub, as owner/repository; Backstage has to be set up for that.
-            It will be created, unless the catalog has the component already.
-            Leave it empty, and the catalog reads the component from the
+            Optional. A new GitHub repository, as owner/repository. Requires a
+            GitHub integration. It is not created if the component is already in
+            the catalog. Default: the catalog reads the component from the
             cluster.
           type: string
           pattern: '^[-\w]+/[-.\w]+$'
           maxLength: 140
-    - title: Place
+    - title: Cluster and storage
       required: [place, storage]
       properties:
         place:
-          title: Place
+          title: Cluster and namespace
           type: object
           ui:field: ClusterNamespacePicker
           properties:
@@ -62,8 +62,8 @@ spec:
           type: object
           ui:field: StorageClassPicker
           properties:
-            type: { title: Where the data lie, type: string }
-            storageClass: { title: Storage class, type: string }
+            type: { title: Storage type, type: string }
+            storageClass: { title: StorageClass, type: string }
             size: { title: Size of each volume, type: string }
             accessMode: { title: Access mode, type: string }
     - title: Options
@@ -71,11 +71,11 @@ spec:
         preset:
           title: Preset
           description: >-
-            Recommended: servers start at once, are probed without asking for a
-            leader, and autopilot keeps a quorum. Course: small and unprotected,
-            for teaching; servers start one after another, without a probe. The
-            course's own cluster has no volume and does not encrypt gossip:
-            choose that, too.
+            Recommended: servers start in parallel, the readiness probe needs no
+            leader, and autopilot enforces min_quorum. Course: small and
+            unprotected, for training; servers start one at a time, without a
+            probe. To match the course exactly, also choose no volume and disable
+            gossip encryption.
           type: string
           default: recommended
           enum: [recommended, course]
@@ -83,33 +83,33 @@ spec:
           ui:widget: radio
         servers:
           title: Servers
-          description: Three bear the loss of one, five of two. An even number bears no more than one less.
+          description: Three servers tolerate one failure, and five tolerate two. An even number adds no failure tolerance.
           type: integer
           default: 3
           enum: [1, 3, 5, 7, 9]
         antiAffinity:
-          title: Servers on one node
-          description: A node that is lost takes every server on it along.
+          title: Anti-affinity
+          description: If a node fails, every server on it fails too.
           type: string
           default: required
           enum: [required, preferred, 'off']
           enumNames:
-            - Never; a server without a node of its own waits
-            - Avoided where there are nodes enough
-            - Allowed
+            - Required (one server per node; extra servers stay Pending)
+            - Preferred (separate nodes if there are enough)
+            - Off (servers can share a node)
           ui:widget: radio
         gossipEncryption:
           title: Encrypt gossip
-          description: Only servers with the key, which is made for this cluster, may join.
+          description: Generates a gossip key for this cluster. Only agents with the key can join.
           type: boolean
           default: true
         tls:
           title: TLS between servers, HTTPS for clients
-          description: By certificates of an authority of its own, kept in a Secret. They end after a year; run this template with the same input in the last 30 days, and do what its log says.
+          description: Generates a CA and certificates, and stores them in a Secret. The certificates expire after a year. To renew them, run this template with the same input in the last 30 days and follow its log.
           type: boolean
           default: false
         acls:
-          title: Access control
+          title: ACLs
           description: Enables ACLs. The management token is stored in a Secret. Health checks and backups use it if Backstage has useAppSecrets enabled.
           type: boolean
           default: false
@@ -131,7 +131,7 @@ spec:
           default: default
           enum: [default, restricted, arbitrary-uid]
           enumNames:
-            - As the preset
+            - Preset default
             - Pod Security restricted
             - Restricted, with a UID that the platform assigns (OpenShift)
           ui:widget: radio
@@ -164,7 +164,7 @@ spec:
               acls: '{acls}'
               backupSchedule: '{backupSchedule}'
               podSecurity: '{podSecurity}'
-            # The repository describes the component then.
+            # With a repository, its catalog-info.yaml describes the component.
             unless:
               entity: '{repository}'
   steps:
@@ -192,10 +192,10 @@ spec:
         acls: ${{ parameters.acls }}
         backupSchedule: ${{ parameters.backupSchedule }}
         podSecurity: ${{ parameters.podSecurity }}
-    # After the app: what fails here leaves an app that the next try finds as it
-    # is, whereas a repository that is left behind stands in its way.
+    # The repository is created after the app: a retry reuses an existing app,
+    # but would fail on a leftover repository.
     - id: known
-      name: 'Repository: look for the component'
+      name: 'Repository: check whether the component exists'
       if: ${{ parameters.repository }}
       action: catalog:fetch
       input:
@@ -236,10 +236,10 @@ spec:
         entityRef: ${{ steps.create.output.entityRef }}
   output:
     links:
-      - title: Its live tab
+      - title: Open the Stateful tab
         icon: dashboard
         url: ${{ steps.create.output.tabPath }}
-      - title: Its page in the catalog
+      - title: Open in the catalog
         icon: catalog
         entityRef: ${{ steps.create.output.entityRef }}
     text:

@@ -3,7 +3,7 @@ kind: Template
 metadata:
   name: nginx-with-identities
   title: nginx with identities
-  description: A web app of two or more instances, each with an identity and html files of its own
+  description: Creates an nginx StatefulSet in which each replica has a stable identity and its own HTML files
   tags: [stateful, nginx, kubernetes]
 spec:
   owner: maintainers
@@ -14,7 +14,7 @@ spec:
       properties:
         name:
           title: Name
-          description: Of the app and of its component in the catalog. Lower-case letters, digits and hyphens, beginning with a letter.
+          description: Names the app and its catalog component. Use lowercase letters, digits and hyphens, and start with a letter.
           type: string
           pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$'
           maxLength: 52
@@ -22,36 +22,36 @@ spec:
           ui:autofocus: true
         description:
           title: Description
-          description: What it is for, in a sentence.
+          description: What the app is for, in one sentence.
           type: string
           maxLength: 500
         owner:
           title: Owner
           description: >-
-            The group or user who looks after it. Owners see it and may delete
-            it: choose yourself or a group of yours, or you may not see it.
+            Owners can view and delete the app. Choose yourself or one of your
+            groups; otherwise you may lose access to it.
           type: string
           ui:field: StatefulAppOwnerPicker
           ui:options:
             catalogFilter:
               kind: [Group, User]
-        # A RepoUrlPicker cannot be left empty: it fills in a host by itself and
-        # then asks for the rest.
+        # Not a RepoUrlPicker, which cannot be left empty: it fills in a host
+        # and then requires the other parts.
         repository:
-          title: Repository for its catalog-info.yaml
+          title: Repository for catalog-info.yaml
           description: >-
-            On GitHub, as owner/repository; Backstage has to be set up for that.
-            It will be created, unless the catalog has the component already.
-            Leave it empty, and the catalog reads the component from the
+            Optional. A new GitHub repository, as owner/repository. Requires a
+            GitHub integration. It is not created if the component is already in
+            the catalog. Default: the catalog reads the component from the
             cluster.
           type: string
           pattern: '^[-\w]+/[-.\w]+$'
           maxLength: 140
-    - title: Place
+    - title: Cluster and storage
       required: [place, storage]
       properties:
         place:
-          title: Place
+          title: Cluster and namespace
           type: object
           ui:field: ClusterNamespacePicker
           properties:
@@ -64,15 +64,15 @@ spec:
           ui:options:
             types: [claim, emptyDir]
           properties:
-            type: { title: Where the data lie, type: string }
-            storageClass: { title: Storage class, type: string }
+            type: { title: Storage type, type: string }
+            storageClass: { title: StorageClass, type: string }
             size: { title: Size of each volume, type: string }
             accessMode: { title: Access mode, type: string }
     - title: Options
       properties:
         replicas:
-          title: Identities
-          description: How many instances there are, each with its own html files.
+          title: Replicas
+          description: Each replica serves its own HTML files.
           type: integer
           default: 2
           minimum: 1
@@ -95,7 +95,7 @@ spec:
           default: default
           enum: [default, restricted, arbitrary-uid]
           enumNames:
-            - As the image (starts as root)
+            - Image default (starts as root)
             - Pod Security restricted
             - Restricted, with a UID that the platform assigns (OpenShift)
           ui:widget: radio
@@ -122,7 +122,7 @@ spec:
               volume: '{storage}'
               html: '{html}'
               podSecurity: '{podSecurity}'
-            # The repository describes the component then.
+            # With a repository, its catalog-info.yaml describes the component.
             unless:
               entity: '{repository}'
   steps:
@@ -144,10 +144,10 @@ spec:
         volume: ${{ parameters.storage }}
         html: ${{ parameters.html }}
         podSecurity: ${{ parameters.podSecurity }}
-    # After the app: what fails here leaves an app that the next try finds as it
-    # is, whereas a repository that is left behind stands in its way.
+    # The repository is created after the app: a retry reuses an existing app,
+    # but would fail on a leftover repository.
     - id: known
-      name: 'Repository: look for the component'
+      name: 'Repository: check whether the component exists'
       if: ${{ parameters.repository }}
       action: catalog:fetch
       input:
@@ -179,7 +179,7 @@ spec:
       input:
         repoContentsUrl: ${{ steps.publish.output.repoContentsUrl }}
     - id: wait
-      name: Wait until every identity is ready and in the catalog
+      name: Wait until every replica is ready and in the catalog
       action: stateful-apps:wait-ready
       input:
         cluster: ${{ steps.create.output.cluster }}
@@ -188,9 +188,9 @@ spec:
         entityRef: ${{ steps.create.output.entityRef }}
   output:
     links:
-      - title: Its live tab
+      - title: Open the Stateful tab
         icon: dashboard
         url: ${{ steps.create.output.tabPath }}
-      - title: Its page in the catalog
+      - title: Open in the catalog
         icon: catalog
         entityRef: ${{ steps.create.output.entityRef }}

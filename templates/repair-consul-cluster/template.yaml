@@ -3,7 +3,7 @@ kind: Template
 metadata:
   name: repair-consul-cluster
   title: Repair a Consul cluster
-  description: Gets a lost quorum back once somebody has approved the plan, and follows the servers until all of them vote again
+  description: Recovers from quorum loss after an operator has approved the plan, and waits until all servers are voters again
   tags: [stateful, consul, kubernetes]
 spec:
   owner: maintainers
@@ -23,22 +23,22 @@ spec:
             name: { title: Name, type: string }
   steps:
     - id: repair
-      name: Get a lost quorum back; the log has the link to its plan
+      name: Recover from quorum loss; the log has the link to approve the plan
       action: stateful-apps:consul:repair
       input:
         cluster: ${{ parameters.app.cluster }}
         namespace: ${{ parameters.app.namespace }}
         name: ${{ parameters.app.name }}
     - id: rejoin
-      name: Wait until all servers vote
+      name: Wait until all servers are voters
       action: stateful-apps:consul:rejoin
       input:
         cluster: ${{ parameters.app.cluster }}
         namespace: ${{ parameters.app.namespace }}
         name: ${{ parameters.app.name }}
-        reason: Servers that were lost keep the others from voting
+        reason: Stale peers prevent new servers from becoming voters
     - id: health
-      name: Look at the cluster as a whole
+      name: Check the cluster
       action: stateful-apps:consul:health
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -48,7 +48,7 @@ spec:
     text:
       - title: Report
         content: ${{ steps.repair.output.report }}
-      - title: Now
+      - title: Status
         content: ${{ steps.health.output.report }}
       - title: Members
         content: |

@@ -202,7 +202,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     if (message === this.#told) return;
     this.#told = message;
     this.#logger.warn(
-      `The components of stateful apps could not be read; those that the catalog has stay as they are. It is tried again. ${message}`,
+      `Cannot read the components of stateful apps. Existing catalog entities are kept until a retry succeeds. ${message}`,
     );
   }
 }

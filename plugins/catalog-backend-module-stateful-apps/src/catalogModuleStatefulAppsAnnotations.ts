@@ -14,7 +14,7 @@ const statefulAppsModelLayer = createCatalogModelLayer({
       name: ANNOTATION_STATEFULSET,
       title: 'StatefulSet',
       description:
-        'The StatefulSet of a stateful app, as [cluster/]namespace/name; several are separated by commas. Shows its identities, volumes and members on the tab Stateful. Gives no rights over the app: those come from the StatefulSet, which names its entity by stateful-apps.io/entity.',
+        'The StatefulSet of a stateful app, as [cluster/]namespace/name. Separate several with commas. Shows its replicas, volumes and members on the Stateful tab. Grants no permissions: ownership comes from the annotation stateful-apps.io/entity on the StatefulSet.',
       schema: {
         jsonSchema: {
           type: 'string',

@@ -19,7 +19,7 @@ function claimRouterSlot(
     slot.addRouter(factory);
   } catch (error) {
     throw new Error(
-      "Another module already has plugin-kubernetes' one router slot. Remove the stateful-apps module from the backend, and in that other module's router factory mount what createGatewayRouter of @stateful-apps/backstage-plugin-kubernetes-backend-module returns, before its own routes.",
+      "Another module already uses the Kubernetes plugin's only router slot. Remove the stateful-apps module from the backend. In the other module's router factory, mount createGatewayRouter from @stateful-apps/backstage-plugin-kubernetes-backend-module before that module's own routes.",
       { cause: error },
     );
   }

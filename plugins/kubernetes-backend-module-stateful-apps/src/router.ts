@@ -53,7 +53,7 @@ async function requireGatewayClient(
   });
   if (principal.subject !== GATEWAY_SUBJECT) {
     throw new NotAllowedError(
-      `Only the service ${GATEWAY_SUBJECT} is answered here.`,
+      `Only the service ${GATEWAY_SUBJECT} can use the gateway.`,
     );
   }
 }

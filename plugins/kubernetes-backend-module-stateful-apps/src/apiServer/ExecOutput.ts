@@ -85,7 +85,7 @@ export class ExecOutput {
   tooLarge(): GatewayError {
     return new GatewayError(
       'too-large',
-      `The command writes more than ${this.maxBytes} bytes.`,
+      `The command's output exceeds ${this.maxBytes} bytes.`,
     );
   }
 }
@@ -94,14 +94,14 @@ function exitCodeOf(status: Buffer): number {
   if (status.length === 0) {
     throw new GatewayError(
       'unreachable',
-      'The connection to the container broke off before the command ended.',
+      'The connection to the container was lost before the command finished.',
     );
   }
   const parsed = statusSchema.safeParse(jsonOf(status));
   if (!parsed.success) {
     throw new GatewayError(
       'malformed',
-      'The API server does not say how the command ended.',
+      "The API server did not report the command's exit status.",
     );
   }
   const { status: outcome, message, reason, details } = parsed.data;

@@ -12,7 +12,7 @@ export function frameToBuffer(data: RawData): Buffer {
 export function tooLargeError(maxBytes: number): GatewayError {
   return new GatewayError(
     'too-large',
-    `The answer has more than ${maxBytes} bytes.`,
+    `The response exceeds ${maxBytes} bytes.`,
   );
 }
 
@@ -38,7 +38,7 @@ export function parseJson(body: Buffer): unknown {
   } catch {
     throw new GatewayError(
       'malformed',
-      "The answer is not JSON; check that the cluster's url is that of its API server.",
+      "The response is not JSON. Check that the cluster's url points to its API server.",
     );
   }
 }

@@ -61,9 +61,9 @@ export function errorFromStatus(
   if (status === 401) {
     return new GatewayError(
       'unauthorized',
-      `The API server rejects the credential of ${sourceOf(
+      `The API server rejected the credential of ${sourceOf(
         context,
-      )} (${words}); renew the cluster's token or certificate.`,
+      )} (${words}). Renew the cluster's token or certificate.`,
       { status },
     );
   }
@@ -78,7 +78,7 @@ export function errorFromStatus(
   if (status >= 300 && status < 400) {
     return new GatewayError(
       'malformed',
-      `The API server's address answers with a redirect (${status}), which is not followed; correct the cluster's url.`,
+      `The API server's address returned a redirect (${status}), which is not followed. Correct the cluster's url.`,
       { status },
     );
   }
@@ -141,6 +141,6 @@ export function requireSuccess({ exitCode, stderr }: ContainerResult): void {
   if (exitCode === 0) return;
   throw new GatewayError(
     'invalid',
-    truncateMessage(stderr) ?? `The command ended with exit code ${exitCode}.`,
+    truncateMessage(stderr) ?? `The command failed with exit code ${exitCode}.`,
   );
 }

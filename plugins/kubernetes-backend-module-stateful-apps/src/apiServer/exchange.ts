@@ -20,9 +20,7 @@ export function exchange(
       request.destroy(
         new GatewayError(
           'timeout',
-          `The API server has not begun to answer within ${
-            headTimeoutMs / 1000
-          } s.`,
+          `The API server did not respond within ${headTimeoutMs / 1000} s.`,
         ),
       );
     }, headTimeoutMs);
@@ -72,15 +70,15 @@ export function unreachableError(
   if (/CERT|SELF_SIGNED|ALTNAME|UNABLE_TO_(GET|VERIFY)/.test(code)) {
     return new GatewayError(
       'unreachable',
-      `The certificate of the API server at ${host} is not trusted (${message}); set caData or caFile of this cluster.`,
+      `The certificate of the API server at ${host} is not trusted (${message}). Set caData or caFile for this cluster.`,
       { cause: error },
     );
   }
   return new GatewayError(
     'unreachable',
-    `No connection to the API server at ${host} (${
+    `Cannot connect to the API server at ${host} (${
       code || message
-    }); check that it runs and that this backend may reach it.`,
+    }). Check that it is running and reachable from this backend.`,
     { cause: error },
   );
 }

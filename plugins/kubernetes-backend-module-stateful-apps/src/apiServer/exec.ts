@@ -30,7 +30,7 @@ async function sendInput(
   if (socket.protocol !== 'v5.channel.k8s.io') {
     throw new GatewayError(
       'server-error',
-      'The API server cannot tell a command that its input has ended, which takes Kubernetes 1.30 or newer; do this step by hand.',
+      "Sending data to a container requires Kubernetes 1.30 or newer: this API server cannot close a command's stdin. Run this step manually.",
     );
   }
   for await (const chunk of input) {

@@ -38,7 +38,10 @@ export async function listObjects(
   );
   const { items } = list as { items?: unknown };
   if (!Array.isArray(items)) {
-    throw new GatewayError('malformed', 'The API server lists no items.');
+    throw new GatewayError(
+      'malformed',
+      "The API server's list response has no items field.",
+    );
   }
   return items;
 }
@@ -74,17 +77,20 @@ export async function requirePod(
     headers: { accept: 'application/json', 'accept-encoding': 'identity' },
   });
   if (object === undefined) {
-    throw new GatewayError('not-found', `There is no pod ${pod}.`);
+    throw new GatewayError('not-found', `Pod ${pod} does not exist.`);
   }
   const parsed = podSchema.safeParse(object);
   if (!parsed.success) {
-    throw new GatewayError('malformed', `${pod} is not answered as a pod.`);
+    throw new GatewayError(
+      'malformed',
+      `The API server's response for ${pod} is not a pod.`,
+    );
   }
   const { metadata } = parsed.data;
   if (metadata.uid !== uid) {
     throw new GatewayError(
       'conflict',
-      `Pod ${pod} was replaced: it has the uid ${metadata.uid}, not ${uid}.`,
+      `Pod ${pod} was replaced: its UID is ${metadata.uid}, not ${uid}.`,
     );
   }
   return parsed.data;

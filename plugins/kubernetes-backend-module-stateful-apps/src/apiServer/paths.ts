@@ -15,7 +15,7 @@ export function buildUrl(
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
     throw new GatewayError(
       'unreadable',
-      `The cluster's url has to begin with https:// or http://, not ${url.protocol}//`,
+      `The cluster's url must begin with https:// or http://, not ${url.protocol}//`,
     );
   }
   const { origin } = url;
@@ -30,7 +30,7 @@ export function buildUrl(
   if (url.origin !== origin || url.pathname !== path) {
     throw new GatewayError(
       'malformed',
-      'The request leads outside of what was asked for.',
+      'The request path leads outside the requested resource.',
     );
   }
   return url;

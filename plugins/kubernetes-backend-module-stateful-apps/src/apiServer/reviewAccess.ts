@@ -46,7 +46,7 @@ export async function reviewAccess(
   if (!parsed.success) {
     throw new GatewayError(
       'malformed',
-      'The API server answers no access review.',
+      "The API server's response is not a SelfSubjectAccessReview.",
     );
   }
   const { allowed, reason, evaluationError } = parsed.data.status;

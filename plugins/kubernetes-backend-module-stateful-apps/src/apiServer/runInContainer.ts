@@ -61,13 +61,13 @@ function requireRunning(
   if (!found?.state?.running) {
     throw new GatewayError(
       'unreachable',
-      `Container ${container} of pod ${pod} does not run.`,
+      `Container ${container} of pod ${pod} is not running.`,
     );
   }
   if (containerId !== undefined && found.containerID !== containerId) {
     throw new GatewayError(
       'conflict',
-      `Container ${container} of pod ${pod} was started again: it is ${found.containerID}, not ${containerId}.`,
+      `Container ${container} of pod ${pod} was restarted: its ID is ${found.containerID}, not ${containerId}.`,
     );
   }
 }

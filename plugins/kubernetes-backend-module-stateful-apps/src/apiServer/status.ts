@@ -94,7 +94,7 @@ const causesSchema = z.object({
 });
 
 const HIDDEN =
-  "the API server's own sentence is left out, as it may hold values of the Secret";
+  "the API server's message is omitted because it may contain values of the Secret";
 
 /**
  * What a Status says about a Secret without its sentences, in which values are

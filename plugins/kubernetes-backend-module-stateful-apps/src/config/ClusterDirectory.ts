@@ -44,14 +44,14 @@ function unwatchableReason(
   hasReadToken: boolean,
 ): string | undefined {
   if (others.length > 0) {
-    return `plugin-kubernetes has ${
+    return `The Kubernetes plugin has ${
       others.length + 1
-    } clusters of this name, and a credential could go to the wrong one; give each a name of its own in kubernetes.clusterLocatorMethods or the catalog.`;
+    } clusters with this name, so a credential could go to the wrong one. Give each a unique name in kubernetes.clusterLocatorMethods or the catalog.`;
   }
   if (hasReadToken) return undefined;
   const provider = authProviderOf(cluster);
   if (!strategies[provider]) {
-    return `plugin-kubernetes has no strategy for this cluster's auth provider '${provider}'; correct authProvider in its configuration.`;
+    return `The Kubernetes plugin has no strategy for this cluster's auth provider '${provider}'. Correct the cluster's authProvider.`;
   }
   if (CLIENT_SIDE.has(provider)) {
     return `The Kubernetes plugin reads this cluster with each user's own '${provider}' token, which cannot keep a watch open. ${READ_TOKEN_ADVICE}`;
@@ -114,7 +114,7 @@ export class ClusterDirectory {
     if (!named) {
       throw new GatewayError(
         'unreadable',
-        'plugin-kubernetes has no cluster of this name; look at kubernetes.clusterLocatorMethods in its configuration.',
+        'The Kubernetes plugin has no cluster with this name. Check kubernetes.clusterLocatorMethods.',
       );
     }
     const message = this.#whyNotReadable(named);

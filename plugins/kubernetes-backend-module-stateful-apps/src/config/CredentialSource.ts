@@ -62,7 +62,7 @@ export class CredentialSource {
     if (isWrite) {
       throw new GatewayError(
         'unreadable',
-        `This cluster has no credential to ${WRITE_USES[use].verb} apps; set one in ${WRITE_USES[use].path}.clusters.`,
+        `This cluster has no credential to ${WRITE_USES[use].verb} apps. Set one in ${WRITE_USES[use].path}.clusters.`,
       );
     }
     return this.#fromKubernetesPlugin(cluster);
@@ -78,7 +78,7 @@ export class CredentialSource {
     } catch (error) {
       throw new GatewayError(
         'unreadable',
-        `The auth provider '${provider}' of this cluster gives no credential: ${
+        `This cluster's auth provider '${provider}' returned no credential: ${
           toError(error).message
         }`,
         { cause: error },
@@ -87,7 +87,7 @@ export class CredentialSource {
     if (credential.type === 'anonymous' && provider !== 'localKubectlProxy') {
       throw new GatewayError(
         'unreadable',
-        `The auth provider '${provider}' of this cluster gives no credential without a user. ${READ_TOKEN_ADVICE}`,
+        `This cluster's auth provider '${provider}' returns no credential without a signed-in user. ${READ_TOKEN_ADVICE}`,
       );
     }
     return credential;
@@ -109,7 +109,7 @@ export class CredentialSource {
     if (shared.token.trim() !== token) return;
     throw new GatewayError(
       'unreadable',
-      `The token to ${WRITE_USES[use].verb} apps is the one by which plugin-kubernetes reads this cluster, so that users of its proxy could do the same; set that of another ServiceAccount in ${WRITE_USES[use].path}.clusters.`,
+      `The token to ${WRITE_USES[use].verb} apps is also the Kubernetes plugin's token for this cluster, so users of its proxy would get the same access. Set the token of a dedicated ServiceAccount in ${WRITE_USES[use].path}.clusters.`,
     );
   }
 }

@@ -39,7 +39,7 @@ export function readClusterSettings(
   for (const cluster of entries) {
     const name = readClusterName(cluster, entries);
     if (settings.has(name)) {
-      throw new Error(`${path} names the cluster '${name}' twice`);
+      throw new Error(`${path} lists the cluster '${name}' twice`);
     }
     settings.set(name, {
       read: readTokenSetting(

@@ -36,7 +36,7 @@ export function readConsulAccess(
   for (const config of cluster.getOptionalConfigArray('consul') ?? []) {
     const access = readOne(config, path);
     if (all.some(({ at }) => at === access.at)) {
-      throw new Error(`${access.at} stands there twice`);
+      throw new Error(`${access.at} is listed twice`);
     }
     all.push(access);
   }
@@ -53,7 +53,7 @@ function readOne(config: Config, path: string): ConsulAccess {
   const snapshotToken = readTextSetting(config, 'snapshotToken', at);
   if (!token && !snapshotToken && !clientCertificate && !ca) {
     throw new Error(
-      `${at} needs a token, a clientCertificate or a ca; without any of them its servers are asked anyway`,
+      `${at} requires a token, a clientCertificate or a ca. Remove the entry if the servers need none of them`,
     );
   }
   const serverName = config.getOptionalString('serverName');
@@ -65,7 +65,7 @@ function readOne(config: Config, path: string): ConsulAccess {
   // authorities sign for whoever owns a name.
   if (!ca && !serverName && !allowPlainHttp) {
     throw new Error(
-      `${at} needs a ca, or the serverName that its servers' certificates have; without either, whoever edits the StatefulSet could choose who gets the token`,
+      `${at} requires a ca, or the serverName in the servers' certificates. Otherwise anyone who can edit the StatefulSet could redirect the token`,
     );
   }
   return {
@@ -93,5 +93,5 @@ function readClientCertificate(
   const cert = readTextSetting(config, 'cert', where);
   const key = readTextSetting(config, 'key', where);
   if (cert && key) return { cert, key };
-  throw new Error(`${where} needs both cert and key`);
+  throw new Error(`${where} requires both cert and key`);
 }

@@ -52,11 +52,14 @@ export async function resolveTextSetting({
   } catch (error) {
     throw new GatewayError(
       'unreadable',
-      `A file of ${at} cannot be read: ${toError(error).message}.`,
+      `Cannot read a file configured in ${at}: ${toError(error).message}.`,
       { cause: error },
     );
   }
   const read = content.trim();
   if (read) return read;
-  throw new GatewayError('unreadable', `The file ${file} of ${at} is empty.`);
+  throw new GatewayError(
+    'unreadable',
+    `The file ${file} configured in ${at} is empty.`,
+  );
 }

@@ -44,13 +44,13 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
   const clusters = new Map<string, WriteSettings>();
   if (!config.getOptionalBoolean(`${path}.enabled`)) {
     return {
-      off: `Apps are not ${done} from here; set ${path}.enabled, and name clusters and namespaces there.`,
+      off: `Apps cannot be ${done} from Backstage. Set ${path}.enabled, and list the clusters and namespaces in ${path}.clusters.`,
       clusters,
     };
   }
   if (!config.getOptionalBoolean('permission.enabled')) {
     return {
-      off: `Apps are ${done} only where the permission framework says who may; set permission.enabled beside ${path}.enabled.`,
+      off: `Apps cannot be ${done} without the permission framework. Set permission.enabled as well as ${path}.enabled.`,
       clusters,
     };
   }
@@ -59,12 +59,12 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
     const name = readClusterName(cluster, entries);
     const at = `${path}.clusters['${name}']`;
     if (clusters.has(name)) {
-      throw new Error(`${path}.clusters names the cluster '${name}' twice`);
+      throw new Error(`${path}.clusters lists the cluster '${name}' twice`);
     }
     const token = readTokenSetting(cluster, at);
     if (!token) {
       throw new Error(
-        `${at} needs serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with plugin-kubernetes' own credential. If the token comes from an environment variable, set the variable.`,
+        `${at} requires serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with the Kubernetes plugin's credential. If the token comes from an environment variable, set the variable.`,
       );
     }
     clusters.set(name, {
@@ -85,7 +85,7 @@ function readNamespaces(cluster: Config, at: string): NamespaceList {
   for (const name of namespaces) {
     if (namespaceEntryType(name) === 'invalid') {
       throw new Error(
-        `${at}.namespaces: '${name}' is not the name of a namespace, or a pattern such as team-*`,
+        `${at}.namespaces: '${name}' is not a namespace name or a pattern such as team-*`,
       );
     }
   }

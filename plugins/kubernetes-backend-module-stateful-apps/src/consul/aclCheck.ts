@@ -42,7 +42,7 @@ export async function checkAclPermissions(
   if (data?.length !== rights.length) {
     throw new GatewayError(
       'malformed',
-      'Consul does not answer which rights the token has.',
+      "Consul did not report the token's ACL permissions.",
     );
   }
   const missing = rights.filter((_, index) => !data[index].Allow);

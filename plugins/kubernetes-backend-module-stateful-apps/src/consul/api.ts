@@ -64,7 +64,7 @@ export function readJson<T>(
     const path = request.path.join('/');
     throw new GatewayError(
       'malformed',
-      `The answer to /v1/${path} is not in Consul's format.`,
+      `The response to /v1/${path} is not in Consul's format.`,
     );
   });
 }

@@ -62,7 +62,9 @@ export async function runConsulCommand(
         const found = await api({ path: keyOf(command), query }, resultOf);
         if (found.exitCode !== 0) return found;
         if (found.stdout !== command.value) {
-          const stderr = `The key ${markerOf(command)} has another value.`;
+          const stderr = `The key ${markerOf(
+            command,
+          )} has an unexpected value.`;
           return { exitCode: 1, stdout: '', stderr };
         }
       }

@@ -31,11 +31,16 @@ export async function deleteCatalogNode(
   if (!nodes.success) {
     throw new GatewayError(
       'malformed',
-      'Consul does not answer with the nodes of its catalog.',
+      "Consul's response is not a list of catalog nodes.",
     );
   }
   const found = nodes.data.find(({ ID }) => ID === nodeId);
-  if (!found) return { exitCode: 0, stdout: 'There is none.', stderr: '' };
+  if (!found)
+    return {
+      exitCode: 0,
+      stdout: 'The node is not in the catalog.',
+      stderr: '',
+    };
   const body = JSON.stringify([{ Node: { Verb: 'delete-cas', Node: found } }]);
   return changeOnce(() =>
     api({ method: 'PUT', path: ['txn'], body }, async response => {

@@ -42,7 +42,7 @@ export async function countKeys(api: ConsulApi): Promise<ContainerResult> {
   if (!names.success) {
     throw new GatewayError(
       'malformed',
-      'Consul does not answer with the names of its keys.',
+      "Consul's response is not a list of keys.",
     );
   }
   return { exitCode: 0, stdout: String(names.data.length), stderr: '' };

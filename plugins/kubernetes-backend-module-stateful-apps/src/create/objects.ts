@@ -48,7 +48,7 @@ function requireCreateNamespaces(
   if (create?.createNamespaces) return;
   throw new GatewayError(
     'forbidden',
-    `The namespace '${name}' is not created from here; create it, or set createNamespaces of this cluster in statefulApps.create.clusters.`,
+    `Creating namespaces is disabled. Create the namespace '${name}' yourself, or set createNamespaces for this cluster in statefulApps.create.clusters.`,
   );
 }
 

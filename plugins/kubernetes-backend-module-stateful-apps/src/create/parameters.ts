@@ -15,7 +15,10 @@ const LABEL =
 
 const resource = z
   .string()
-  .refine(name => Object.hasOwn(WRITABLE_RESOURCES, name), 'is not served here')
+  .refine(
+    name => Object.hasOwn(WRITABLE_RESOURCES, name),
+    'is not a supported resource',
+  )
   .transform(
     name => WRITABLE_RESOURCES[name as keyof typeof WRITABLE_RESOURCES],
   );
@@ -58,11 +61,11 @@ function checked<
   const parameters = parseRequest(request, schema);
   const { name, namespaced, verbs } = parameters.resource;
   if (!verbs.includes(verb)) {
-    throw new InputError(`There is no ${verb} of ${name} here.`);
+    throw new InputError(`The gateway cannot ${verb} ${name}.`);
   }
   if (namespaced !== (parameters.namespace !== undefined)) {
     throw new InputError(
-      `${name} ${namespaced ? 'are in a namespace' : 'have no namespace'}.`,
+      `${name} ${namespaced ? 'require a namespace' : 'have no namespace'}.`,
     );
   }
   return parameters;

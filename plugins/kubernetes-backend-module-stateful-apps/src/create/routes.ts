@@ -28,7 +28,10 @@ const parameters = z.object({
   container: schemas.containerName,
   operation: z
     .string()
-    .refine(name => Object.hasOwn(containerCommands, name), 'is not known')
+    .refine(
+      name => Object.hasOwn(containerCommands, name),
+      'is not a known operation',
+    )
     .transform(name => name as ContainerOperation),
   timeoutMs: whole(1, 30_000),
   maxBytes: whole(1, 1024 * 1024),

@@ -66,7 +66,7 @@ export function requestSignal(
       controller.abort(
         new GatewayError(
           'timeout',
-          `No complete answer within ${timeoutMs / 1000} s.`,
+          `No complete response within ${timeoutMs / 1000} s.`,
         ),
       ),
     timeoutMs,

@@ -33,7 +33,7 @@ export function checkObject(
   const parsed = schema.safeParse(object);
   if (!parsed.success) {
     throw new InputError(
-      'The body is no Kubernetes object with apiVersion, kind and metadata.name.',
+      'The body must be a Kubernetes object with apiVersion, kind and metadata.name.',
     );
   }
   const { apiVersion, kind: itsKind, metadata } = parsed.data;
@@ -52,9 +52,9 @@ export function checkObject(
   for (const field of Object.keys(expected) as Array<keyof typeof expected>) {
     if (actual[field] === expected[field]) continue;
     throw new InputError(
-      `The object's ${field} is not ${
-        expected[field] ?? 'left out'
-      }, as the path says.`,
+      `The object's ${field} must be ${
+        expected[field] ?? 'omitted'
+      } to match the request path.`,
     );
   }
 }

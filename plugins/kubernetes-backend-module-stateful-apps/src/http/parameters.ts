@@ -19,10 +19,10 @@ const SUBDOMAIN =
 /** What parameters of several routes have to be. */
 export const parameterSchemas = {
   cluster: z.string().min(1).max(1024),
-  namespace: z.string().regex(LABEL, 'is not the name of a namespace'),
-  objectName: z.string().regex(SUBDOMAIN, 'is not the name of an object'),
-  containerName: z.string().regex(LABEL, 'is not the name of a container'),
-  uid: z.string().regex(/^[\w-]{1,64}$/, 'is not a uid'),
+  namespace: z.string().regex(LABEL, 'is not a valid namespace name'),
+  objectName: z.string().regex(SUBDOMAIN, 'is not a valid object name'),
+  containerName: z.string().regex(LABEL, 'is not a valid container name'),
+  uid: z.string().regex(/^[\w-]{1,64}$/, 'is not a valid UID'),
   flag: z.enum(['true', 'false']).transform(text => text === 'true'),
   whole: (low: number, high: number) =>
     z
@@ -51,7 +51,7 @@ const resourceVersion = z
 
 const resource = z
   .string()
-  .refine(name => Object.hasOwn(RESOURCES, name), 'is not served here')
+  .refine(name => Object.hasOwn(RESOURCES, name), 'is not a supported resource')
   .transform(name => RESOURCES[name as keyof typeof RESOURCES]);
 
 const operations = z
@@ -59,7 +59,7 @@ const operations = z
   .transform(text => [...new Set(text.split(','))])
   .refine(
     names => names.every(name => Object.hasOwn(memberPaths, name)),
-    'names what is not known',
+    'contains an unknown operation',
   )
   .transform(names => names as MemberOperation[]);
 
@@ -109,7 +109,9 @@ const log = z.object({
   follow: flag,
   previous: flag,
   tailLines: whole(0, 10_000),
-  sinceTime: z.iso.datetime({ error: 'is not an instant' }).optional(),
+  sinceTime: z.iso
+    .datetime({ error: 'is not an ISO 8601 timestamp' })
+    .optional(),
 });
 
 const node = z.object({ cluster, node: objectName });
@@ -147,7 +149,7 @@ export async function readJsonBody(
   response: Response,
 ): Promise<unknown> {
   if (!request.is('application/json')) {
-    throw new InputError('The body has to be application/json.');
+    throw new InputError('The body must be application/json.');
   }
   const error = await new Promise<unknown>(resolve => {
     parse(request, response, resolve);
@@ -156,7 +158,7 @@ export async function readJsonBody(
   if (isError(error) && error.type === 'entity.too.large') {
     throw new GatewayError(
       'too-large',
-      `The object has more than ${MAX_BYTES} bytes, which no API server takes.`,
+      `The object exceeds the API server's limit of ${MAX_BYTES} bytes.`,
     );
   }
   throw new InputError('The body is not JSON, or it is compressed.');

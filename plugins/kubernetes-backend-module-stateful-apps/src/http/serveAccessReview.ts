@@ -21,7 +21,7 @@ const attributes = z.strictObject({
   /** Of a pod's proxy it is `scheme:pod:port`. */
   name: z
     .string()
-    .regex(/^[a-z0-9.:-]{1,260}$/, 'is no name')
+    .regex(/^[a-z0-9.:-]{1,260}$/, 'is not a valid name')
     .optional(),
 });
 
@@ -39,7 +39,9 @@ export function serveAccessReview(use: WriteUse) {
     const parsed = attributes.safeParse(await readJsonBody(request, response));
     if (!parsed.success) {
       const [{ path, message }] = parsed.error.issues;
-      throw new InputError(`The right's '${path.join('.')}': ${message}.`);
+      throw new InputError(
+        `Access review field '${path.join('.')}': ${message}.`,
+      );
     }
     const right = {
       ...parsed.data,

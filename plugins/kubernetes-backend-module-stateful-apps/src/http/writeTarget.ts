@@ -38,13 +38,13 @@ export async function writeTarget(
   if (!namespaces) {
     throw new GatewayError(
       'forbidden',
-      `Apps may not be ${done} in this cluster; name it in ${path} to allow it.`,
+      `Apps cannot be ${done} in this cluster. To allow it, add the cluster to ${path}.`,
     );
   }
   if (namespace !== undefined && !namespaces.has(namespace)) {
     throw new GatewayError(
       'forbidden',
-      `Apps may not be ${done} in the namespace '${namespace}' of this cluster; ${path} allows ${
+      `Apps cannot be ${done} in the namespace '${namespace}' of this cluster. ${path} allows: ${
         [...namespaces].join(', ') || 'none'
       }.`,
     );
@@ -53,13 +53,13 @@ export async function writeTarget(
   if (authProviderOf(cluster) === 'localKubectlProxy') {
     throw new GatewayError(
       'unreadable',
-      `A kubectl proxy puts its own credential before ours; give this cluster the API server's address and another authProvider to ${verb} apps in it.`,
+      `A kubectl proxy replaces the configured credential with its own. To ${verb} apps in this cluster, set its url to the API server's address and use another authProvider.`,
     );
   }
   const target = { cluster, settings, use };
   if (isTlsVerified(await client.connect(target))) return target;
   throw new GatewayError(
     'untrusted',
-    `The certificate of this cluster's API server is not checked, so that neither the token of ${path} nor a Secret is sent there. Set its caData and an https:// address, and not skipTLSVerify.`,
+    `The API server's certificate is not verified, so neither the token of ${path} nor a Secret is sent to it. Set the cluster's https:// address and caData, and remove skipTLSVerify.`,
   );
 }

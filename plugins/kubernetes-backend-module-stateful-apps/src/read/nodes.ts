@@ -47,7 +47,7 @@ export async function serveNodeStats(
   if (!settings.kubeletStats) {
     throw new GatewayError(
       'forbidden',
-      'Disk use is not asked for in this cluster; set usage.kubeletStats of statefulApps.clusters and grant get on nodes/proxy.',
+      'Volume usage is disabled for this cluster. Set usage.kubeletStats in statefulApps.clusters, and grant get on nodes/proxy.',
     );
   }
   const upstreamRequest = {

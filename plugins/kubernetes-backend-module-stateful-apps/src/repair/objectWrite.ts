@@ -45,7 +45,7 @@ function checkRescuePod(pod: unknown): void {
   throw new InputError(
     `The pod's ${path.join(
       '.',
-    )} is not what a pod of a repair has: an image and emptyDirs, and nothing of its namespace or node.`,
+    )} is not allowed. A rescue pod can have only an image and emptyDir volumes, and no access to its namespace or node.`,
   );
 }
 
@@ -85,7 +85,7 @@ export async function objectWrite(
     };
   }
   if (!z.looseObject({}).safeParse(body).success) {
-    throw new InputError('The patch is no object.');
+    throw new InputError('The patch must be an object.');
   }
   return {
     method: 'PATCH' as const,

@@ -74,7 +74,7 @@ export async function readRestoreFacts(
   const check = async (api: ConsulApi, snapshotToken?: string) => {
     const hasAcls = await readHasAcls(api);
     if (typeof hasAcls !== 'boolean') {
-      return failed(`Consul's API does not answer: ${reasonOf(hasAcls)}`);
+      return failed(`Consul's API does not respond: ${reasonOf(hasAcls)}`);
     }
     if (!hasAcls) return succeed();
     if (!snapshotToken) {

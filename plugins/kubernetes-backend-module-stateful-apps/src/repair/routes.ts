@@ -46,7 +46,7 @@ async function serveCommand(
   );
   if (!parsed.success) {
     const [{ path, message }] = parsed.error.issues;
-    throw new InputError(`The command's '${path.join('.')}': ${message}.`);
+    throw new InputError(`Command field '${path.join('.')}': ${message}.`);
   }
   const command = parsed.data;
   const signal = requestSignal(response, shutdown, TIMEOUT_MS);
@@ -139,7 +139,7 @@ function noToken(
   return {
     exitCode: NO_TOKEN,
     stdout: '',
-    stderr: `is missing: set repairToken of ${at} to one with ${rights.join(
+    stderr: `is missing: set repairToken of ${at} to a token with ${rights.join(
       ', ',
     )}`,
   };

@@ -7,7 +7,7 @@ const { whole, ...names } = parameterSchemas;
 /** Consul's ids are UUIDs, but nothing keeps a person from choosing others. */
 const nodeId = z
   .string()
-  .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'is not the id of a server');
+  .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'is not a valid node ID');
 const fence = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 const value = z
   .string()
@@ -46,10 +46,7 @@ export const repairSchemas = {
     container: names.containerName,
     containerId: z
       .string()
-      .regex(
-        /^[\w.+-]{1,64}:\/\/[\w.-]{1,256}$/,
-        'is not the id of a container',
-      )
+      .regex(/^[\w.+-]{1,64}:\/\/[\w.-]{1,256}$/, 'is not a valid container ID')
       .optional(),
     dataPath: z
       .string()
@@ -114,7 +111,7 @@ export const repairSchemas = {
       command: z.literal('force-leave'),
       member: z
         .string()
-        .regex(/^\w[\w.-]{0,127}$/, 'is not the name of a member'),
+        .regex(/^\w[\w.-]{0,127}$/, 'is not a valid member name'),
     }),
   ]),
 };

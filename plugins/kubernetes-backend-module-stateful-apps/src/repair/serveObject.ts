@@ -19,7 +19,10 @@ const namedObject = z.object({
   namespace,
   resource: z
     .string()
-    .refine(name => Object.hasOwn(REPAIR_RESOURCES, name), 'is not served here')
+    .refine(
+      name => Object.hasOwn(REPAIR_RESOURCES, name),
+      'is not a supported resource',
+    )
     .transform(name => REPAIR_RESOURCES[name as keyof typeof REPAIR_RESOURCES]),
   name: objectName,
   /** Only to delete. */
@@ -31,7 +34,7 @@ const namedObject = z.object({
 function parseObjectRef(request: Request, verb: RepairResourceVerb) {
   const ref = parseRequest(request, namedObject);
   if (!ref.resource.verbs.includes(verb)) {
-    throw new InputError(`There is no ${verb} of ${ref.resource.name} here.`);
+    throw new InputError(`The gateway cannot ${verb} ${ref.resource.name}.`);
   }
   return ref;
 }

@@ -17,16 +17,16 @@ import { createExample } from './createExample';
 
 /** What stands beside the action in the list of installed actions. */
 export const consulHealthExamples: TemplateExample[] = [
-  createExample('Tell how a Consul cluster is', {
+  createExample('Report the status of a Consul cluster', {
     action: 'stateful-apps:consul:health',
     id: 'health',
-    name: 'Look at the Consul cluster',
+    name: 'Check the Consul cluster',
     input: { cluster: 'practice', namespace: 'course', name: 'consul' },
   }),
-  createExample('Go on only while the Consul cluster is healthy', {
+  createExample('Continue only if the Consul cluster is healthy', {
     action: 'stateful-apps:consul:health',
     id: 'health',
-    name: 'Refuse to go on unless Consul is healthy',
+    name: 'Require a healthy Consul cluster',
     input: {
       cluster: 'practice',
       namespace: 'course',
@@ -45,29 +45,29 @@ const inputSchema = z
       .exclude(['needs-person'])
       .optional()
       .describe(
-        `Fails the task when the cluster is worse than this; from best to worst: ${HEALTH_STATES.join(
+        `Fails the task if the cluster's state is worse than this. From best to worst: ${HEALTH_STATES.join(
           ', ',
-        )}. Left out, it never fails over the state`,
+        )}. Default: no state fails the task`,
       ),
   })
   .strict();
 
 const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
-  state: state.describe('The verdict on the whole cluster'),
-  reason: z.string().describe('Machine reason of the verdict'),
-  sentence: z.string().describe('The verdict in a sentence'),
+  state: state.describe("The cluster's overall state"),
+  reason: z.string().describe('The reason code of the status'),
+  sentence: z.string().describe('The status message'),
   report: z.string().describe('The status message, escaped for Markdown'),
   canLose: z
     .number()
     .optional()
     .describe(
-      'How many more servers may be lost before writes stop; absent where it is not known',
+      'How many more servers can fail before writes stop; absent if unknown',
     ),
   leader: z
     .string()
     .optional()
-    .describe('The leader; absent where there is none or it is not known'),
+    .describe('The leader; absent if there is none or it is unknown'),
 });
 
 /** `stateful-apps:consul:health`: the present verdict on a Consul cluster. */
@@ -75,7 +75,7 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:consul:health',
     description:
-      'Tells how a Consul cluster is, for use in later steps; fails when it is worse than a given state',
+      'Reports the status of a Consul cluster to later steps, and optionally fails if it is worse than a given state',
     examples: consulHealthExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -83,7 +83,7 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
       const { failWhenWorseThan, ...ref } = parseInput(inputSchema, ctx.input);
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`The health of ${appId} is not known`, () =>
+      const view = await callApps(`Cannot read the status of ${appId}`, () =>
         apps.getApp(ref, { credentials, signal: ctx.signal }),
       );
       requireConsul(view);

@@ -14,7 +14,7 @@ const action = 'stateful-apps:consul:create';
 
 /** What stands beside the action in the list of installed actions. */
 export const createConsulExamples: TemplateExample[] = [
-  createExample("Create the course's cluster: three servers without volumes", {
+  createExample('Create a training cluster: three servers without volumes', {
     action,
     id: 'create',
     name: 'Create a Consul cluster',
@@ -25,42 +25,36 @@ export const createConsulExamples: TemplateExample[] = [
       preset: 'course',
     },
   }),
-  createExample(
-    'Create a cluster with volumes, encrypted gossip, TLS and access control',
-    {
-      action,
-      id: 'create',
-      name: 'Create a Consul cluster',
-      input: {
-        cluster: 'practice',
-        namespace: 'course',
-        name: 'vault-store',
-        entityRef: 'component:default/vault-store',
-        preset: 'recommended',
-        persistence: { type: 'claim', size: '2Gi' },
-        tls: true,
-        acls: true,
-        backupSchedule: '6h',
-      },
+  createExample('Create a cluster with PVCs, gossip encryption, TLS and ACLs', {
+    action,
+    id: 'create',
+    name: 'Create a Consul cluster',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'vault-store',
+      entityRef: 'component:default/vault-store',
+      preset: 'recommended',
+      persistence: { type: 'claim', size: '2Gi' },
+      tls: true,
+      acls: true,
+      backupSchedule: '6h',
     },
-  ),
-  createExample(
-    'Create one server for trying out, in a namespace that does not exist yet',
-    {
-      action,
-      id: 'create',
-      name: 'Create a single Consul server',
-      input: {
-        cluster: 'practice',
-        namespace: 'lab',
-        name: 'solo',
-        servers: 1,
-        persistence: { type: 'emptyDir' },
-        gossipEncryption: false,
-        antiAffinity: { type: 'off' },
-      },
+  }),
+  createExample('Create a single test server in a new namespace', {
+    action,
+    id: 'create',
+    name: 'Create a single Consul server',
+    input: {
+      cluster: 'practice',
+      namespace: 'lab',
+      name: 'solo',
+      servers: 1,
+      persistence: { type: 'emptyDir' },
+      gossipEncryption: false,
+      antiAffinity: { type: 'off' },
     },
-  ),
+  }),
   createExample('Render the manifests for a pull request', {
     action,
     id: 'render',
@@ -81,7 +75,7 @@ export function createConsulAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:consul:create',
     description:
-      'Creates a Consul cluster whose servers find each other, keep apart and leave gracefully, or renders its manifests',
+      'Creates a Consul cluster with auto-join, anti-affinity and graceful leave, or renders its manifests',
     examples: createConsulExamples,
     supportsDryRun: true,
     schema: { input: () => consulInputSchema, output: () => createOutput },

@@ -15,15 +15,15 @@ const action = 'stateful-apps:nginx:create';
 /** What stands beside the action in the list of installed actions. */
 export const createNginxExamples: TemplateExample[] = [
   createExample(
-    'Create two identities, each with a page that states who it is',
+    'Create two replicas, each with a generated page that shows its name',
     {
       action,
       id: 'create',
-      name: 'Create nginx with two identities',
+      name: 'Create nginx with two replicas',
       input: { cluster: 'practice', namespace: 'course', name: 'pages' },
     },
   ),
-  createExample('Create two identities with pages of their own', {
+  createExample('Create two replicas with custom pages', {
     action,
     id: 'create',
     name: 'Create nginx with two pages',
@@ -40,7 +40,7 @@ export const createNginxExamples: TemplateExample[] = [
       volume: { type: 'claim', size: '500Mi' },
     },
   }),
-  createExample('Serve a folder of a git repository for each identity', {
+  createExample('Serve one folder of a Git repository per replica', {
     action,
     id: 'create',
     name: 'Create nginx from a repository',
@@ -59,7 +59,7 @@ export const createNginxExamples: TemplateExample[] = [
   createExample('Render the manifests for a pull request', {
     action,
     id: 'render',
-    name: 'Render nginx with three identities',
+    name: 'Render nginx with three replicas',
     input: {
       cluster: 'practice',
       namespace: 'course',
@@ -76,7 +76,7 @@ export function createNginxAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:nginx:create',
     description:
-      'Creates nginx with identities of their own, each with its own set of html files, or renders its manifests',
+      'Creates an nginx StatefulSet in which each replica serves its own HTML files, or renders its manifests',
     examples: createNginxExamples,
     supportsDryRun: true,
     schema: { input: () => nginxInputSchema, output: () => createOutput },

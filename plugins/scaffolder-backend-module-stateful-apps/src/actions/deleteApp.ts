@@ -13,13 +13,13 @@ import { createExample } from './createExample';
 
 /** What stands beside the action in the list of installed actions. */
 export const deleteAppExamples: TemplateExample[] = [
-  createExample('Delete an app and keep its claims and Secrets', {
+  createExample('Delete an app and keep its PVCs and Secrets', {
     action: 'stateful-apps:delete',
     id: 'delete',
     name: 'Delete the web app',
     input: { cluster: 'practice', namespace: 'course', name: 'pages' },
   }),
-  createExample('Delete an app with all data and keys', {
+  createExample('Delete an app with its PVCs, data and Secrets', {
     action: 'stateful-apps:delete',
     id: 'delete',
     name: 'Delete the Consul cluster with its data',
@@ -40,13 +40,13 @@ const inputSchema = z
       .boolean()
       .default(false)
       .describe(
-        'Whether the volume claims of its identities go too, and their data with them; kept unless true',
+        "Also deletes the app's PVCs and the data on them. Default: false",
       ),
     deleteSecrets: z
       .boolean()
       .default(false)
       .describe(
-        'Whether its Secrets go too: gossip key, certificates, bootstrap token; kept unless true',
+        "Also deletes the app's Secrets: gossip key, certificates and bootstrap token. Default: false",
       ),
   })
   .strict();
@@ -57,7 +57,7 @@ const outputSchema = z.object({
   kept: z
     .array(z.string())
     .describe(
-      'Claims and Secrets that still exist, for example Secret course/consul-gossip',
+      'PVCs and Secrets that were kept, for example Secret course/consul-gossip',
     ),
 });
 
@@ -66,7 +66,7 @@ export function createDeleteAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:delete',
     description:
-      'Deletes a stateful app that was created here; its claims and Secrets are kept unless asked otherwise, and listed either way',
+      'Deletes a stateful app that this plugin created. Its PVCs and Secrets are kept by default, and are always listed',
     examples: deleteAppExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -87,7 +87,7 @@ export function createDeleteAction({ apps }: ActionDependencies) {
         if (answer.failure) {
           const { object, message, next } = answer.failure;
           throw new Error(
-            `${appId} is not wholly deleted: ${objectName(
+            `${appId} was not completely deleted: ${objectName(
               object,
             )}: ${message} ${next}`,
           );
@@ -99,13 +99,13 @@ export function createDeleteAction({ apps }: ActionDependencies) {
         .filter(({ change }) => change === 'kept')
         .map(({ object }) => objectName(object));
       ctx.logger.info(
-        `${appId}: ${deleted} objects ${
+        `${appId}: ${deleted} ${deleted === 1 ? 'object' : 'objects'} ${
           dryRun ? 'would be deleted' : 'deleted'
         }, ${kept.length} kept.`,
       );
       if (kept.length > 0) {
         ctx.logger.info(
-          'What is kept is used again by an app that is created with the same name.',
+          'A new app with the same name and owner reuses the kept objects.',
         );
       }
       ctx.output('appId', appId);

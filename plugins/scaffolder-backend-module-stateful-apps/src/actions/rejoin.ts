@@ -13,20 +13,17 @@ import { createExample } from './createExample';
 
 /** What stands beside the action in the list of installed actions. */
 export const rejoinExamples: TemplateExample[] = [
-  createExample(
-    'Wait until new servers vote, and remove what is in their way',
-    {
-      action: 'stateful-apps:consul:rejoin',
-      id: 'rejoin',
-      name: 'Wait until all servers vote',
-      input: {
-        cluster: 'practice',
-        namespace: 'course',
-        name: 'consul',
-        reason: 'Two servers were replaced',
-      },
+  createExample('Wait until new servers are voters, and remove stale peers', {
+    action: 'stateful-apps:consul:rejoin',
+    id: 'rejoin',
+    name: 'Wait until all servers are voters',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'consul',
+      reason: 'Two servers were replaced',
     },
-  ),
+  }),
 ];
 
 const inputSchema = z
@@ -38,7 +35,7 @@ const inputSchema = z
       .min(10)
       .max(3600)
       .default(600)
-      .describe('How long to wait in all, 10 to 3600 seconds; 600 if left out'),
+      .describe('How long to wait in total, 10 to 3600 seconds. Default: 600'),
     ...reasonShape,
   })
   .strict();
@@ -47,8 +44,8 @@ const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
   removed: z
     .array(z.string())
-    .describe('Ids of the voters that kept the others from being whole'),
-  members: z.string().describe('What consul members prints'),
+    .describe('Node IDs of the stale peers that were removed'),
+  members: z.string().describe('The output of consul members'),
 });
 
 /** `stateful-apps:consul:rejoin`: follows new servers until they vote. */
@@ -59,7 +56,7 @@ export function createRejoinAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:rejoin',
     description:
-      'Follows the servers of a Consul cluster until each has joined, caught up and become a voter, and takes lost ones out of raft where Consul does not do it itself',
+      'Waits until every server of a Consul cluster has joined, caught up and become a voter, and removes stale Raft peers that Consul does not remove itself',
     examples: rejoinExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -69,20 +66,18 @@ export function createRejoinAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       if (ctx.isDryRun) {
-        logger.info(
-          `A dry run repairs nothing, so ${appId} is not waited for.`,
-        );
+        logger.info(`Dry run: not waiting for ${appId}.`);
         return;
       }
       const credentials = await ctx.getInitiatorCredentials();
       const deadline = clock.now() + timeoutSeconds * 1_000;
       const context = { apps, clock, credentials, ctx, logger, signal };
-      logger.info(`Waiting until all servers of ${appId} vote:`);
+      logger.info(`Waiting until all servers of ${appId} are voters:`);
       const { view, removed } = await awaitVoters(ref, reason, {
         ...context,
         deadline,
       });
-      logger.info(`All of them vote. ${view.quorum?.sentence ?? ''}`);
+      logger.info(`All servers are voters. ${view.quorum?.sentence ?? ''}`);
       ctx.output('appId', appId);
       ctx.output('removed', removed);
       ctx.output(

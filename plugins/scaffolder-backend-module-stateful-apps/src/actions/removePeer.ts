@@ -15,15 +15,15 @@ import { createExample } from './createExample';
 
 /** What stands beside the action in the list of installed actions. */
 export const removePeerExamples: TemplateExample[] = [
-  createExample('Take every voter out that exists no more', {
+  createExample('Remove all stale Raft peers', {
     action: 'stateful-apps:consul:remove-peer',
     id: 'remove',
-    name: 'Take lost servers out of raft',
+    name: 'Remove stale Raft peers',
     input: {
       cluster: 'practice',
       namespace: 'course',
       name: 'consul',
-      reason: 'Their machines were given back',
+      reason: 'Their hosts were decommissioned',
     },
   }),
 ];
@@ -33,10 +33,10 @@ const inputSchema = z
     ...appRefShape,
     nodeId: z
       .string()
-      .uuid('is no node id of Consul')
+      .uuid('is not a Consul node ID')
       .optional()
       .describe(
-        'Id of the voter, as "consul operator raft list-peers" tells it. Left out, every voter that exists no more',
+        'Node ID of the peer, as shown by "consul operator raft list-peers". Default: all stale peers',
       ),
     ...reasonShape,
   })
@@ -46,7 +46,7 @@ const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
   removed: z
     .array(z.string())
-    .describe('Ids of the voters that were taken out; empty in a dry run'),
+    .describe('Node IDs of the removed peers; empty in a dry run'),
 });
 
 /** `stateful-apps:consul:remove-peer`: takes voters out of raft that exist no more. */
@@ -57,7 +57,7 @@ export function createRemovePeerAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:remove-peer',
     description:
-      'Takes voters out of a Consul cluster that exist no more, so that it bears as many losses as it has servers for; refused for one that runs, or may come back',
+      'Removes stale Raft peers from a Consul cluster to restore its failure tolerance. Refused for a server that is running or may return',
     examples: removePeerExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -67,7 +67,7 @@ export function createRemovePeerAction({
       const { logger, signal } = ctx;
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`${appId} stays as it is`, () =>
+      const view = await callApps(`${appId} was not changed`, () =>
         apps.getApp(ref, { credentials, signal }),
       );
       requireConsul(view);
@@ -79,9 +79,13 @@ export function createRemovePeerAction({
           removed.push(ghost);
       }
       if (removed.length > 0) {
-        logger.info(`${appId}: ${removed.length} taken out of raft.`);
+        logger.info(
+          `${appId}: removed ${removed.length} Raft ${
+            removed.length === 1 ? 'peer' : 'peers'
+          }.`,
+        );
       } else if (!ctx.isDryRun) {
-        logger.info(`All voters of ${appId} are there: nothing was changed.`);
+        logger.info(`${appId} has no stale peers. Nothing was changed.`);
       }
       ctx.output('appId', appId);
       ctx.output('removed', removed);

@@ -22,12 +22,15 @@ import { createExample } from './createExample';
 
 /** What stands beside the action in the list of installed actions. */
 export const repairConsulExamples: TemplateExample[] = [
-  createExample('Get a lost quorum back, once somebody has approved the plan', {
-    action: 'stateful-apps:consul:repair',
-    id: 'repair',
-    name: 'Get the quorum back',
-    input: { cluster: 'practice', namespace: 'course', name: 'consul' },
-  }),
+  createExample(
+    'Recover from quorum loss, after an operator approves the plan',
+    {
+      action: 'stateful-apps:consul:repair',
+      id: 'repair',
+      name: 'Recover from quorum loss',
+      input: { cluster: 'practice', namespace: 'course', name: 'consul' },
+    },
+  ),
 ];
 
 const QUORUM: RepairRequest = { repair: 'quorum' };
@@ -42,7 +45,7 @@ const inputSchema = z
       .max(86_400)
       .default(3_600)
       .describe(
-        'How long to wait for somebody to approve the plan, 60 to 86400 seconds; 3600 if left out',
+        'How long to wait for the approval of the plan, 60 to 86400 seconds. Default: 3600',
       ),
   })
   .strict();
@@ -51,11 +54,11 @@ const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
   repaired: z
     .boolean()
-    .describe('Whether a repair was made; false where the quorum is not lost'),
+    .describe('Whether a repair ran; false if quorum is not lost'),
   repairId: z
     .string()
     .optional()
-    .describe('Id of the repair in its tab; absent where there was none'),
+    .describe("ID of the repair on the app's tab; absent if no repair ran"),
   report: z.string().describe('What was done and what was lost, as Markdown'),
 });
 
@@ -72,7 +75,7 @@ export function createRepairConsulAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:repair',
     description:
-      'Plans how a Consul cluster gets its lost quorum back, waits until a person approves the plan in its tab, and follows the repair to its end; changes nothing where the quorum is not lost',
+      "Plans the recovery of a Consul cluster from quorum loss, waits until an operator approves the plan on the app's tab, and follows the repair until it finishes. Changes nothing if quorum is not lost",
     examples: repairConsulExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -83,13 +86,13 @@ export function createRepairConsulAction({
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
       const context = { apps, clock, credentials, logger, signal };
-      const view = await callApps(`${appId} stays as it is`, () =>
+      const view = await callApps(`${appId} was not changed`, () =>
         apps.getApp(ref, { credentials, signal }),
       );
       requireConsul(view);
       ctx.output('appId', appId);
       const { repairs, off, isOffForAll } = await callApps(
-        `The repairs of ${appId} are not known`,
+        `The repairs of ${appId} could not be listed`,
         () => apps.getRepairs(ref, { credentials, signal }),
       );
       // A task that is recovered still knows which approval is a new one.
@@ -105,7 +108,7 @@ export function createRepairConsulAction({
         isOffForAll ? 0 : undefined,
       );
       if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
-        logger.info(`There is no lost quorum to repair. ${refusal.sentence}`);
+        logger.info(`No quorum repair is needed. ${refusal.sentence}`);
         ctx.output('repaired', false);
         ctx.output('report', escapeMarkdown(refusal.sentence));
         return;
@@ -114,20 +117,20 @@ export function createRepairConsulAction({
       const page = `${appUrl}${repairPath(view, QUORUM)}`;
       if (isOffForAll) {
         throw new Error(
-          `${appId} stays as it is: nobody can approve its repair. ${off} The plan: ${page}`,
+          `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
         );
       }
       if (refusal) {
         throw new Error(
-          `${appId} stays as it is: it cannot be repaired now. ${refusal.sentence}`,
+          `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
         );
       }
       if (ctx.isDryRun) {
-        logger.info('A dry run ends here.');
+        logger.info('Dry run: nothing is repaired.');
         return;
       }
-      if (off) logger.warn(`You cannot approve it yourself: ${off}`);
-      logger.info(`Somebody has to read the plan and approve it: ${page}`);
+      if (off) logger.warn(`You cannot approve it yourself. ${off}`);
+      logger.info(`Review and approve the plan: ${page}`);
       const { id, approvedBy } = await awaitApproval(view, before, {
         ...context,
         matches: ({ repair }) => repair === 'quorum',

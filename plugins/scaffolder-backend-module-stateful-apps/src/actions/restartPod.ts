@@ -35,7 +35,7 @@ const inputSchema = z
       .int()
       .min(0)
       .max(2_147_483_647)
-      .describe('Which pod: 1 for consul-1'),
+      .describe("The pod's ordinal, such as 1 for consul-1"),
     ...reasonShape,
   })
   .strict();
@@ -45,7 +45,7 @@ const outputSchema = z.object({
   repairId: z
     .string()
     .optional()
-    .describe('Id of the repair in its tab; absent in a dry run'),
+    .describe("ID of the restart on the app's tab; absent in a dry run"),
 });
 
 /** `stateful-apps:pod:restart`: replaces one pod where the forecast bears it. */
@@ -56,7 +56,7 @@ export function createRestartPodAction({
   return createTemplateAction({
     id: 'stateful-apps:pod:restart',
     description:
-      'Replaces one pod of a stateful app and waits until the app is whole again; refused where a quorum or data would be lost. A Consul leader hands over first',
+      'Deletes one pod of a stateful app and waits until the app has recovered. Refused if quorum or data would be lost. A Consul leader transfers leadership first',
     examples: restartPodExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -66,7 +66,7 @@ export function createRestartPodAction({
       const { logger, signal } = ctx;
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`${appId} stays as it is`, () =>
+      const view = await callApps(`${appId} was not changed`, () =>
         apps.getApp(ref, { credentials, signal }),
       );
       const run = await runRepair(

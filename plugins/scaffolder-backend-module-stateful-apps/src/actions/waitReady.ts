@@ -23,7 +23,7 @@ export const waitReadyExamples: TemplateExample[] = [
     name: 'Wait for the Consul cluster',
     input: { cluster: 'practice', namespace: 'course', name: 'consul' },
   }),
-  createExample('Wait for an app and for its entity, five minutes at most', {
+  createExample('Wait up to five minutes for an app and its entity', {
     action: 'stateful-apps:wait-ready',
     id: 'wait',
     name: 'Wait for the web app',
@@ -48,12 +48,12 @@ const inputSchema = z
       .min(10)
       .max(3600)
       .default(600)
-      .describe('How long to wait in all, 10 to 3600 seconds; 600 if left out'),
+      .describe('How long to wait in total, 10 to 3600 seconds. Default: 600'),
     entityRef: z
       .string()
       .refine(ref => checkEntityRef(ref) === undefined, {
         message:
-          'is no whole entity reference, such as component:default/consul',
+          'is not a full entity reference, such as component:default/consul',
       })
       .optional()
       .describe(
@@ -64,12 +64,12 @@ const inputSchema = z
 
 const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
-  state: z.string().describe('The verdict on the app at the end'),
-  sentence: z.string().describe('The verdict in a sentence'),
+  state: z.string().describe("The app's state at the end of the wait"),
+  sentence: z.string().describe('The status message'),
   members: z
     .string()
     .optional()
-    .describe('What consul members prints; absent for apps without members'),
+    .describe('The output of consul members; absent for other apps'),
 });
 
 /** `stateful-apps:wait-ready`: follows an app until it is ready. */
@@ -81,7 +81,7 @@ export function createWaitReadyAction({
   return createTemplateAction({
     id: 'stateful-apps:wait-ready',
     description:
-      'Waits until a stateful app is ready and tells how its identities come up one after another; ends with the members of a Consul cluster',
+      "Waits until a stateful app is ready and logs each replica's progress. For a Consul cluster, also lists the members",
     examples: waitReadyExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -91,9 +91,7 @@ export function createWaitReadyAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       if (ctx.isDryRun) {
-        logger.info(
-          `A dry run creates nothing, so ${appId} is not waited for.`,
-        );
+        logger.info(`Dry run: not waiting for ${appId}.`);
         return;
       }
       const options = {

@@ -41,7 +41,7 @@ export async function awaitApproval(
   const approved = await pollUntil(
     async () => {
       const { repairs } = await callApps(
-        'Whether the repair was approved is not known',
+        'Cannot check whether the repair was approved',
         () => apps.getRepairs(ref, { credentials, signal }),
       );
       return repairs.find(run => matches(run.request) && counts(run));
@@ -50,7 +50,7 @@ export async function awaitApproval(
   );
   if (approved) return approved;
   throw new Error(
-    'Nobody approved the repair in time, and nothing was changed. Run it again once somebody can.',
+    'The repair was not approved in time. Nothing was changed. Run the task again when an approver is available.',
   );
 }
 
@@ -86,7 +86,7 @@ export async function awaitVoters(
   let last: AppView | undefined;
   const view = await pollUntil(
     async () => {
-      last = await callApps('How the servers are is not known', () =>
+      last = await callApps('Cannot read the status of the servers', () =>
         apps.getApp(ref, { credentials, signal }),
       );
       requireConsul(last);
@@ -105,8 +105,8 @@ export async function awaitVoters(
   );
   if (view) return { view, removed };
   throw new Error(
-    `Not all servers of ${stringifyAppRef(ref)} vote yet. ${
+    `Not all servers of ${stringifyAppRef(ref)} are voters yet. ${
       last?.verdict.sentence ?? ''
-    } ${last?.verdict.next?.sentence ?? 'Look at its tab.'}`,
+    } ${last?.verdict.next?.sentence ?? "Check the app's tab."}`,
   );
 }

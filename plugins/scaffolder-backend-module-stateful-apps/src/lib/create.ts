@@ -34,16 +34,16 @@ type CreateContext = Pick<
 export const createOutput = z.object({
   cluster: z.string().describe('Cluster of the app'),
   namespace: z.string().describe('Namespace of the app'),
-  name: z.string().describe('Name of its StatefulSet'),
+  name: z.string().describe("Name of the app's StatefulSet"),
   appId: z
     .string()
     .describe(
-      'cluster/namespace/name: also the value of the annotation stateful-apps.io/statefulset',
+      'cluster/namespace/name, which is also the value of the annotation stateful-apps.io/statefulset',
     ),
   entityRef: z
     .string()
     .optional()
-    .describe('The catalog entity that the StatefulSet points back at'),
+    .describe('The catalog entity that the StatefulSet is linked to'),
   entityPath: z
     .string()
     .optional()
@@ -52,16 +52,16 @@ export const createOutput = z.object({
     .string()
     .optional()
     .describe(
-      'Its tab of the app, for example /catalog/default/component/web/stateful',
+      "The entity's Stateful tab, for example /catalog/default/component/web/stateful",
     ),
   changes: z
     .number()
     .describe(
-      'How many objects were created or changed; 0 where all were as asked for, and in mode render',
+      'How many objects were created or changed; 0 if all were up to date, and with mode: render',
     ),
   files: z
     .array(z.string())
-    .describe('Files in the workspace; none in mode apply'),
+    .describe('Files written to the workspace; empty with mode: apply'),
 });
 
 /** @see createOutput */
@@ -94,8 +94,8 @@ async function applyApp(
 
 function whatItMeans(appId: string, dryRun: boolean): string {
   return dryRun
-    ? `${appId} could not be tried`
-    : `The creation of ${appId} was not confirmed. Run it again: what exists by then stays as it is. Or remove it with stateful-apps:delete`;
+    ? `The dry run of ${appId} failed`
+    : `The creation of ${appId} was not confirmed. Run the task again, which keeps existing objects, or remove the app with stateful-apps:delete. Cause`;
 }
 
 /** @throws Error unless all objects are as asked for. */
@@ -110,27 +110,27 @@ function tell(
       .filter(({ level }) => level === 'refusal')
       .map(({ sentence, next }) => [sentence, next].filter(Boolean).join(' '));
     throw new Error(
-      `${appId} is refused, and nothing was written. ${refusals.join(' ')}`,
+      `The preflight refused ${appId}. Nothing was written. ${refusals.join(
+        ' ',
+      )}`,
     );
   }
-  logger.info(dryRun ? 'What would be done:' : 'What was done:');
+  logger.info(dryRun ? 'Planned changes:' : 'Applied changes:');
   logChanges(changes, logger);
   for (const note of notes) logger.info(note);
   if (failure) {
     throw new Error(
-      `${appId} ${
-        dryRun ? 'would not be' : 'is not'
-      } wholly there: ${objectName(failure.object)}: ${failure.message} ${
-        failure.next
-      }`,
+      `${appId} ${dryRun ? 'would be' : 'is'} incomplete: ${objectName(
+        failure.object,
+      )}: ${failure.message} ${failure.next}`,
     );
   }
   const count = countChanges(changes);
-  if (count === 0) logger.info(`${appId} is as asked for: nothing to change.`);
+  if (count === 0) logger.info(`${appId} is up to date: nothing to change.`);
   else {
     logger.info(
       `${appId}: ${count} of ${changes.length} objects ${
-        dryRun ? 'would be written; nothing was' : 'written'
+        dryRun ? 'would be written (dry run)' : 'written'
       }.`,
     );
   }
@@ -203,7 +203,7 @@ export async function createStep(
     ctx.output('entityPath', entityPath);
     ctx.output('tabPath', tabPath);
     if (mode === 'apply' && !ctx.isDryRun) {
-      ctx.logger.info(`Its tab: ${tabPath}`);
+      ctx.logger.info(`Stateful tab: ${tabPath}`);
     }
   }
 }

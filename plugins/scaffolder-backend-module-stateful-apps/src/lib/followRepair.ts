@@ -59,11 +59,11 @@ export async function followRepair(
         signal?.throwIfAborted();
         const message = explainError(error);
         if (!isTransient(error)) {
-          throw new Error(`Repair ${id} cannot be followed: ${message}`, {
+          throw new Error(`Cannot follow repair ${id}: ${message}`, {
             cause: error,
           });
         }
-        if (message !== failure) logger.warn(`  ${message} Asking again.`);
+        if (message !== failure) logger.warn(`  ${message} Retrying.`);
         failure = message;
         return undefined;
       }
@@ -79,5 +79,7 @@ export async function followRepair(
     },
   );
   if (ended) return ended;
-  throw new Error(`Repair ${id} has not ended. Look at it in its tab.`);
+  throw new Error(
+    `Repair ${id} has not finished and may still be running. Check the app's tab.`,
+  );
 }

@@ -20,13 +20,13 @@ export const appRefShape = {
     .min(1)
     .max(253)
     .describe(
-      'Cluster of the app, by its name in the configuration of the Kubernetes plugin, for example practice',
+      "The cluster's name in the Kubernetes plugin, for example practice",
     ),
-  namespace: dnsLabel('is no name of a namespace').describe(
+  namespace: dnsLabel('is not a valid namespace name').describe(
     'Namespace of the app, for example course',
   ),
-  name: dnsLabel('is no name of an app').describe(
-    'Name of its StatefulSet, for example consul',
+  name: dnsLabel('is not a valid app name').describe(
+    "Name of the app's StatefulSet, for example consul",
   ),
 };
 
@@ -35,10 +35,12 @@ export const reasonShape = {
   reason: z
     .string()
     .trim()
-    .min(1, 'must say why')
+    .min(1, 'must not be empty')
     .max(500)
     .regex(/^\P{Cc}*$/u, 'must be one line of text')
-    .describe('Why it is done; stands in the report and in the audit log'),
+    .describe(
+      'The reason for the operation, shown in the report and the audit log',
+    ),
 };
 
 /**

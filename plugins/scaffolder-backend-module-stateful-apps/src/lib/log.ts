@@ -111,7 +111,7 @@ export async function logMembers(
   if (members) logger.info(`consul members, in ${members.pod}:`);
   else {
     logger.warn(
-      `consul members could not be run: ${failure} The members as they were last seen from outside:`,
+      `consul members could not be run: ${failure} The members as the backend last saw them:`,
     );
   }
   for (const line of text.split('\n')) logger.info(`  ${line}`);

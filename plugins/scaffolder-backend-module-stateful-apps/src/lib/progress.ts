@@ -50,7 +50,7 @@ export class ProgressLog {
       if (state === 'passed') this.#logOnce(`  ${name}  ${step}`);
       // What is not known of a later step may well be once that step is due.
       else if (state === 'unknown' && (open < 0 || index < open)) {
-        this.#logOnce(`  ${name}  ${step}: not known. ${reason(why)}`);
+        this.#logOnce(`  ${name}  ${step}: unknown. ${reason(why)}`);
       }
     });
   }
@@ -74,7 +74,7 @@ export class ProgressLog {
 }
 
 function reason(why: string | undefined): string {
-  return why ?? 'No reason is given.';
+  return why ?? 'No reason was reported.';
 }
 
 /** Each answer takes a command in a server, and a line in the audit log. */

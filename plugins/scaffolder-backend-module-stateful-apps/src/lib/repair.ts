@@ -66,8 +66,8 @@ export function requireDone({ ref, state, why }: RepairRun): void {
   const app = stringifyAppRef(ref);
   throw new Error(
     state === 'needs-person'
-      ? `The repair of ${app} ended where a person has to go on: ${why}`
-      : `The repair of ${app} ended early: ${why}`,
+      ? `The repair of ${app} stopped and requires manual action: ${why}`
+      : `The repair of ${app} stopped early: ${why}`,
   );
 }
 
@@ -91,14 +91,15 @@ export async function plannedRepair(
   let last: { plan: RepairPlanView; refusal?: GuardResult } | undefined;
   const found = await pollUntil(
     async () => {
-      const plan = await callApps('There is no plan for a repair', () =>
+      const plan = await callApps('Cannot plan the repair', () =>
         apps.getRepairPlan(ref, request, { credentials, signal }),
       );
       const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
       last = { plan, ...(refusal && { refusal }) };
       if (refusal?.outcome !== 'unknown') return last;
       const guard = refusal.guard;
-      if (guard !== told) logger.info(`Not certain yet: ${refusal.sentence}`);
+      if (guard !== told)
+        logger.info(`Waiting for a precheck: ${refusal.sentence}`);
       told = guard;
       return undefined;
     },
@@ -140,5 +141,5 @@ export function logPlan(
   for (const [index, { sentence }] of steps.entries()) {
     logger.info(`  ${index + 1}. ${sentence}`);
   }
-  logger.info(loss ? `What is lost: ${loss.sentence}` : 'Nothing is lost.');
+  logger.info(loss ? `Data loss: ${loss.sentence}` : 'No data is lost.');
 }

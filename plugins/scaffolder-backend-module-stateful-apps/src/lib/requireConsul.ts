@@ -9,6 +9,6 @@ export function requireConsul({ kind, ref }: AppView): void {
   throw new Error(
     `${stringifyAppRef(
       ref,
-    )} is no Consul cluster: none of its containers runs "consul agent" as a server. Name another app.`,
+    )} is not a Consul cluster: none of its containers runs "consul agent" as a server. Choose another app.`,
   );
 }

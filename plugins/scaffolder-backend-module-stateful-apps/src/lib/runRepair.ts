@@ -38,24 +38,24 @@ export async function runRepair(
   const options = { credentials, signal };
 
   const begin = async () => {
-    const plan = await callApps(`There is no plan to ${what}`, () =>
+    const plan = await callApps(`Cannot plan to ${what}`, () =>
       apps.getRepairPlan(ref, request, options),
     );
     logPlan(ref, request, plan, logger);
     const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
     if (refusal) {
       throw new Error(
-        `${appId} stays as it is: it is refused to ${what}. ${refusal.sentence}`,
+        `${appId} was not changed: a precheck blocks the plan to ${what}. ${refusal.sentence}`,
       );
     }
     if (plan.loss) {
       const page = repairPath(view, request);
       throw new Error(
-        `${appId} stays as it is: only a person can accept what is lost. Read the plan and approve it: ${page}`,
+        `${appId} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
       );
     }
     if (ctx.isDryRun) return {};
-    const { id } = await callApps(`${appId} stays as it is`, () =>
+    const { id } = await callApps(`${appId} was not changed`, () =>
       apps.approveRepair(
         ref,
         {
@@ -107,7 +107,7 @@ async function beginOnce(
   });
   if (!id || isNew) return id;
   const { state } = await callApps(
-    `What became of repair ${id} is not known`,
+    `Cannot read the state of repair ${id}`,
     () => apps.getRepair(ref, id, { credentials, signal }),
   );
   return state === 'stopped'

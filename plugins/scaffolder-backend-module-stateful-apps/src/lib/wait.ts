@@ -64,6 +64,6 @@ export async function waitForEntity(
   );
   if (entity) return;
   throw new Error(
-    `The catalog does not have ${entityRef}. Register its catalog-info.yaml, or have the catalog read it from the StatefulSet: see catalog.providers.statefulApps in the documentation.`,
+    `The catalog does not have ${entityRef}. Register its catalog-info.yaml, or configure catalog.providers.statefulApps so that the catalog reads it from the StatefulSet.`,
   );
 }

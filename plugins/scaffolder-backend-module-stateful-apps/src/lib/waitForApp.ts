@@ -63,7 +63,7 @@ export async function waitForApp(
       }
       // A new app is not in view for a moment: one failure is no news yet.
       if (message === failure && message !== told) {
-        logger.warn(`  ${message} Asking again.`);
+        logger.warn(`  ${message} Retrying.`);
         told = message;
       }
       failure = message;
@@ -78,10 +78,10 @@ export async function waitForApp(
 
   if (view) return settle(view, options);
   throw new Error(
-    `${appId} did not get ready in time. ${whatIsMissing(
+    `${appId} did not become ready in time. ${whatIsMissing(
       progress,
       failure,
-    )} It stays as it is: look at its tab, wait once more, or remove it with stateful-apps:delete.`,
+    )} The app still exists: check its tab, wait again, or remove it with stateful-apps:delete.`,
   );
 }
 
@@ -136,12 +136,12 @@ function whatIsMissing(
   progress: AppProgress | undefined,
   failure: string | undefined,
 ): string {
-  if (failure) return `At last it could not be read: ${failure}`;
+  if (failure) return `The last read failed: ${failure}`;
   const waiting = (progress?.identities ?? []).flatMap(({ name, steps }) => {
     const open = steps.find(({ state }) => state === 'waiting');
     return open
       ? [`${name} is ${describePendingStep(open.step)}: ${open.why ?? ''}`]
       : [];
   });
-  return waiting.join(' ') || 'Its roll-out has not come to its end.';
+  return waiting.join(' ') || 'The rollout has not finished.';
 }

@@ -231,7 +231,10 @@ export class MemberTunnels {
       const timer = setTimeout(
         () =>
           stream.destroy(
-            new GatewayError('timeout', `${pod} does not answer to TLS.`),
+            new GatewayError(
+              'timeout',
+              `The TLS handshake with ${pod} timed out.`,
+            ),
           ),
         OPEN_TIMEOUT_MS,
       );
@@ -274,7 +277,7 @@ async function routeTo(
     }
     throw new GatewayError(
       'untrusted',
-      `${pod} is not known to have TLS, and a token is not sent without. Set port of ${at} to that of its HTTPS API; or, if it has none, allowPlainHttp.`,
+      `${pod} has no known HTTPS port, and tokens are not sent without TLS. In ${at}, set port to the HTTPS API's port, or set allowPlainHttp if the server has no TLS.`,
     );
   }
   return {

@@ -16,7 +16,7 @@ export function requireSecureTransport(
   if (isTlsVerified(connection)) return;
   throw new GatewayError(
     'untrusted',
-    `${pod} has no TLS, and neither is the API server's certificate checked, so that the token of ${at} is not sent. Set caData of this cluster, and not skipTLSVerify.`,
+    `The token of ${at} was not sent: ${pod} has no TLS, and the API server's certificate is not verified. Set caData for this cluster, and remove skipTLSVerify.`,
   );
 }
 

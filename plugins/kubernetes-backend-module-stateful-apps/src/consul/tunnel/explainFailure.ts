@@ -24,44 +24,44 @@ export function explainFailure(
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = certificateOf(error)?.subjectaltname;
     return untrusted(
-      `The certificate of ${pod} is for ${
+      `The certificate of ${pod} is valid for ${
         names ?? 'no name'
-      }, and not for ${serverName}; set serverName of ${at}.`,
+      }, not for ${serverName}. Set serverName of ${at}.`,
     );
   }
   if (OUT_OF_DATE.test(code)) {
     return untrusted(
-      `The certificate of ${pod} is out of date (${message}); renew it and restart the server.`,
+      `The certificate of ${pod} is expired or not yet valid (${message}). Renew it and reload the server.`,
     );
   }
   if (UNKNOWN_AUTHORITY.test(code)) {
     return untrusted(
-      `The certificate of ${pod} is not signed by an authority that is trusted; set ca of ${at}.`,
+      `The certificate of ${pod} is not signed by a trusted CA. Set ca of ${at}.`,
     );
   }
   if (NOT_TLS.test(code)) {
     return untrusted(
-      `Port ${port} of ${pod} does not speak TLS; set port of ${at} to that of the HTTPS API.`,
+      `Port ${port} of ${pod} does not use TLS. Set port of ${at} to the HTTPS API's port.`,
     );
   }
   if (WANTS_CERTIFICATE.test(code)) {
     return untrusted(
-      `${pod} wants a certificate of the client; set clientCertificate of ${at}.`,
+      `${pod} requires a client certificate. Set clientCertificate of ${at}.`,
     );
   }
   if (REFUSES_CERTIFICATE.test(code)) {
     return untrusted(
-      `${pod} refuses the certificate of the client (${code}); correct clientCertificate of ${at}.`,
+      `${pod} rejected the client certificate (${code}). Correct clientCertificate of ${at}.`,
     );
   }
   if (UNREADABLE.test(code)) {
     return untrusted(
-      `ca or clientCertificate of ${at} cannot be used (${code}); both have to be PEM, and a key that of its certificate.`,
+      `ca or clientCertificate of ${at} is invalid (${code}). Both must be PEM, and the key must match the certificate.`,
     );
   }
   return new GatewayError(
     'unreachable',
-    `The connection to port ${port} of ${pod} broke off (${code || message}).`,
+    `The connection to port ${port} of ${pod} was lost (${code || message}).`,
     { cause: error },
   );
 }

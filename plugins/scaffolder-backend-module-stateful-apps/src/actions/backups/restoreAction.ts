@@ -101,7 +101,7 @@ export function createRestoreAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:restore',
     description:
-      'Plans the restore of a Consul backup, or of some of its keys, waits until an operator approves the plan in the tab of the app, and follows the restore to its end',
+      "Plans the restore of a Consul backup or of selected keys, waits until an operator approves the plan on the app's tab, and follows the restore until it finishes",
     examples: restoreExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
