@@ -125,7 +125,7 @@ function parseCron(expression: string): BackupSchedule {
     });
     if (!isValid) {
       return invalid(
-        `"${expression}" is not a valid cron expression: "${field}" is no ${name} from ${min} to ${max}.`,
+        `"${expression}" is not a valid cron expression: "${field}" is not a valid ${name} (${min} to ${max}).`,
       );
     }
   }

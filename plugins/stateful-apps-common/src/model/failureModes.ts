@@ -8,71 +8,74 @@
  */
 export const FAILURE_MODES = {
   AssessmentFailed:
-    'The app could not be assessed, by a fault of ours; the log of the backend says why.',
-  Unreadable: 'The StatefulSet or its pods cannot be read now.',
+    'An internal error prevented the assessment. See the backend log.',
+  Unreadable: 'The StatefulSet or its pods cannot be read.',
   Deleting: 'The StatefulSet is being deleted.',
-  ScaledToZero: 'No identity is wanted, and none is left.',
+  ScaledToZero: '`spec.replicas` is 0 and no pods remain.',
 
   TwoLeaders:
-    'Two servers both hold themselves for the leader: two histories may be growing.',
-  AllLost: 'No server with data is left, and none can return.',
+    'Two servers claim to be the leader, so their Raft logs may be diverging.',
+  AllLost: 'No server with data remains, and none can return.',
   QuorumLost:
-    'Too few servers are left for writes. The survivors hold the data, the others cannot return with theirs.',
+    'Too few servers remain for writes. The surviving servers have the data; the others cannot return with theirs.',
   QuorumAway:
-    'Too few servers are there for writes, and those that are missing still have their data: writes go on once enough of them are back.',
+    'Too few servers are available for writes. The missing servers still have their data, so writes resume when enough of them return.',
   RecreatedEmpty:
-    'All servers with the data were lost, and new ones have formed an empty cluster that looks well.',
+    'All servers with data were lost, and new servers formed an empty cluster that looks healthy.',
   OutdatedDataLead:
-    'A server that had left raft leads with the data that it had then, and what came after them is missing.',
+    'A server that had left Raft is the leader with its old data. Later writes are missing.',
   ExcludedReturned:
-    'A server that a repair has left out is there again: two histories may be growing.',
-  NoLeader: 'Enough servers are there, and they elect no leader.',
-  BootstrapExpectUnmet: 'Empty servers wait for more servers than the set has.',
+    'A server that a repair excluded has returned, so Raft logs may be diverging.',
+  NoLeader: 'Enough servers are running, but they do not elect a leader.',
+  BootstrapExpectUnmet:
+    'Empty servers are waiting for more servers than the StatefulSet has.',
 
   RolloutStuck:
-    'A roll-out goes no further by itself: it waits for a pod that does not get ready, or the controller does not take it up.',
+    'A rollout is stuck: a pod does not become ready, or the controller does not process the change.',
   PendingByAntiAffinity:
-    'A pod finds no node, as it may not share one with its siblings.',
-  Unschedulable: 'A pod finds no node for another reason.',
-  VolumeUnavailable: 'A pod waits for a volume that does not come by itself.',
+    'A pod cannot be scheduled because of pod anti-affinity.',
+  Unschedulable: 'A pod cannot be scheduled for another reason.',
+  VolumeUnavailable:
+    'A pod is waiting for a volume that will not become available automatically.',
   ImagePullBackOff: 'An image cannot be pulled.',
-  CrashLoopBackOff: 'A container ends again and again.',
-  ContainerFails: 'A container cannot be made or started.',
-  PodNotCreated: 'The StatefulSet cannot make a pod.',
+  CrashLoopBackOff: 'A container crashes repeatedly.',
+  ContainerFails: 'A container cannot be created or started.',
+  PodNotCreated: 'The StatefulSet cannot create a pod.',
   TerminatingStuck:
-    'A pod should have ended and has not, and its identity waits for that: mostly on a node that does not answer.',
-  NotReady: 'A pod does not come to run, or runs and does not get ready.',
+    'A pod is stuck in Terminating and blocks its replacement, usually on an unreachable node.',
+  NotReady: 'A pod does not start, or does not become ready.',
   MemberFailed:
-    'A server runs and the others do not reach it, or do not take it in.',
+    'A server is running, but the others cannot reach it or do not admit it.',
   GhostPeer:
-    'A server that exists no more still counts as a voter, and nobody removes it.',
-  EmptyVolume: 'A web server has an empty volume, and so nothing to serve.',
-  MissingIndex: 'A web server finds no page at its root.',
-  PageFails: 'A web server answers with an error.',
+    'A server that no longer exists is still a Raft voter, and is not removed automatically.',
+  EmptyVolume: 'A web server has an empty volume and nothing to serve.',
+  MissingIndex: 'A web server has no index page.',
+  PageFails: 'A web server responds with an error.',
   SamePage:
-    'Identities that have a volume each serve the same page, which looks like a mistake.',
+    'Replicas with separate volumes serve the same page, which is probably a mistake.',
 
-  NodeLost: 'A node does not answer; a pod may still run there.',
+  NodeLost: 'A node is unreachable, and its pod may still be running.',
   Changing:
-    'Something is changing, and what it comes to is not known yet: a leader is gone, or a server has not been asked since.',
+    'A change is in progress and its result is unknown: the leader is gone, or a server has not been queried since.',
   ViewsDisagree:
-    'The servers name different leaders or different peers, and who is right is not known.',
+    'The servers report different leaders or peers, and it is unknown which is correct.',
   AccessPrevented:
-    'Access control, TLS, a token or a missing right keeps us from asking the members.',
-  QuorumUnknown: 'Too few servers answer to tell how many are alive.',
-  MemberUnknown: 'A member does not answer, and nobody else vouches for it.',
-  StillLoading: 'What the verdict rests on is still being read.',
+    'ACLs, TLS, a token or a missing RBAC permission prevents querying the members.',
+  QuorumUnknown: 'Too few servers respond to determine how many are alive.',
+  MemberUnknown:
+    'A member does not respond, and no other member reports it as alive.',
+  StillLoading: 'The data for the status is still loading.',
 
-  Forming: 'The app is being made: it has not been whole yet.',
-  Electing: 'Enough servers are there, and they are electing a leader.',
+  Forming: 'The app is being created and has not been healthy yet.',
+  Electing: 'Enough servers are running, and they are electing a leader.',
   LeaveCutShort:
-    'A server was killed before it had left: the others hold on to its place for a while, and the one that replaces it waits for that.',
+    'A server was killed before it left the cluster. Its replacement waits until the others release its place.',
   Healing:
-    'Something was lost, the rest carries on, and it comes back by itself.',
-  Scaling: 'Identities are being removed, as fewer are wanted.',
-  RollingUpdate: 'Pods are being replaced by those of a new revision.',
+    'A replica failed. The others keep running, and it recovers automatically.',
+  Scaling: 'Replicas are being removed by a scale-down.',
+  RollingUpdate: 'Pods are being updated to a new revision.',
 
-  Healthy: 'All that is wanted is there.',
+  Healthy: 'All desired replicas are healthy.',
 } as const;
 
 /** Machine reason of the verdict on an app, stable across versions. @public */

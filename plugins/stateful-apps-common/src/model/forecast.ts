@@ -24,18 +24,20 @@ export type ForecastQuestion =
 
 /** How it would go, from best to worst, each with a line on when it is said. @public */
 export const FORECAST_OUTCOMES = {
-  unaffected: 'Nothing of the app changes.',
-  continues: 'The app goes on all the time, and is whole again by itself.',
+  unaffected: 'The app is not affected.',
+  continues: 'The app stays available and recovers automatically.',
   interrupted:
-    'Something stops for a while and comes back by itself; nothing is lost.',
-  reduced: 'The app goes on with less than it had, until somebody acts.',
+    'The app is interrupted and recovers automatically. No data is lost.',
+  reduced:
+    'The app keeps running with reduced capacity until an operator acts.',
   'at-risk':
-    'It goes well only if nothing takes longer than usual: for a while everything hangs on one server.',
-  blocked: 'It does not come to its end by itself; the app goes on.',
-  unknown: 'What it depends on is not known.',
+    'It succeeds only if nothing takes longer than usual: for a while, everything depends on one server.',
+  blocked:
+    'The operation does not finish without intervention. The app keeps running.',
+  unknown: 'The outcome depends on something unknown.',
   'quorum-lost':
-    'Writes are refused until somebody acts; what is left still has the data.',
-  'data-lost': 'Data are gone, and do not come back by themselves.',
+    'Writes fail until an operator acts. The surviving servers still have the data.',
+  'data-lost': 'Data is lost and does not return automatically.',
 } as const;
 
 /** @public */

@@ -48,9 +48,11 @@ export function decodeIdentityStates(text: string): IdentityState[] {
     throw new TypeError(
       `${JSON.stringify(
         text,
-      )} is no list of identities: letters of ${Object.values(
+      )} is not a list of replica states. Expected the letters ${Object.values(
         STATE_LETTERS,
-      ).join(', ')}, an ordinal before a letter that is not the next.`,
+      ).join(
+        ', ',
+      )}, with an ordinal before each letter that is out of sequence.`,
     );
   }
   const identities: IdentityState[] = [];

@@ -29,7 +29,9 @@ export function parseAppId(id: string): AppRef {
   const [, cluster, namespace, name] = APP_ID.exec(id) ?? [];
   if (!cluster) {
     throw new TypeError(
-      `${JSON.stringify(id)} is not the id of an app: cluster/namespace/name.`,
+      `${JSON.stringify(
+        id,
+      )} is not an app ID. Expected cluster/namespace/name.`,
     );
   }
   return { cluster, namespace, name };

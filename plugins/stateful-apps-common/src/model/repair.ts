@@ -12,25 +12,22 @@ import { RepairAction } from './repairAction';
  */
 export const REPAIR_GUARDS = {
   QuorumLost:
-    'Too few voters are left for a leader, and every server that is left has said so for a while.',
+    'Too few voters remain to elect a leader, and every surviving server has reported that for a while.',
   NoWayBack:
-    'The quorum cannot come back by itself: waiting would not be better.',
-  LostServersFenced:
-    'No server that is left out can ever start again with its old data.',
-  BestSurvivor:
-    'The log that is furthest ahead is known, and the server that has it is kept.',
-  NobodyElseActs:
-    'Nothing else changes the app meanwhile: no roll-out, no drain, no deletion, no tool that puts back what its source says.',
+    'Quorum cannot return with existing data, so waiting would not help.',
+  LostServersFenced: 'No excluded server can start again with its old data.',
+  BestSurvivor: 'The most up-to-date server is known, and is kept.',
+  NobodyElseActs: 'No rollout, drain, deletion or GitOps sync can interfere.',
   CanFormAgain:
-    'Where the last copy of the data has to go: the servers can form a new cluster to restore it into.',
-  Applies: 'What is asked for is there, and there is something to do about it.',
-  HasLeader: 'Consul has a leader, which has to agree.',
+    'For a rebuild: the servers can form a new cluster to restore the data into.',
+  Applies: 'The target exists, and the operation would change something.',
+  HasLeader: 'Consul has a leader, which must commit the change.',
   GoneForGood:
-    'What is given up runs nowhere, and does not come back by itself.',
+    'The server or volume to be removed is not running, and cannot return automatically.',
   OthersHaveData:
-    'All other servers vote and have caught up, and one may be lost.',
+    'All other servers are up-to-date voters, and one failure is tolerated.',
   QuorumKept:
-    'As the forecast has it, the quorum is kept, no data are lost, and all comes back by itself.',
+    'The forecast keeps quorum, loses no data and recovers automatically.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
 } as const;

@@ -17,15 +17,15 @@ export function whyNoConsent(
   >,
 ): string | undefined {
   if (approval.name !== name) {
-    return `The name that was typed is not that of the StatefulSet: type ${name}.`;
+    return `The name does not match the StatefulSet. Type ${name}.`;
   }
   if (!approval.acceptsLoss) {
-    return 'A repair begins once what the plan says is lost has been accepted.';
+    return 'Accept the data loss that the plan describes, with `acceptsLoss`.';
   }
   if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {
     return 'The backup belongs to another app or owner. Confirm that with `acceptsForeignBackup`.';
   }
   return loss?.isSurvivorStale && !approval.acceptsStaleSurvivor
-    ? 'A later leader wrote what no server that is left has: the repair begins once that has been accepted, too, by acceptsStaleSurvivor.'
+    ? 'A later leader wrote entries that no surviving server has. Accept that loss too, with `acceptsStaleSurvivor`.'
     : undefined;
 }

@@ -12,8 +12,8 @@ function tailOf({ consul, survivors: [best] }: RepairFacts): string {
   const tail = best.lastIndex - commitIndex;
   if (tail <= 0) return '';
   return tail === 1
-    ? ' Whether the last of them was ever acknowledged is not known: it counts as written from now on.'
-    : ` Whether the last ${tail} of them were ever acknowledged is not known: they count as written from now on.`;
+    ? ' The last entry may never have been acknowledged, but the repair commits it.'
+    : ` The last ${tail} entries may never have been acknowledged, but the repair commits them.`;
 }
 
 /** A snapshot replaces all that was written before it is restored. */
@@ -31,9 +31,9 @@ function writesOf(open: string[] | undefined): string {
   if (!open) return '';
   const way =
     open.length > 0
-      ? `Clients cannot be kept away from Service ${listNames(open)}`
-      : 'No Service is known from which clients could be kept away';
-  return ` ${way}: what they write between the start of the new cluster and the restore is lost. Stop them first.`;
+      ? `Client traffic to Service ${listNames(open)} cannot be blocked`
+      : 'No Service is known on which to block client traffic';
+  return ` ${way}: writes between the start of the new cluster and the restore are lost. Stop the clients first.`;
 }
 
 /**
@@ -49,7 +49,7 @@ export function estimateDataLoss(
 ): LossStatement {
   const [best] = facts.survivors;
   const { raft, leftOut = [] } = facts.context.inputs;
-  const has = `${best.name} has everything up to entry ${
+  const has = `${best.name} has all Raft entries up to index ${
     best.lastIndex
   } of term ${best.lastTerm}.${tailOf(facts)}`;
   const open = openNames(facts, steps);
@@ -58,7 +58,7 @@ export function estimateDataLoss(
   // What only a server had that a repair left out was accepted as lost then.
   if (!highest || leftOut.includes(highest.nodeId)) {
     return {
-      sentence: `${has} How far the lost servers were is not known.${writes}`,
+      sentence: `${has} The last index of the lost servers is unknown.${writes}`,
       atLeast: 0,
       ...(open && { openServices: open }),
     };
@@ -70,13 +70,13 @@ export function estimateDataLoss(
   const lost =
     atLeast === 1 ? '1 entry is lost' : `${atLeast} entries are lost`;
   const isStale = highest.lastTerm > best.lastTerm;
-  const more = isStale ? ', and nobody knows how many more of that term' : '';
+  const more = isStale ? ', plus an unknown number from that term' : '';
   const others =
     atLeast > 0
-      ? ` The highest entry ever seen was ${highest.lastIndex} of term ${highest.lastTerm}, on ${facts.context.set.name}-${highest.ordinal} at ${highest.at}: at least ${lost}${more}.`
-      : ' No later entry was ever seen.';
+      ? ` The highest observed index was ${highest.lastIndex} of term ${highest.lastTerm}, on ${facts.context.set.name}-${highest.ordinal} at ${highest.at}: at least ${lost}${more}.`
+      : ' No later entry was observed.';
   return {
-    sentence: `${has}${others} What only the lost servers wrote after ${highest.at} is lost too, and nobody knows how much that is.${writes}`,
+    sentence: `${has}${others} Any writes after ${highest.at} that only the lost servers had are also lost; their number is unknown.${writes}`,
     atLeast,
     highest,
     ...(isStale && { isSurvivorStale: true }),
@@ -99,7 +99,7 @@ export function lossOfRun(run: RepairRun): string {
     : steps.some(({ startedAt }) => startedAt);
   if (!isDecided) {
     return state === 'running'
-      ? 'Nothing is lost so far: no step that could lose data has begun.'
+      ? 'Nothing is lost so far: no step that could lose data has started.'
       : 'The repair lost nothing: it ended before any step that could lose data.';
   }
   // A restore discards data by design, and the Raft log does not count it.

@@ -16,27 +16,29 @@ export function nameRepair(
 ): string {
   switch (request.repair) {
     case 'quorum':
-      return 'get the lost quorum back';
+      return 'recover from quorum loss';
     case 'remove-peer':
-      return `take the voter ${request.nodeId} out of raft`;
+      return `remove the stale Raft peer ${request.nodeId}`;
     case 'force-leave':
-      return `take the failed member ${request.member} out`;
+      return `force-leave the failed member ${request.member}`;
     case 'restart-pod':
-      return `restart ${name}-${request.ordinal}`;
+      return `delete pod ${name}-${request.ordinal} to restart it`;
     case 'refresh-volume':
-      return `start ${name}-${request.ordinal} anew on an empty volume`;
+      return `delete the data of ${name}-${request.ordinal} and resync it`;
     case 'release-pod':
-      return `let ${name}-${request.ordinal} go from its lost node`;
+      return `force-delete pod ${name}-${request.ordinal} on its unreachable node`;
     case 'recreate-claim':
-      return `make the claim of ${name}-${request.ordinal} anew`;
+      return `recreate the lost PVC of ${name}-${request.ordinal}`;
     case 'free-rollout':
-      return 'free the roll-out that is stuck';
+      return 'delete the pods that block the rollout';
     case 'restart':
-      return 'restart all pods, one after another';
+      return 'restart all pods, one at a time';
     case 'scale':
-      return `change the size to ${request.replicas}`;
+      return `scale to ${request.replicas} ${
+        request.replicas === 1 ? 'replica' : 'replicas'
+      }`;
     case 'roll-back':
-      return 'go back to the revision before';
+      return 'roll back to the previous revision';
     case 'restore':
       return `restore ${describeSelection(request)} from backup ${
         request.backup
@@ -49,10 +51,10 @@ export function nameRepair(
 const MAX_LENGTH = 2_000;
 
 const STATES: Record<RepairState, string> = {
-  running: 'It still runs',
-  done: 'It is done',
-  stopped: 'It ended early, and nothing is left half done',
-  'needs-person': 'It ended, and a person has to go on',
+  running: 'The repair is still running',
+  done: 'The repair is done',
+  stopped: 'The repair stopped early and left no partial changes',
+  'needs-person': 'Action required: continue the repair manually',
 };
 
 /** What a small repair has begun stays, and its `why` names it. */
@@ -60,7 +62,9 @@ function endOf(run: RepairRun): string {
   const { request, state } = run;
   const isHalfDone =
     request.repair !== 'quorum' && startedChanges(run).length > 0;
-  return state === 'stopped' && isHalfDone ? 'It ended early' : STATES[state];
+  return state === 'stopped' && isHalfDone
+    ? 'The repair stopped early'
+    : STATES[state];
 }
 
 /**
@@ -81,14 +85,14 @@ export function describeRun(run: RepairRun): string {
     `Approved by ${literal(run.approvedBy)} at ${utc(approvedAt)}${
       endedAt ? `, ended after ${duration(approvedAt, endedAt)}` : ''
     }. Reason: ${literal(run.reason)}`,
-    'Instants are UTC.',
+    'Timestamps are in UTC.',
     '## Before',
     list([
       ...plan.survivors.map(
         ({ name, lastIndex, lastTerm }) =>
           `${literal(
             name,
-          )} had everything up to entry ${lastIndex} of term ${lastTerm}.`,
+          )} had all Raft entries up to index ${lastIndex} of term ${lastTerm}.`,
       ),
       // All of them held, or it had not begun.
       ...plan.guards.map(({ sentence }) => literal(sentence)),
@@ -98,7 +102,7 @@ export function describeRun(run: RepairRun): string {
     plan.steps.map((_step, index) => stepOf(run, index)).join('\n'),
     '## After',
     literal(lastSeen(run)),
-    '## Lost or not',
+    '## Data loss',
     literal(lossOfRun(run)),
   ];
   return `${parts.filter(Boolean).join('\n\n')}\n`;
@@ -107,13 +111,13 @@ export function describeRun(run: RepairRun): string {
 /** What was noted last is how it was left. */
 function lastSeen({ steps }: RepairRun): string {
   const notes = steps.flatMap(step => step.notes);
-  return notes.at(-1)?.text ?? 'Nothing was noted.';
+  return notes.at(-1)?.text ?? 'Nothing was recorded.';
 }
 
 function stepOf({ plan, steps }: RepairRun, index: number): string {
   const { startedAt, endedAt, outcome, notes = [] } = steps[index] ?? {};
-  let state = 'not begun';
-  if (startedAt) state = `begun at ${utc(startedAt)}`;
+  let state = 'not started';
+  if (startedAt) state = `started at ${utc(startedAt)}`;
   if (startedAt && endedAt) {
     state += `, ${outcome ?? 'ended'} after ${duration(startedAt, endedAt)}`;
   }

@@ -25,7 +25,7 @@ const ACTION_MS = 10 * 60_000;
 const BASIS_MS = 2 * 60_000;
 
 const GONE =
-  'The app has not been seen for ten minutes: its StatefulSet was deleted, or its cluster cannot be read.';
+  'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.';
 
 /**
  * What is done next for a repair that was approved, by what is seen now.
@@ -67,9 +67,9 @@ export function nextMove(
   const isHalfDone = isSmall && startedChanges(run).length > 0;
 
   if (isAborting(run, step))
-    return abortEarly(run, run.why ?? 'It was stopped.');
+    return abortEarly(run, run.why ?? 'The repair was stopped.');
   if (run.isCancelled && !forwardOnly) {
-    const why = 'It was cancelled.';
+    const why = 'The repair was cancelled.';
     return isHalfDone ? abortHalfway(run, why) : abortEarly(run, why);
   }
   const failure =
@@ -80,7 +80,11 @@ export function nextMove(
     // What was done of a point of no return can only be seen.
     const canGoBack = !forwardOnly && !isHalfDone;
     if (workedMs <= ACTION_MS && !(failure && canGoBack)) {
-      return { move: 'wait', step, why: 'The app is not seen at the moment.' };
+      return {
+        move: 'wait',
+        step,
+        why: 'The app is not visible at the moment.',
+      };
     }
     const why = failure ?? GONE;
     return canGoBack ? abortEarly(run, why) : requireOperator(run, step, why);
@@ -105,7 +109,7 @@ export function nextMove(
   const returned = forwardOnly && whoReturned(run, inputs);
   if (returned) return fail(returned);
   if (failure) return failStep(failure);
-  if (!action) return fail('Only a person can do the next step.');
+  if (!action) return fail('The next step must be run manually.');
   if (!forwardOnly || isUndone || isSmall) {
     const { stop, wait } = checkPlanDrift(run, step, inputs);
     if (stop) return fail(stop);
@@ -126,7 +130,5 @@ export function nextMove(
   const longestMs = action.type === 'verify' ? 2 * ACTION_MS : ACTION_MS;
   if (triedMs <= longestMs) return { move: 'do', step };
   const said = notes[notes.length - 1]?.text ?? '';
-  return failStep(
-    `It is not known whether the last step was done. ${said}`.trim(),
-  );
+  return failStep(`The outcome of the last step is unknown. ${said}`.trim());
 }

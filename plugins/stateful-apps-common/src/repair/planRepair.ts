@@ -11,17 +11,17 @@ import { planWithoutSteps } from './planWithoutSteps';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':
-    'The data lie on volumes that outlive the containers, so that the servers that are left can go on with them where they are.',
+    'The data is on volumes that survive a container restart, so the surviving servers can be recovered in place.',
   'save-and-rebuild':
-    'The data go with the container, so that Consul cannot be restarted on them: they are saved and proven first, and restored into a new cluster.',
+    'The data is in the container, so a restart would delete it. It is saved and verified first, then restored into a new cluster.',
 };
 
 const UNTOUCHED: Record<RepairStrategy, string[]> = {
   'restart-in-place': [
-    'the StatefulSet, its Services and its claims',
-    'the pods that are left, and all other pods',
+    'the StatefulSet, its Services and its PVCs',
+    'the surviving pods, and all other pods',
   ],
-  'save-and-rebuild': ['the StatefulSet and its claims'],
+  'save-and-rebuild': ['the StatefulSet and its PVCs'],
 };
 
 /**

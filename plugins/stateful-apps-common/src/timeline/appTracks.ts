@@ -8,7 +8,7 @@ const FIELDS: Record<
 > = {
   'metadata.uid': () => ({
     reason: 'SetMadeAnew',
-    sentence: 'The StatefulSet was deleted and made anew.',
+    sentence: 'The StatefulSet was deleted and recreated.',
   }),
   'spec.replicas': ({ from, to }) => ({
     reason: 'Scaled',
@@ -16,7 +16,7 @@ const FIELDS: Record<
   }),
   'status.updateRevision': ({ to }) => ({
     reason: 'RevisionChanged',
-    sentence: `The pod template was changed; pods get the revision ${to}.`,
+    sentence: `The pod template changed. The new revision is ${to}.`,
   }),
 };
 

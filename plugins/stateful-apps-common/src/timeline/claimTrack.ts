@@ -19,18 +19,18 @@ function describePhase(
 ): Pick<EntryDraft, 'reason' | 'sentence'> | undefined {
   const isOther = from !== undefined && !from.startsWith(`${uid} `);
   const anew = isOther
-    ? ' It was made anew: what the claim before it held is not on it.'
+    ? ' It was recreated, and does not have the data of the previous PVC.'
     : '';
   if (phase === 'Bound') {
-    const sentence = `The claim ${name} is bound to the volume ${volumeName}.${anew}`;
+    const sentence = `PVC ${name} is bound to volume ${volumeName}.${anew}`;
     return { reason: 'ClaimBound', sentence };
   }
   if (phase === 'Lost') {
-    const sentence = `The claim ${name} has lost its volume ${volumeName}.`;
+    const sentence = `PVC ${name} lost its volume ${volumeName}.`;
     return { reason: 'ClaimLost', sentence };
   }
   if (from !== undefined && !isOther) return undefined;
-  const sentence = `The claim ${name} is new and waits for a volume.${anew}`;
+  const sentence = `PVC ${name} was created and is waiting for a volume.${anew}`;
   return { reason: 'ClaimCreated', sentence };
 }
 
@@ -38,7 +38,7 @@ function describeDeletion({ subject }: TrackChange): EntryDraft {
   return {
     lane: 'claim',
     reason: 'ClaimDeleted',
-    sentence: `The claim ${subject} was deleted.`,
+    sentence: `PVC ${subject} was deleted.`,
     evidence: [
       evidence(
         `PersistentVolumeClaim/${subject}`,

@@ -46,7 +46,7 @@ export function describeAction({
   const end =
     outcome === 'done' || !failure
       ? ''
-      : ` It ended half way, at ${nameObject(failure.object)}: ${
+      : ` It failed partway, at ${nameObject(failure.object)}: ${
           failure.message
         }`;
   return {
@@ -72,12 +72,12 @@ function wordsFor(
 }
 
 const WORDS: Record<RepairState, [reason: string, sentence: string]> = {
-  running: ['RepairStarted', 'A repair was approved and has begun'],
+  running: ['RepairStarted', 'A repair was approved and started'],
   done: ['RepairDone', 'The repair is done'],
-  stopped: ['RepairStopped', 'The repair has ended early'],
+  stopped: ['RepairStopped', 'The repair stopped early'],
   'needs-person': [
     'RepairNeedsPerson',
-    'A person has to go on with the repair',
+    'The repair must be continued manually',
   ],
 };
 

@@ -5,15 +5,15 @@ import { isKnown, Track } from './Track';
 
 const SENTENCES: Record<NodeFacts['ready'], string> = {
   True: 'is ready again',
-  False: 'is not ready any more',
-  Unknown: 'does not report any more',
+  False: 'is no longer ready',
+  Unknown: 'is unreachable',
 };
 
 function whoIsOn({ identities }: AppView, node: string): string {
   const names = identities
     .filter(({ place }) => place?.node === node)
     .map(({ name }) => name);
-  return names.length > 0 ? ` On it: ${listFirst(names)}.` : '';
+  return names.length > 0 ? ` Pods on it: ${listFirst(names)}.` : '';
 }
 
 /** Whether the nodes of its pods are ready. @internal */
@@ -29,7 +29,7 @@ export const nodeTrack: Track = {
     return {
       lane: 'cluster',
       reason: node.ready === 'True' ? 'NodeReady' : 'NodeNotReady',
-      sentence: `The node ${subject} ${SENTENCES[node.ready]}.${whoIsOn(
+      sentence: `Node ${subject} ${SENTENCES[node.ready]}.${whoIsOn(
         view,
         subject,
       )}`,
@@ -66,8 +66,8 @@ export const cordonTrack: Track = {
       lane: 'cluster',
       reason: isClosed ? 'NodeCordoned' : 'NodeUncordoned',
       sentence: isClosed
-        ? `The node ${subject} is cordoned: it takes no new pods.`
-        : `The node ${subject} takes new pods again.`,
+        ? `Node ${subject} was cordoned and is unschedulable.`
+        : `Node ${subject} was uncordoned.`,
       evidence: [
         evidence(`Node/${subject}`, 'spec.unschedulable', String(isClosed)),
       ],
@@ -95,7 +95,7 @@ export const placeTrack: Track = {
       lane: 'identity',
       ordinal,
       reason: 'PodMoved',
-      sentence: `${name} is on ${to} now, and was on ${from}.`,
+      sentence: `${name} moved from ${from} to ${to}.`,
       evidence: [evidence(`Pod/${name}`, 'spec.nodeName', to)],
     };
   },

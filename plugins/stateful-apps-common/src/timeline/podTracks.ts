@@ -13,9 +13,9 @@ function valueOf(pod: PodFacts | undefined): string {
 const CLAIMS: Partial<
   Record<NonNullable<IdentityView['replaced']>['claim'], string>
 > = {
-  same: ' It has the same volume claims as the pod before.',
-  new: ' A volume claim of it is new, too: what the old one held is not on it.',
-  none: ' It has no volume claims: what the pod before wrote is gone.',
+  same: ' It has the same PVCs as the previous pod.',
+  new: ' It also has a new PVC, without the data of the old PVC.',
+  none: ' It has no PVCs, so the data of the previous pod is gone.',
 };
 
 function replaced(
@@ -37,7 +37,7 @@ function ending(name: string, pod: PodFacts): EntryDraft {
   return {
     lane: 'identity',
     reason: 'PodEnding',
-    sentence: `The pod ${name} is being deleted.`,
+    sentence: `Pod ${name} is being deleted.`,
     evidence: [
       evidence(
         `Pod/${name}`,
@@ -73,7 +73,7 @@ export const podTrack: Track = {
       lane: 'identity',
       ordinal,
       reason: 'PodGone',
-      sentence: `The pod ${name} is gone without having ended in order.`,
+      sentence: `Pod ${name} was deleted without a graceful termination.`,
       evidence: [evidence(`Pod/${name}`, 'metadata.name', 'not found')],
     };
   },
@@ -122,7 +122,7 @@ export const restartTrack: Track = {
     const { reason = 'unknown', exitCode } = container?.lastTermination ?? {};
     const times = count === 1 ? 'once' : `${count} times`;
     const why = container
-      ? ` ${container.name} ended last: ${reason}${
+      ? ` Last termination of ${container.name}: ${reason}${
           exitCode === undefined ? '' : `, exit code ${exitCode}`
         }.`
       : '';
@@ -130,7 +130,7 @@ export const restartTrack: Track = {
       lane: 'identity',
       ordinal,
       reason: 'ContainerRestarted',
-      sentence: `Containers of ${pod.name} have restarted ${times} by now.${why}`,
+      sentence: `Containers of ${pod.name} have restarted ${times} so far.${why}`,
       evidence: [
         evidence(
           `Pod/${pod.name}`,

@@ -16,7 +16,7 @@ export function planForceLeave(
     ({ name }) => name === member,
   );
   if (entries.length === 0) {
-    return failedGuard('Applies', `No member is called ${member}.`, {
+    return failedGuard('Applies', `There is no member named ${member}.`, {
       command,
     });
   }
@@ -54,30 +54,31 @@ export function planForceLeave(
       isAway
         ? failedGuard(
             'GoneForGood',
-            `${member} is a voter and may come back with its data. Bring it back rather than count without it.`,
+            `${member} is a voter and may return with its data. Bring it back instead of removing it.`,
             found,
           )
         : {
             guard: 'GoneForGood',
             outcome: 'pass',
-            sentence: `${member} has failed, and the others do not count on it.`,
+            sentence: `${member} has failed, and the other servers do not depend on it.`,
             ...found,
           },
     ],
-    why: `The others go on trying to reach ${member}, and the catalog has its services, until it is taken out.`,
-    untouched: ['the StatefulSet, its pods and its claims'],
+    why: `Until ${member} is removed, the other members keep trying to reach it, and its services stay in the catalog.`,
+    untouched: ['the StatefulSet, its pods and its PVCs'],
     steps: () => [
       {
-        sentence: `Have ${member} leave.`,
+        sentence: `Force-leave ${member}, which removes it and its services from the cluster.`,
         commands: [leaveCommand(context.set, asked.name, member)],
-        expects: `“consul members” calls it left. If it runs after all, it joins again by itself.`,
+        expects:
+          '“consul members” lists it as left. If it is still running, it rejoins automatically.',
         action: { type: 'force-leave', server: asked.pin, member },
       },
       awaitLeaderStep(
         subject,
         asked.name,
-        'The others go on with a leader.',
-        'Wait until the others have taken it in.',
+        'The other servers still have a leader.',
+        'Wait until the other servers have applied the change.',
       ),
     ],
   };

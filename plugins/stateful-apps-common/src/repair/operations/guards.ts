@@ -46,7 +46,7 @@ function lostMeanwhile(
   const lost = steps.find(
     ({ quorum }) => (quorum?.aliveVoters ?? 0) < (quorum?.needed ?? 0),
   );
-  return lost && `Meanwhile the quorum is lost. ${lost.quorum?.sentence}`;
+  return lost && `Quorum would be lost temporarily. ${lost.quorum?.sentence}`;
 }
 
 function wordsFor(
@@ -56,7 +56,7 @@ function wordsFor(
   lost?: string,
 ): string {
   if (passes && outcome === 'unknown') {
-    return 'Its pods come back with their volumes. How the app itself bears it is not known.';
+    return 'The pods are recreated with their volumes. It is unknown how the app itself tolerates that.';
   }
   return outcome === 'interrupted' && lost ? lost : sentence;
 }
@@ -112,14 +112,14 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
     ? {
         guard: 'HasLeader',
         outcome: 'pass',
-        sentence: `${leader} leads.`,
+        sentence: `${leader} is the leader.`,
         ...found,
       }
     : failedGuard(
         'HasLeader',
         `${
-          consul?.quorum.sentence ?? 'No server could be asked.'
-        } Without a leader nothing of this can be done.`,
+          consul?.quorum.sentence ?? 'No server could be queried.'
+        } This operation requires a leader.`,
         found,
       );
 }

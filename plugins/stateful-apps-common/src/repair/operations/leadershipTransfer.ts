@@ -96,16 +96,16 @@ export function transferLeadershipSteps(
   const command = `consul operator raft transfer-leader -id="$(${nodeId})"`;
   return [
     {
-      sentence: `${leader.name} leads: have it hand over to ${name}.`,
+      sentence: `Transfer leadership from ${leader.name} to ${name}.`,
       commands: [execCommand(context.set, leader.name, command)],
-      expects: 'Success. Writes go on within a second.',
+      expects: 'The output is “Success”. Writes resume within a second.',
       action: { type: 'transfer-leader', server: leader.pin, toPod: name },
     },
     awaitLeaderStep(
       subject,
       name,
-      `${name} leads.`,
-      `Wait until ${name} leads.`,
+      `${name} is the leader.`,
+      `Wait until ${name} is the leader.`,
     ),
   ];
 }

@@ -42,7 +42,7 @@ export function othersHaveDataGuard(
     }
     return failedGuard(
       'OthersHaveData',
-      `${leader.name} leads. Have another server lead first.`,
+      `${leader.name} is the leader. Transfer leadership to another server first.`,
       {
         command: execCommand(
           context.set,
@@ -70,8 +70,8 @@ export function othersHaveDataGuard(
         `Consul/${servers.find(it => it.nodeId === nodeId)?.name ?? nodeId}`,
         '/v1/operator/autopilot/health',
         `${healthy ? 'healthy' : 'not healthy'}, ${
-          voter ? 'voter' : 'no voter'
-        }, at entry ${lastIndex}`,
+          voter ? 'voter' : 'non-voter'
+        }, at index ${lastIndex}`,
       ),
     ),
     command: listServersCommand(subject, 'consul operator autopilot state'),
@@ -79,18 +79,20 @@ export function othersHaveDataGuard(
   if (!health || (view.quorum?.canLose ?? 0) < 1 || behind.length > 0) {
     const [first] = behind;
     const why = first
-      ? `${first.name} does not vote, or has not caught up.`
-      : view.quorum?.sentence ?? 'How many servers may be lost is not known.';
+      ? `${first.name} is not a voter, or has not caught up.`
+      : view.quorum?.sentence ?? 'The failure tolerance is unknown.';
     return failedGuard(
       'OthersHaveData',
-      health ? why : 'The leader does not tell how the other servers are.',
+      health
+        ? why
+        : 'The leader does not report the health of the other servers.',
       { ...found, ...(!health && { outcome: 'unknown' }) },
     );
   }
   return {
     guard: 'OthersHaveData',
     outcome: 'pass',
-    sentence: `All others vote and have caught up. ${view.quorum?.sentence}`,
+    sentence: `All other servers are up-to-date voters. ${view.quorum?.sentence}`,
     ...found,
   };
 }

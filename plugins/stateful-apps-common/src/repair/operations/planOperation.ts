@@ -41,7 +41,10 @@ function answer(
     return {
       guard: 'Applies',
       outcome: 'unknown',
-      sentence: `Not known how it is now: ${unknownReason(context, unread)}.`,
+      sentence: `The state of the app is unknown: ${unknownReason(
+        context,
+        unread,
+      )}.`,
       evidence: [],
     };
   }

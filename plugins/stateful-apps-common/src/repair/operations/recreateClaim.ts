@@ -21,7 +21,7 @@ export function planRecreateClaim(
   const { context, view } = subject;
   if (!isLive(context, 'persistentvolumeclaims')) {
     const why = unknownReason(context, 'persistentvolumeclaims');
-    return failedGuard('Applies', `Its claims are not known: ${why}.`, {
+    return failedGuard('Applies', `The state of the PVCs is unknown: ${why}.`, {
       outcome: 'unknown',
     });
   }
@@ -35,13 +35,13 @@ export function planRecreateClaim(
     broken.find(volume => isClaimRecreated(context.set, pod.name, volume)) ??
     broken[0];
   if (!first) {
-    return failedGuard('Applies', `No claim of ${pod.name} is gone or lost.`);
+    return failedGuard('Applies', `No PVC of ${pod.name} is missing or lost.`);
   }
   const { claimName, claim } = first;
   if (!isClaimRecreated(context.set, pod.name, first)) {
     return failedGuard(
       'Applies',
-      `Claim ${claimName} is named by the pod template, and nobody makes it anew: make one of this name yourself.`,
+      `The pod template names PVC ${claimName} directly, so Kubernetes does not recreate it. Create a PVC with this name yourself.`,
     );
   }
   const isConsul = view.kind === 'consul';
@@ -61,34 +61,34 @@ export function planRecreateClaim(
         : [
             failedGuard(
               'Applies',
-              `Claim ${claimName} is made anew by itself, as ${pod.name} has no node yet.`,
+              `PVC ${claimName} is recreated automatically, because ${pod.name} is not scheduled yet.`,
             ),
           ]),
     ],
     why: pod.nodeName
-      ? `Claim ${claimName} is made anew only for the next ${pod.name}.`
-      : `Claim ${claimName} is made anew once it is deleted, and ${pod.name} starts on it.`,
+      ? `Kubernetes recreates PVC ${claimName} only when pod ${pod.name} is recreated.`
+      : `Kubernetes recreates PVC ${claimName} once it is deleted, and ${pod.name} starts on it.`,
     loss: {
       sentence: isConsul
-        ? `What was on claim ${claimName} is gone already; the other servers have the data.`
-        : `What was on claim ${claimName} is gone already, and comes back from a backup only.`,
+        ? `The data on PVC ${claimName} is already gone. The other servers have a copy.`
+        : `The data on PVC ${claimName} is already gone, and can be restored only from a backup.`,
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: isConsul,
     },
-    untouched: ['the StatefulSet', 'all other pods and their claims'],
+    untouched: ['the StatefulSet', 'all other pods and their PVCs'],
     steps: () => [
       ...(claim
         ? [
             deleteClaimStep(
               claim,
-              `Delete claim ${claimName}, which has no volume.`,
+              `Delete PVC ${claimName}, which has no volume.`,
             ),
           ]
         : []),
       ...replaceClaimPodSteps(
         pod,
-        `Delete ${pod.name}, so that it is made anew with its claim.`,
+        `Delete pod ${pod.name}, so that it is recreated with an empty PVC.`,
       ),
       awaitHealthyStep(subject, {
         pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,

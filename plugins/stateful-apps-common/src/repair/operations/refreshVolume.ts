@@ -23,7 +23,7 @@ export function planRefreshVolume(
   if (!claim) {
     return failedGuard(
       'Applies',
-      `${pod.name} has no claim with data that is known. Restarting it is enough.`,
+      `${pod.name} has no known PVC with data. Restart the pod instead.`,
     );
   }
   const { source = '' } = volume ?? {};
@@ -32,7 +32,7 @@ export function planRefreshVolume(
   ) {
     return failedGuard(
       'Applies',
-      `Claim ${claim.name} is named by the pod template: nobody makes it anew, and other servers may have their data on it, too.`,
+      `The pod template names PVC ${claim.name} directly. Kubernetes does not recreate it, and it may also hold the data of other servers.`,
     );
   }
   const asked = pickServer(subject);
@@ -43,19 +43,19 @@ export function planRefreshVolume(
       othersHaveDataGuard(subject, ordinal),
       noOtherActorGuard(subject),
     ],
-    why: `${pod.name} starts anew on an empty volume, and copies the data from the others.`,
+    why: `${pod.name} restarts on an empty volume and resyncs from the other servers.`,
     loss: {
-      sentence: `What is on claim ${claim.name} is deleted; the other servers have all of it.`,
+      sentence: `All data on PVC ${claim.name} is deleted. The other servers have a full copy.`,
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: true,
     },
-    untouched: ['the StatefulSet', 'all other pods and their claims'],
+    untouched: ['the StatefulSet', 'all other pods and their PVCs'],
     steps: () => [
       saveSnapshotStep(subject, asked),
       deleteClaimStep(
         claim,
-        `Delete claim ${claim.name}. It stays as long as its pod uses it.`,
+        `Delete PVC ${claim.name} and its data. The PVC remains until its pod is deleted.`,
       ),
       ...replaceClaimPodSteps(pod),
       awaitHealthyStep(subject, {

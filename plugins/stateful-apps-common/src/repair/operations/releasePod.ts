@@ -13,7 +13,7 @@ function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
   if (!isLive(context, 'nodes')) {
     return failedGuard(
       'GoneForGood',
-      `Its pod may still run on ${nodeName}: ${unknownReason(
+      `The pod may still be running on ${nodeName}: ${unknownReason(
         context,
         'nodes',
       )}.`,
@@ -25,13 +25,13 @@ function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
     ? ({
         guard: 'GoneForGood',
         outcome: 'pass',
-        sentence: `The machine of ${nodeName} is off for good by the word of ${saidBy}.`,
+        sentence: `${saidBy} confirmed that the host of ${nodeName} is permanently off.`,
         evidence: machine.evidence,
         command,
       } satisfies GuardResult)
     : failedGuard(
         'GoneForGood',
-        `Its pod may still run on ${nodeName}, which ${advice}.`,
+        `The pod may still be running on ${nodeName}, which ${advice}.`,
         machine,
       );
 }
@@ -45,10 +45,10 @@ function estimateDataLoss(
     identity && keepsData(subject.context.set, identity, 'node') === 'yes';
   if (keeps) return undefined;
   const others = subject.consul?.quorum.leader
-    ? ' The other servers have the data.'
+    ? ' The other servers have a copy.'
     : '';
   return {
-    sentence: `What ${name} had on the disks of ${nodeName} is gone with the machine.${others}`,
+    sentence: `The data of ${name} on the disks of ${nodeName} is lost with the host.${others}`,
     atLeast: 0,
     replicas: [name],
     hasOtherCopy: Boolean(subject.consul?.quorum.leader),
@@ -78,8 +78,8 @@ export function planReleasePod(
     return failedGuard(
       'Applies',
       nodeName
-        ? `${nodeName} answers, and ends its pods by itself. If ${name} does not end, look what holds it, mostly a finalizer.`
-        : `${name} is on no node.`,
+        ? `${nodeName} is ready and terminates its pods itself. If ${name} stays Terminating, check what blocks it, usually a finalizer.`
+        : `${name} is not scheduled on a node.`,
       { command: shellCommand`kubectl -n ${namespace} describe pod ${name}` },
     );
   }
@@ -89,14 +89,14 @@ export function planReleasePod(
     !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
   return {
     guards: [isOff(subject, pod)],
-    why: `Kubernetes makes no other ${name} before it knows that this one has ended, and ${nodeName} will never say so.`,
+    why: `Kubernetes does not recreate ${name} until its node confirms that the pod has stopped, and ${nodeName} never will.`,
     ...(loss && { loss }),
-    untouched: ['the StatefulSet and its claims', 'all other pods'],
+    untouched: ['the StatefulSet and its PVCs', 'all other pods'],
     steps: () => [
       {
         ...deletePodsStep([pod], {
           isForced: true,
-          sentence: `Have Kubernetes forget ${name} on ${nodeName}.`,
+          sentence: `Force-delete pod ${name} on its unreachable node ${nodeName}.`,
         }),
         isPointOfNoReturn: true,
       },

@@ -9,15 +9,15 @@ import { pickServer } from './targets';
 
 /** What each fate means for a server that is to be given up. */
 const SAID: Record<ServerStatus, [GuardResult['outcome'], string]> = {
-  gone: ['pass', 'runs nowhere, and its data are gone.'],
+  gone: ['pass', 'is not running, and its data is gone.'],
   alive: ['fail', 'is alive.'],
   away: [
     'fail',
-    'is away and still has its data. Bring it back, and it votes again.',
+    'is unavailable but still has its data. Bring it back, and it becomes a voter again.',
   ],
   unknown: [
     'unknown',
-    'may run or not: nobody can tell. Look at its pod and its node first.',
+    'may still be running. Check its pod and its node first.',
   ],
 };
 
@@ -37,22 +37,18 @@ export function planRemovePeer(
   if (!consul || consul.voters.size === 0) {
     return failedGuard(
       'Applies',
-      consul?.quorum.sentence ?? 'No server could be asked.',
+      consul?.quorum.sentence ?? 'No server could be queried.',
       { outcome: 'unknown' },
     );
   }
   const peer = findPeer(subject, nodeId);
   if (!peer) {
-    return failedGuard(
-      'Applies',
-      `No server with the id ${nodeId} is in raft.`,
-      {
-        command: listServersCommand(
-          subject,
-          'consul operator raft list-peers -stale',
-        ),
-      },
-    );
+    return failedGuard('Applies', `No Raft peer has the ID ${nodeId}.`, {
+      command: listServersCommand(
+        subject,
+        'consul operator raft list-peers -stale',
+      ),
+    });
   }
   const [{ name, gossip }, fate] = peer;
   const found = [
@@ -71,18 +67,18 @@ export function planRemovePeer(
       {
         guard: 'GoneForGood',
         outcome,
-        sentence: `The server of ${name} with this id ${sentence}`,
+        sentence: `The ${name} server with this ID ${sentence}`,
         evidence: found,
         command: listServersCommand(subject, 'consul members -detailed'),
       },
     ],
-    why: `${name} counts as a voter without being there, and takes away a loss that the others could bear.`,
-    untouched: ['the StatefulSet, its pods and its claims'],
+    why: `${name} is gone but still counts as a voter, which reduces the failure tolerance.`,
+    untouched: ['the StatefulSet, its pods and its PVCs'],
     steps: () => {
       const command = `consul operator raft remove-peer -id=${quote(nodeId)}`;
       return [
         {
-          sentence: `Take the former server of ${name} out of raft.`,
+          sentence: `Remove the stale Raft peer ${name}.`,
           commands: [execCommand(context.set, asked.name, command)],
           expects: `“Removed peer with id "${nodeId}"”.`,
           action: { type: 'remove-peer', server: asked.pin, nodeId },
@@ -90,8 +86,8 @@ export function planRemovePeer(
         awaitLeaderStep(
           subject,
           asked.name,
-          'The others go on with a leader.',
-          'Wait until the others have taken it in.',
+          'The other servers still have a leader.',
+          'Wait until the other servers have applied the change.',
         ),
       ];
     },

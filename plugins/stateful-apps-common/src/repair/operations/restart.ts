@@ -30,9 +30,9 @@ export function planRestartPod(
     why: warnOfElection(
       subject,
       [ordinal],
-      `Another pod takes the place of ${name}, with its name and its claims.`,
+      `Pod ${name} is deleted and recreated with the same name and PVCs.`,
     ),
-    untouched: ['the StatefulSet and its claims', 'all other pods'],
+    untouched: ['the StatefulSet and its PVCs', 'all other pods'],
     steps: () => {
       const other = subject.servers.find(it => it.ordinal !== ordinal);
       return [
@@ -78,9 +78,9 @@ function restartServers(subject: OperationCase): OperationResult {
     why: warnOfElection(
       subject,
       order.map(({ ordinal }) => ordinal),
-      'Each server is replaced and votes again before the next one goes.',
+      'Each server is replaced, and is a voter again before the next pod is deleted.',
     ),
-    untouched: ['the StatefulSet and its claims'],
+    untouched: ['the StatefulSet and its PVCs'],
     steps: () =>
       order.flatMap(({ ordinal, pod }, index): RepairStep[] => {
         const other = order[index === 0 ? order.length - 1 : 0];
@@ -107,8 +107,8 @@ export function planRestart(subject: OperationCase): OperationResult {
       noOtherActorGuard(subject, context.set.owner ? 'set' : 'pods'),
       forecastAllowsGuard(subject, { type: 'roll-out' }),
     ],
-    why: 'Each pod is replaced by another one of the same name, with its claims.',
-    untouched: ['the claims, and all of the StatefulSet but one annotation'],
+    why: 'Each pod is deleted and recreated with the same name and PVCs.',
+    untouched: ['the PVCs, and the StatefulSet except for one annotation'],
     steps: () => [
       changeSetStep(
         subject,
@@ -117,9 +117,9 @@ export function planRestart(subject: OperationCase): OperationResult {
           from: status.updateRevision ?? '',
         },
         {
-          sentence: `Restart ${name}.`,
+          sentence: `Replace all pods of ${name} in a rolling restart.`,
           command: shellCommand`rollout restart statefulset/${name}`,
-          expects: 'Its pods are replaced, the highest ordinal first.',
+          expects: 'The pods are replaced, highest ordinal first.',
         },
       ),
       awaitHealthyStep(subject),

@@ -27,13 +27,13 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
     return broken.length > 0
       ? failedGuard(
           'Applies',
-          `${broken[0].name} has the newest revision and does not get ready: correct the template, or go back to the revision before.`,
+          `${broken[0].name} has the newest revision and does not become ready. Fix the template, or roll back to the previous revision.`,
           {
             evidence: found,
             command: shellCommand`kubectl -n ${namespace} rollout undo statefulset/${name}`,
           },
         )
-      : failedGuard('Applies', 'No broken pod holds up a roll-out.');
+      : failedGuard('Applies', 'No broken pod is blocking a rollout.');
   }
   const names = listNames(old.map(pod => pod.name));
   const ordinals = old.flatMap(({ ordinal }) => ordinal ?? []);
@@ -45,9 +45,9 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
     why: warnOfElection(
       subject,
       ordinals,
-      `The template was changed since ${names} was made, and the StatefulSet waits for it before it goes on.`,
+      `The template has changed, but the rollout is blocked by ${names}, still on an older revision and not ready.`,
     ),
-    untouched: ['the StatefulSet and its claims', 'all pods that are ready'],
+    untouched: ['the StatefulSet and its PVCs', 'all pods that are ready'],
     steps: () => [
       // One that is not ready may lead all the same.
       ...transferLeadershipSteps(subject, ordinals),
@@ -74,15 +74,19 @@ export function planRollBack(subject: OperationCase): OperationResult {
   const { set, inputs } = context;
   if (!isLive(context, 'controllerrevisions')) {
     const why = unknownReason(context, 'controllerrevisions');
-    return failedGuard('Applies', `Its revisions are not known: ${why}.`, {
-      outcome: 'unknown',
-    });
+    return failedGuard(
+      'Applies',
+      `The revisions of the StatefulSet are unknown: ${why}.`,
+      {
+        outcome: 'unknown',
+      },
+    );
   }
   const [before] = inputs.controllerRevisions
     .filter(({ name }) => name !== set.status.updateRevision)
     .sort((a, b) => b.revision - a.revision);
   if (!before) {
-    return failedGuard('Applies', `${set.name} has had one revision only.`);
+    return failedGuard('Applies', `${set.name} has no previous revision.`);
   }
   const leaving = context.slots.flatMap(({ role, pod, ordinal }) =>
     role === 'replica' && pod && pod.revision !== before.name ? [ordinal] : [],
@@ -95,16 +99,16 @@ export function planRollBack(subject: OperationCase): OperationResult {
     why: warnOfElection(
       subject,
       leaving,
-      `The pod template of revision ${before.revision} comes back.`,
+      `The pod template of revision ${before.revision} is restored.`,
     ),
-    untouched: ['the claims', 'the pods that still have that revision'],
+    untouched: ['the PVCs', 'the pods that still have that revision'],
     steps: () => [
       ...transferLeadershipSteps(subject, leaving),
       changeSetStep(
         subject,
         { revision: before.name },
         {
-          sentence: `Go back to revision ${before.revision}.`,
+          sentence: `Roll back to revision ${before.revision}.`,
           command: shellCommand`rollout undo statefulset/${set.name} --to-revision=${before.revision}`,
           expects: 'Pods of the later revision are replaced.',
         },

@@ -17,7 +17,7 @@ export function planScale(
   const { context, view } = subject;
   const { name, replicas: before, startOrdinal } = context.set;
   if (replicas === before) {
-    return failedGuard('Applies', `${name} has ${before} replicas already.`);
+    return failedGuard('Applies', `${name} is already scaled to ${before}.`);
   }
   if (view.kind === 'consul' && replicas === 0) {
     return failedGuard(
@@ -28,7 +28,7 @@ export function planScale(
             .join(
               ', ',
             )}). Removing all of its servers is not supported: add their replacements first, and run consul leave on each.`
-        : 'Without a server there is no quorum. Delete the app if it is not needed any more.',
+        : 'Scaling to 0 loses quorum. If you no longer need the app, delete it instead.',
     );
   }
   const shared = sharedDataVolume(context)?.claimName;
@@ -77,14 +77,14 @@ export function planScale(
     why: warnOfElection(
       subject,
       leaving,
-      `${name} has a size of ${before}, and one of ${replicas} is wanted.`,
+      `${name} is scaled from ${before} to ${replicas}.`,
     ),
     ...(loss && { loss }),
     untouched: [
       (deletesClaims && 'the remaining pods and their PVCs') ||
         (isLess
-          ? 'the claims of the pods that go, for when there are as many again'
-          : 'the pods that are there'),
+          ? 'the PVCs of the removed pods, which a later scale-up reuses'
+          : 'the existing pods'),
     ],
     steps: () => [
       ...transferLeadershipSteps(subject, leaving),
@@ -96,8 +96,8 @@ export function planScale(
             sentence: `Scale ${name} to ${replicas}.`,
             command: shellCommand`scale statefulset/${name} --replicas=${replicas}`,
             expects: isLess
-              ? 'The pods with the highest ordinals end.'
-              : 'More pods are made.',
+              ? 'The pods with the highest ordinals are deleted.'
+              : 'New pods are created.',
           },
         ),
         ...(deletesClaims && { isPointOfNoReturn: true }),

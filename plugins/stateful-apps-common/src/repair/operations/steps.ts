@@ -32,7 +32,7 @@ export function awaitHealthyStep(
   const peers = execCommand(set, pod, 'consul operator raft list-peers');
   return {
     sentence: isConsul
-      ? 'Wait until all servers vote again.'
+      ? 'Wait until all servers are voters.'
       : 'Wait until all pods are ready.',
     commands: [
       watch,
@@ -43,7 +43,7 @@ export function awaitHealthyStep(
         : []),
     ],
     expects: isConsul
-      ? `${voters} servers vote. A new one votes some 10 s after it has caught up.`
+      ? `${voters} servers are voters. A new server becomes a voter about 10 s after it catches up.`
       : `${replicas} of ${replicas} pods are ready.`,
     action: { type: 'await', until: isConsul ? 'voters' : 'ready' },
   };
@@ -75,7 +75,7 @@ export function deleteClaimStep(
     commands: [
       shellCommand`kubectl -n ${namespace} delete pvc ${name} --wait=false`,
     ],
-    expects: 'It is Terminating, and gone once no pod uses it.',
+    expects: 'The PVC is Terminating, and is deleted once no pod uses it.',
     isPointOfNoReturn: true,
     action: { type: 'delete-claim', claim: name, claimUid: uid },
   };
@@ -90,13 +90,15 @@ export function deletePodsStep(
   const names = pods.map(({ name }) => name);
   const flags = isForced ? ' --force --grace-period=0' : '';
   return {
-    sentence: sentence ?? `Delete ${listNames(names)}.`,
+    sentence:
+      sentence ??
+      `Delete ${names.length > 1 ? 'pods' : 'pod'} ${listNames(names)}.`,
     commands: [
       shellCommand`kubectl -n ${pods[0].namespace} delete pod ${names}` + flags,
     ],
-    expects: `The StatefulSet makes ${
-      names.length > 1 ? 'others' : 'another one'
-    } of the same name.`,
+    expects: `The StatefulSet recreates the ${
+      names.length > 1 ? 'pods' : 'pod'
+    }.`,
     action: {
       type: 'delete-pods',
       pods: pods.map(({ name, uid }) => ({ pod: name, podUid: uid })),
@@ -130,15 +132,15 @@ export function saveSnapshotStep(
   const file = snapshotFile(subject);
   const save = `consul snapshot save ${IN_POD} >&2 && cat ${IN_POD} && rm ${IN_POD}`;
   const token = set.app.consul?.acl
-    ? ` It takes a management token; the plugin copies the data of ${name} instead.`
+    ? ` A snapshot requires a management token, so the plugin copies the data of ${name} instead.`
     : '';
   return {
-    sentence: `Save a snapshot of all data outside of the cluster.${token}`,
+    sentence: `Save a snapshot of all data outside the cluster.${token}`,
     commands: [
       `${execCommand(set, name, `sh -c ${quote(save)}`)} > ${file}`,
       `tar -tzf ${file} | grep state.bin`,
     ],
-    expects: 'state.bin. Keep the file until all is well again.',
+    expects: 'The output is state.bin. Keep the file until the app is healthy.',
     action: { type: 'save-snapshot', server: pin },
   };
 }

@@ -10,7 +10,7 @@ export function podOf(
 ): PodFacts | GuardResult {
   const name = `${context.set.name}-${ordinal}`;
   const pod = context.slots.find(slot => slot.ordinal === ordinal)?.pod;
-  return pod ?? failedGuard('Applies', `There is no pod ${name} now.`);
+  return pod ?? failedGuard('Applies', `Pod ${name} does not exist.`);
 }
 
 /** @returns the pod of an identity that is to give way to another, or why it cannot. @internal */
@@ -21,7 +21,7 @@ export function podToReplace(
   const pod = podOf(subject, ordinal);
   return 'guard' in pod || !pod.deletionTimestamp
     ? pod
-    : failedGuard('Applies', `${pod.name} is being deleted already.`);
+    : failedGuard('Applies', `${pod.name} is already being deleted.`);
 }
 
 /** Pods that do not get ready by themselves, the lowest ordinal first. @internal */
@@ -45,7 +45,7 @@ export function pickServer(subject: OperationCase): Survivor | GuardResult {
     servers[0] ??
     failedGuard(
       'HasLeader',
-      'No server tells its log and its place in raft, so that none can be asked for it.',
+      'No server reports its Raft log and membership, so no server can run this operation.',
       {
         outcome: 'unknown',
         command: listServersCommand(subject, 'consul info'),

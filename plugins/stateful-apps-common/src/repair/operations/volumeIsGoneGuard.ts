@@ -33,7 +33,7 @@ function objectIsGone(
   if (!isLive(context, 'persistentvolumes')) {
     return failedGuard(
       GUARD,
-      `Whether its volume still exists is not known: ${unknownReason(
+      `It is unknown whether the volume still exists: ${unknownReason(
         context,
         'persistentvolumes',
       )}.`,
@@ -53,7 +53,7 @@ function objectIsGone(
   );
   // The uid of a former claim keeps the next one from its volume.
   const volume = volumes.find(it => !it.claim?.uid) ?? volumes[0];
-  if (!volume) return pass(`No volume is left of claim ${claim}.`);
+  if (!volume) return pass(`No volume of PVC ${claim} remains.`);
   const { name, phase } = volume;
   const found = [evidence(`PersistentVolume/${name}`, 'status.phase', phase)];
   const isLeftOut = (inputs.leftOut ?? []).length > 0;
@@ -62,23 +62,23 @@ function objectIsGone(
     const free = releaseVolumeCommand('NAME');
     return failedGuard(
       GUARD,
-      `Claims of this name had ${names}, and nobody saw which was the last. Look which has the data, and free that one: “${free}”.`,
+      `PVCs with this name were bound to ${names}, and it is unknown which volume was the last. Find the volume that has the data, and release it: “${free}”.`,
       { evidence: found, command: SHOW_VOLUMES },
     );
   }
   if (!isLeftOut) {
     return failedGuard(
       GUARD,
-      `Volume ${name} still has what was on it. Free it by the command, and the next claim of this name is bound to it.`,
+      `Volume ${name} still has its data. Release it with the command, and the next PVC with this name binds to it.`,
       { evidence: found, command: releaseVolumeCommand(name) },
     );
   }
-  const old = `Volume ${name} may have the data of a server that a repair has left out`;
+  const old = `Volume ${name} may have the data of a server that a repair excluded`;
   return volume.claim?.uid
     ? pass(`${old}, and stays unbound.`, found)
     : failedGuard(
         GUARD,
-        `${old}, and the next claim of this name would be bound to it. Delete it first.`,
+        `${old}, and the next PVC with this name would bind to it. Delete the volume first.`,
         { evidence: found, command: shellCommand`kubectl delete pv ${name}` },
       );
 }
@@ -94,7 +94,7 @@ function stillMounted(
   const from = `${pod.name}:${mount?.mountPath}`;
   return failedGuard(
     GUARD,
-    `${pod.name} runs, and may still have what was on claim ${claim}. Copy it first, and delete the pod then: after that the claim can be made anew.`,
+    `${pod.name} is running, and may still have the data of PVC ${claim} mounted. Copy the data first, then delete the pod. The PVC can then be recreated.`,
     {
       evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
       ...(mount && {

@@ -37,7 +37,7 @@ export function abortHalfway(run: RepairRun, why: string): RepairMove {
   return {
     move: 'end',
     state: 'stopped',
-    why: `${why} What it had begun is not taken back: ${begun}`,
+    why: `${why} These steps had started and are not rolled back: ${begun}`,
   };
 }
 
@@ -58,10 +58,10 @@ export function undoAndAbort(
   const { action } = run.plan.steps[step];
   const todo =
     action?.type === 'recover-peers'
-      ? `Consul was not restarted. Do not go on, and delete the file raft/peers.json in ${action.servers
+      ? `Consul was not restarted. Do not continue. Delete raft/peers.json in ${action.servers
           .map(({ pod }) => pod)
-          .join(' and ')} before Consul starts there again.`
-      : 'No pod was deleted. Do not go on with this plan.';
+          .join(' and ')} before Consul restarts there.`
+      : 'No pod was deleted. Do not continue with this plan.';
   return {
     move: 'end',
     state: 'needs-person',

@@ -61,5 +61,5 @@ export function awaitNext(
     until === 'leader'
       ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
       : rejoinInstructions(run, now);
-  return `${sentence} It has taken too long.${wayOn}`;
+  return `${sentence} The step timed out.${wayOn}`;
 }

@@ -44,7 +44,10 @@ function recheckGuards(
   const refusal = planRepair(inputs, asked)?.guards.find(
     ({ outcome }) => outcome !== 'pass',
   );
-  return refusal && `${refusal.sentence} That has to be well first.`;
+  return (
+    refusal &&
+    `${refusal.sentence} The operation cannot continue until this is resolved.`
+  );
 }
 
 /** What has come between a plan and its next step. */
@@ -89,11 +92,11 @@ export function checkPlanDrift(
   const { plan, steps, setUid, request } = run;
   const hasBegun = steps.some(({ startedAt }) => startedAt);
   if (!hasBegun && Date.parse(inputs.now) > Date.parse(plan.expiresAt)) {
-    return { stop: 'The plan has expired. Make it anew.' };
+    return { stop: 'The plan has expired. Create a new plan.' };
   }
   const { uid, status } = inputs.statefulSet;
   if (uid !== setUid) {
-    return { stop: 'The StatefulSet is another one of the same name.' };
+    return { stop: 'The StatefulSet was deleted and recreated.' };
   }
   if (hasBegun && request.repair !== 'quorum') {
     return restHolds(run, step, inputs);
@@ -111,7 +114,9 @@ export function checkPlanDrift(
   if (refusal?.outcome === 'unknown') return { wait: refusal.sentence };
   if (refusal) return { stop: refusal.sentence };
   if (!now || choiceOf(now) !== choiceOf(plan)) {
-    return { stop: 'By what is seen now, another plan is right.' };
+    return {
+      stop: 'The state of the app has changed, and requires a new plan.',
+    };
   }
   return {};
 }

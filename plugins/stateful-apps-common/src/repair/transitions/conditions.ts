@@ -39,7 +39,7 @@ export const leaderCondition: Condition = {
     return (
       leadsWithoutData(inputs, run, quorum.leader, ids) ?? {
         isMet: true,
-        sentence: `${quorum.leader} leads.`,
+        sentence: `${quorum.leader} is the leader.`,
       }
     );
   },
@@ -76,11 +76,14 @@ export const readyCondition: Condition = {
     );
     if (waiting.length > 0) {
       const names = waiting.map(({ name }) => name).join(' and ');
-      return { isMet: false, sentence: `Not as it is to be yet: ${names}.` };
+      return { isMet: false, sentence: `Waiting for pods: ${names}.` };
     }
     return (status.observedGeneration ?? 0) >= generation
       ? { isMet: true, sentence: 'All pods are ready.' }
-      : { isMet: false, sentence: 'The change is being taken up.' };
+      : {
+          isMet: false,
+          sentence: 'The controller is still processing the change.',
+        };
   },
 };
 
@@ -139,7 +142,7 @@ export const votersCondition: Condition = {
       ? consul.countedBy
       : views.find(({ slot }) => slot === found.entry?.slot);
     if (!leading || found.claimants.length > 1) {
-      return { isMet: false, sentence: 'There is not one leader.' };
+      return { isMet: false, sentence: 'There is no single leader.' };
     }
     const { probe, slot: identity } = leading;
     const voting = new Set(
@@ -164,11 +167,11 @@ export const votersCondition: Condition = {
     if (voting.size !== replicas) {
       return {
         isMet: false,
-        sentence: `${voting.size} servers vote, and ${
+        sentence: `There are ${voting.size} voters, but ${
           replicas === context.set.replicas
-            ? 'the set has'
+            ? 'the StatefulSet has'
             : 'the cluster should have'
-        } ${replicas}.`,
+        } ${replicas} servers.`,
       };
     }
     if (isLedOutside) {
@@ -177,7 +180,7 @@ export const votersCondition: Condition = {
         consul.deadVoters.length === 0
         ? {
             isMet: true,
-            sentence: `All ${replicas} servers vote, and those of this StatefulSet follow the leader.`,
+            sentence: `All ${replicas} servers are voters, and those in this StatefulSet follow the leader.`,
           }
         : { isMet: false, sentence: 'Not all servers have caught up.' };
     }
@@ -186,12 +189,12 @@ export const votersCondition: Condition = {
     }
     const wantedMs = stableTimeOf(probe);
     return [...voting].every(id => isStable(probe, id, wantedMs))
-      ? { isMet: true, sentence: `All ${replicas} servers vote, and are well.` }
+      ? { isMet: true, sentence: `All ${replicas} servers are healthy voters.` }
       : {
           isMet: false,
-          sentence: `All servers vote, and have yet to be well for ${
+          sentence: `All servers are voters, but have not been stable for ${
             wantedMs / 1000
-          } s.`,
+          } s yet.`,
         };
   },
 };

@@ -25,28 +25,28 @@ export function pendingChange(
     case 'delete-pods': {
       const uids = new Set(action.pods.map(({ podUid }) => podUid));
       const left = inputs.pods.find(({ uid }) => uids.has(uid));
-      return left && `${left.name} has not ended yet.`;
+      return left && `${left.name} has not terminated yet.`;
     }
     case 'delete-claim':
       return inputs.claims.some(({ uid }) => uid === action.claimUid)
-        ? `Claim ${action.claim} is not gone yet.`
+        ? `PVC ${action.claim} is not deleted yet.`
         : undefined;
     case 'change-set':
       return isSetChanged(inputs, action)
         ? undefined
-        : 'The change of the StatefulSet is not seen yet.';
+        : 'The change to the StatefulSet is not visible yet.';
     case 'transfer-leader':
       return consulProbes(inputs).some(
         ({ nodeId, raft }) =>
           nodeId === action.server.nodeId && raft?.state === 'Leader',
       )
-        ? `${action.server.pod} still leads.`
+        ? `${action.server.pod} is still the leader.`
         : undefined;
     case 'remove-peer':
       return consulProbes(inputs).some(({ raftServers }) =>
         raftServers?.some(({ nodeId }) => nodeId === action.nodeId),
       )
-        ? 'It is still in raft.'
+        ? 'The peer is still in the Raft configuration.'
         : undefined;
     case 'force-leave':
       return consulProbes(inputs).some(({ members }) =>
@@ -54,7 +54,7 @@ export function pendingChange(
           ({ name, status }) => name === action.member && status === 'failed',
         ),
       )
-        ? `${action.member} is still called failed.`
+        ? `${action.member} is still listed as failed.`
         : undefined;
     default:
       return undefined;

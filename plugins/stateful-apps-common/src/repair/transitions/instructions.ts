@@ -19,7 +19,7 @@ export function bootstrapInstructions({ plan: { steps } }: RepairRun): string {
   const isRebuilt = steps.some(it => it.action?.type === 'restore-snapshot');
   const step = steps.findIndex(it => it.isPointOfNoReturn) + 1;
   return isRebuilt
-    ? ` If all servers run and none comes to lead, some wait for servers of before: delete all pods once more, as in step ${step}. The data are saved.`
+    ? ` If all servers are running but no leader is elected, some are waiting for former servers: delete all pods again, as in step ${step}. The data is saved.`
     : '';
 }
 
@@ -49,7 +49,7 @@ export function continueWithoutInstructions(
   if (left.length === 0) return '';
   const [best] = told.servers;
   if (left.includes(best)) {
-    return ` ${best.pod} runs, and may not have read its peers.json. Ask for this repair anew: its plan rests on what there is now.`;
+    return ` ${best.pod} is running, but may not have read its peers.json. Start this repair again to get a plan for the current state.`;
   }
 
   const context = createContext(inputs);
@@ -59,9 +59,9 @@ export function continueWithoutInstructions(
   const isHeld = slots.some(({ pod }) => isOnLostNode(context, pod));
   const names = listNames(pods);
   const [its, it] = failed.length > 1 ? ['their', 'them'] : ['its', 'it'];
-  const why = ` Nothing was heard of ${names} since, and without the vote of ${best.pod} there is no leader. Bring ${it} back if you can: ${best.pod} has the longest log, and what only it has would be lost.`;
+  const why = ` There has been no response from ${names}, and no leader can be elected without ${best.pod}. Bring ${it} back if you can: ${best.pod} has the longest log, and entries that only it has would be lost.`;
   if (!giveUp || isHeld) {
-    return `${why} Else ask for this repair anew: its plan says how to go on without ${it}.`;
+    return `${why} Otherwise, start this repair again: its plan shows how to recover without ${it}.`;
   }
   const alone = left.map(({ pod }) => pod);
   const peers = peersOf(
@@ -70,9 +70,9 @@ export function continueWithoutInstructions(
   const others = listNames(alone);
   // A `peers.json` that is left lying is read at the next start, whenever that is.
   const recover = recoverCommands(context.set, left, peers).join(
-    '”, and at once “',
+    '”, then immediately “',
   );
-  return `${why} Else delete ${its} data first: “${giveUp}”. Wait until that has ended, as nobody may ever start on them again. Only then have ${others} go on without ${it}: “${recover}”.`;
+  return `${why} Otherwise, first delete ${its} data: “${giveUp}”. Wait for the deletion to finish, because no server may ever start on that data again. Only then recover ${others} without ${it}: “${recover}”.`;
 }
 
 /**
@@ -103,11 +103,11 @@ export function rejoinInstructions(
   const names = listNames(silent.map(({ name }) => name));
   const [start, its, joins] =
     silent.length > 1
-      ? ['do not start', 'their', 'they join']
-      : ['does not start', 'its', 'it joins'];
+      ? ['do not start', 'their', 'they rejoin']
+      : ['does not start', 'its', 'it rejoins'];
   const giveUp = discardDataCommand(context, silent);
   const how = giveUp ? `: “${giveUp}”` : '';
-  return ` Nothing was heard of ${names} since, and ${quorum.leader} leads. If ${names} ${start} again, delete ${its} data, and ${joins} anew${how}.`;
+  return ` There has been no response from ${names}, and ${quorum.leader} is the leader. If ${names} ${start} again, delete ${its} data, so that ${joins} empty${how}.`;
 }
 
 /** What a repair has put in place and not taken away again, for the person who goes on. */
@@ -127,15 +127,15 @@ export function describeLeftovers({ plan, steps }: RepairRun): string {
   );
   return [
     isLeft('hold-clients', 'release-clients')
-      ? ' Clients are still kept away.'
+      ? ' Client traffic is still blocked.'
       : '',
     isLeft('prove-copy', 'remove-rescue')
-      ? ` Pod ${rescue[0]} still runs with a full copy of the data: delete it once all is well again.`
+      ? ` Pod ${rescue[0]} is still running with a full copy of the data: delete it once the app is healthy.`
       : '',
   ].join('');
 }
 
-const MAY_LIE = ' The file raft/peers.json may still lie in';
+const MAY_REMAIN = ' The file raft/peers.json may still exist in';
 
 /** Whether the best server is still the one that is to lead. */
 function isAwaited(run: RepairRun, inputs: AppInputs): boolean {
@@ -158,10 +158,10 @@ function unreadPeersInstructions(run: RepairRun, inputs?: AppInputs): string {
     unread.includes(best) && inputs !== undefined && isAwaited(run, inputs);
   const outdated = listNames(unread.filter(pod => !stays || pod !== best));
   const toDelete = outdated
-    ? `${MAY_LIE} ${outdated}: delete it before Consul starts there again. If nobody leads then, ask for this repair anew.`
+    ? `${MAY_REMAIN} ${outdated}: delete it before Consul restarts there. If there is no leader then, start this repair again.`
     : '';
   const toKeep = stays
-    ? `${MAY_LIE} ${best}: leave it there, as ${best} leads by it once Consul starts again.`
+    ? `${MAY_REMAIN} ${best}: keep it, because it makes ${best} the leader when Consul restarts.`
     : '';
   return toDelete + toKeep;
 }
@@ -187,8 +187,8 @@ export function requireOperator(
   return {
     move: 'end',
     state: 'needs-person',
-    why: `${why} Go on by hand with step ${next + 1} of ${steps.length}${
-      began ? ', which may be done in part' : ''
+    why: `${why} Continue manually with step ${next + 1} of ${steps.length}${
+      began ? ', which may be partly done' : ''
     }: ${plan.steps[next].sentence}${left}`,
   };
 }

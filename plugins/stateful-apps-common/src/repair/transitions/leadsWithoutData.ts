@@ -28,6 +28,6 @@ export function leadsWithoutData(
   return {
     isMet: false,
     isHopeless: true,
-    sentence: `${leader} leads a new cluster that has no data: the servers that had them were replaced. Restore the saved copy.`,
+    sentence: `${leader} is the leader of a new, empty cluster: the servers that had the data were replaced. Restore the saved copy.`,
   };
 }

@@ -32,7 +32,7 @@ export function describePinChange(
   const probe = probes.get(pod.uid);
   const nodeId = probe?.kind === 'consul' ? probe.nodeId : undefined;
   return nodeId && nodeId !== pin.nodeId
-    ? `${pin.pod} runs another server now.`
+    ? `${pin.pod} now runs another server.`
     : undefined;
 }
 

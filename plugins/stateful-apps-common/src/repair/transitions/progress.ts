@@ -95,8 +95,8 @@ export function mayHaveLeader(
   const unread = unreadPeers(run, inputs);
   if (unread.some(server => server !== best)) return undefined;
   return unread.length > 0
-    ? `${best.pod} leads once it starts again. Whether it does is seen next.`
-    : 'All have started again since. Whether one of them leads is seen next.';
+    ? `${best.pod} becomes the leader when it restarts. The next step checks that.`
+    : 'All surviving servers have restarted. The next step checks for a leader.';
 }
 
 /** What the steps have left to a person, with the commands that do it. */
@@ -105,7 +105,8 @@ export function unfinishedWork({ plan, steps }: RepairRun): string {
     .flatMap(({ outcome, notes }, index) => {
       if (outcome !== 'unfinished') return [];
       const { commands } = plan.steps[index];
-      const byHand = commands.length > 0 && `By hand: ${commands.join('; ')}`;
+      const byHand =
+        commands.length > 0 && `Run manually: ${commands.join('; ')}`;
       return [notes.at(-1)?.text, byHand].flatMap(words => words || []);
     })
     .join(' ');

@@ -16,7 +16,7 @@ export function whoReturned(
     if (probe.kind !== 'consul' || !(Date.parse(probe.at) >= since)) continue;
     const nodeId = firstAliveServer(leftOut, probe);
     if (nodeId) {
-      return `A server that was left out is there again (node id ${nodeId}). End it and delete its data at once: two histories would grow under the same numbers.`;
+      return `An excluded server has returned (node ID ${nodeId}). Stop it and delete its data immediately, or the Raft logs will diverge.`;
     }
   }
   return undefined;

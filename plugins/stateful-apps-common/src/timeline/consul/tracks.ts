@@ -68,8 +68,7 @@ export const leaderTrack: Track = {
       return {
         lane: 'member',
         reason: 'LeaderLost',
-        sentence:
-          'No server leads any more: writes are refused until one does.',
+        sentence: 'There is no leader. Writes fail until one is elected.',
         evidence: [
           evidence(`StatefulSet/${view.ref.name}`, '/v1/status/leader', '""'),
         ],
@@ -158,7 +157,7 @@ export const nodeIdTrack: Track = {
       lane: 'member',
       ordinal,
       reason: 'StartedWithoutData',
-      sentence: `${name} started without its earlier data: it has a new Consul node id.`,
+      sentence: `${name} started without its previous data: it has a new Consul node ID.`,
       evidence: [
         evidence(`Consul/${name}`, '/v1/agent/self', to, member?.probedAt),
       ],
@@ -192,8 +191,8 @@ export const voterTrack: Track = {
       ...(ordinal !== undefined && { ordinal }),
       reason: gains ? 'BecameVoter' : 'LostVote',
       sentence: gains
-        ? `${subject} has become a voter.`
-        : `${subject} has no vote any more.`,
+        ? `${subject} became a voter.`
+        : `${subject} is no longer a voter.`,
       evidence: [
         evidence(
           `Consul/${subject}`,

@@ -82,7 +82,7 @@ export function fenceOfData(
   if (left) {
     return {
       state: 'open',
-      why: `still has its data ${left.where}. Have it start on them again, or delete them for good`,
+      why: `still has its data ${left.where}. Start it on that data again, or delete the data permanently`,
       evidence: [left.evidence],
     };
   }
@@ -93,7 +93,7 @@ export function fenceOfData(
   if (keepsRaftData(context, slot, nodeId, 'pod')) {
     return {
       state: 'open',
-      why: `still has its data on a volume, and ${slot.name} may come back with them`,
+      why: `still has its data on a volume, and ${slot.name} may return with it`,
       evidence: [
         evidence(
           `Pod/${slot.name}`,
@@ -111,7 +111,7 @@ export function fenceOfData(
   const { name, volumeName, creationTimestamp } = claim;
   return {
     state: 'waiting',
-    why: `may find its old data on the volume of claim ${name}, which may have been used before. Once ${slot.name} answers with another node id and an empty log, it is certain that they are gone`,
+    why: `may find its old data on the volume of PVC ${name}, which may have been used before. The data is proven gone once ${slot.name} reports a new node ID and an empty log`,
     evidence: [
       evidence(
         `PersistentVolumeClaim/${name}`,

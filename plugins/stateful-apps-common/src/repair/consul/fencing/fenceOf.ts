@@ -8,6 +8,7 @@ import { shellCommand } from '../../../lib/shell';
 import { PodTermination, podTerminationsOf } from '../facts/knownServers';
 import { Fence, KnownServer } from '../facts/RepairFacts';
 import { isOnLostNode } from '../facts/serverState';
+import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { fenceOfData } from './data';
 import { findLostHost } from './lostHosts';
 import { fenceOfNode } from './node';
@@ -24,18 +25,18 @@ function fenceOnLostNode(
   if (!pod?.nodeName || !isOnLostNode(context, pod)) return undefined;
   const { nodeName, uid } = pod;
   const { saidBy, advice, ...machine } = findLostHost(context, nodeName, uid);
-  const release = `let ${name} go from its lost node`;
+  const release = `force-delete pod ${name}`;
   return saidBy
     ? {
         state: 'open',
-        why: `is held by ${nodeName}, which is off for good by the word of ${saidBy}. Now ${release}, by the repair of this name or by the command`,
+        why: `still has a pod on ${nodeName}, which ${saidBy} confirmed is permanently off. Now ${release}, from the replica's menu or with the command`,
         evidence: machine.evidence,
         command: shellCommand`kubectl -n ${context.set.namespace} delete pod ${name} --force --grace-period=0`,
       }
     : {
         ...machine,
         state: 'open',
-        why: `may still run on ${nodeName}, which ${advice}, and then ${release}`,
+        why: `may still be running on ${nodeName}, which ${advice}. Then ${release}`,
       };
 }
 
@@ -57,7 +58,7 @@ function fenceInPod(
   if (now && now !== nodeId) {
     return {
       state: 'fenced',
-      why: `went with its container; ${name} runs another server now`,
+      why: `was lost with its container; ${name} now runs another server`,
       evidence: [
         evidence(`Consul/${name}`, '/v1/agent/self NodeID', now, view.probe.at),
       ],
@@ -66,7 +67,7 @@ function fenceInPod(
   return (
     fenceOnLostNode(context, slot) ?? {
       state: 'open',
-      why: `may run in ${name}, whose server does not say who it is`,
+      why: `may be running in ${name}, whose server does not report its node ID`,
       evidence: [evidence(`Pod/${name}`, 'status.phase', pod?.phase)],
     }
   );
@@ -111,7 +112,7 @@ function fenceAfter(
   return (
     left ?? {
       ...ended,
-      why: `${ended.why}, and its data with it`,
+      why: `${ended.why}, and its data is gone`,
       evidence: [
         ...ended.evidence,
         evidence(`Pod/${from.podUid}`, 'replaced', at, at),
@@ -170,7 +171,7 @@ export function fenceOf(
       `${nodeId} alive`,
       witness.probe.at,
     );
-    const why = `is alive to ${witness.slot.name}`;
+    const why = `is alive according to ${witness.slot.name}`;
     const isSilent = slots.some(
       slot =>
         slot.pod?.phase === 'Running' &&
@@ -181,12 +182,12 @@ export function fenceOf(
     return isSilent
       ? {
           state: 'waiting',
-          why: `${why}, and does not answer at the moment`,
+          why: `${why}, but is not responding at the moment`,
           evidence: [found],
         }
       : {
           state: 'open',
-          why: `${why}, and may be further ahead. Save its data, and compare last_log_term and last_log_index of “consul info” there with those of ${witness.slot.name}. If it is ahead, go on with it by Consul’s guide on outage recovery. Only if it is behind, end it and delete its data`,
+          why: `${why}, and may have newer data. Save its data, then compare last_log_term and last_log_index in its “consul info” with those of ${witness.slot.name}. Stop it and delete its data only if it is behind. If it is ahead, recover from it manually: ${RECOVERY_GUIDE_URL}`,
           evidence: [found],
         };
   }

@@ -46,15 +46,15 @@ export function findLostHost(
       evidence(
         object,
         'status.conditions[Ready]',
-        node?.ready ?? 'no such Node',
+        node?.ready ?? 'Node not found',
         node?.readySince,
       ),
       ...(taint ? [evidence(object, 'spec.taints', taint.key)] : []),
       ...(word ? [hostOffEvidence(context, word)] : []),
     ],
     advice: `${
-      node ? 'does not answer' : 'Kubernetes does not have any more'
-    }. Once you have made sure that this machine is off for good, say so by the command`,
+      node ? 'is unreachable' : 'no longer exists in Kubernetes'
+    }. Make sure that the host is permanently off, and confirm that with the command`,
     command: hostOffCommand(context, { node: name, outage }),
   };
 }

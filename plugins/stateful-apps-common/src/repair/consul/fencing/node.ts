@@ -49,7 +49,7 @@ function fenceOfReady(
     return {
       ...shown,
       state: 'waiting',
-      why: `ran on ${name}, and whether it has ended there cannot be told: ${
+      why: `ran on ${name}, and it is unknown whether it has stopped: ${
         lease?.unknown ?? `the Lease of ${name} has not been read yet`
       }`,
       evidence: [ready],
@@ -73,21 +73,21 @@ function fenceOfReady(
   const needed = since + HEARD_MS + set.terminationGracePeriodSeconds * 1000;
   const left = needed - Date.parse(renewedAt);
   if (left <= 0) {
-    return { ...found, state: 'fenced', why: `ended on ${name}` };
+    return { ...found, state: 'fenced', why: `stopped on ${name}` };
   }
   if (timeSince(context, renewedAt)! > SILENT_MS) {
     return {
       ...found,
       state: 'open',
-      why: `may still run on ${name}, whose kubelet has not been heard of since ${renewedAt}, though Kubernetes still calls the node ready. Bring it back, or wait until Kubernetes finds it lost`,
+      why: `may still be running on ${name}. The node is Ready, but its kubelet has been silent since ${renewedAt}. Bring the node back, or wait until Kubernetes marks it as unreachable`,
     };
   }
   return {
     ...found,
     state: 'waiting',
-    why: `ran on ${name} until a moment ago; in ${Math.ceil(
+    why: `ran on ${name} until recently, and counts as stopped in ${Math.ceil(
       left / 1000,
-    )} s it is certain that it has ended`,
+    )} s`,
   };
 }
 
@@ -101,7 +101,10 @@ export function fenceOfNode(
   if (!isLive(context, 'nodes')) {
     return {
       state: 'waiting',
-      why: `ran on ${nodeName}, and ${unknownReason(context, 'nodes')}`,
+      why: `ran on ${nodeName}, whose state is unknown: ${unknownReason(
+        context,
+        'nodes',
+      )}`,
       evidence: [],
     };
   }
@@ -114,12 +117,12 @@ export function fenceOfNode(
   return saidBy
     ? {
         state: 'fenced',
-        why: `ended on ${nodeName}, which is off for good by the word of ${saidBy}`,
+        why: `stopped on ${nodeName}, which ${saidBy} confirmed is permanently off`,
         evidence: machine.evidence,
       }
     : {
         ...machine,
         state: 'open',
-        why: `may still run on ${nodeName}, which ${advice}`,
+        why: `may still be running on ${nodeName}, which ${advice}`,
       };
 }

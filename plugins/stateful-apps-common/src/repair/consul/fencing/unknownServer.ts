@@ -44,14 +44,14 @@ export function fenceOfUnknownServer(
   { name, nodeId = name, isGossip }: KnownServer,
 ): Fence {
   const why =
-    'ran where nobody has seen it. Make sure that it is off and that its data are deleted';
+    'ran in an unknown location. Make sure that it is stopped and its data is deleted';
   const teller = views.find(({ probe }) =>
     probe.members?.some(member => member.nodeId === nodeId),
   );
   if (isGossip && teller) {
     return {
       state: 'open',
-      why: `${why}, and then have it leave by the command`,
+      why: `${why}, then force-leave it with the command`,
       evidence: [],
       command: leaveCommand(context.set, teller.slot.name, name),
     };
@@ -60,7 +60,7 @@ export function fenceOfUnknownServer(
   if (silent) {
     return {
       state: 'waiting',
-      why: `${why}. Whether somebody has said so shows once ${silent} tells its log, by which this outage is known`,
+      why: `${why}. A confirmation cannot be checked until ${silent} reports its Raft log, which identifies this outage`,
       evidence: [],
     };
   }
@@ -71,12 +71,12 @@ export function fenceOfUnknownServer(
   return word
     ? {
         state: 'fenced',
-        why: `is off, and its data are deleted, by the word of ${word.who}`,
+        why: `is stopped and its data is deleted, as confirmed by ${word.who}`,
         evidence: [hostOffEvidence(context, word)],
       }
     : {
         state: 'open',
-        why: `${why}, and then say so by the command`,
+        why: `${why}, then confirm that with the command`,
         evidence: [],
         command: hostOffCommand(context, server),
       };

@@ -3,6 +3,7 @@ import { isReadReplica } from '../../../assess/consul/outsideServers';
 import { execCommand, quote } from '../../../lib/shell';
 import { discardDataCommand, showStatefulSetCommand } from '../../commands';
 import { RepairFacts } from '../facts/RepairFacts';
+import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { Guard } from './Guard';
 
 /**
@@ -29,7 +30,7 @@ function previouslyExcludedLog({
   const how = giveUp ? `: “${giveUp}”` : '';
   return {
     outcome: 'fail',
-    sentence: `${name} was left out by an earlier repair, and its log has grown apart from that of the others. Save its data, in case something is missing later; then end it, and delete them with the file node-id${how}.`,
+    sentence: `${name} was excluded by an earlier repair, and its Raft log has diverged. Save its data in case you need it later. Then stop it and delete its data, including the node-id file${how}.`,
     evidence: [
       evidence(`Consul/${name}`, '/v1/agent/self NodeID', nodeId, askedAt),
     ],
@@ -65,14 +66,18 @@ export const bestSurvivorGuard: Guard = {
     const found = { evidence: facts, command: showLogs(context) };
     if (silent.length > 0) {
       const wayOn = rollout.moving
-        ? ' The roll-out may keep it from starting: hold that first.'
+        ? ' The rollout may be preventing startup: pause it first.'
         : '';
       return {
         outcome: 'unknown',
-        sentence: `${silent.join(' and ')} runs and does not tell its log. ${
+        sentence: `${silent.join(' and ')} ${
+          silent.length > 1
+            ? 'are running but do not report their Raft logs'
+            : 'is running but does not report its Raft log'
+        }. ${
           survivors.length > 0
-            ? 'It may be further ahead: have it answer first, or end it.'
-            : 'It may have the only data that are left: do not end it, and wait until it answers.'
+            ? 'A silent server may have newer data: get it to respond, or stop it.'
+            : 'A silent server may have the only copy of the data: do not stop it, and wait until it responds.'
         }${wayOn}`,
         ...found,
       };
@@ -82,14 +87,14 @@ export const bestSurvivorGuard: Guard = {
       return {
         outcome: 'fail',
         sentence:
-          'No server that is left has data. Restore a backup into the cluster that forms anew.',
+          'No remaining server has data. Restore a backup once a new cluster has formed.',
         ...found,
       };
     }
     if (isReadReplica(context, best.ordinal)) {
       return {
         outcome: 'fail',
-        sentence: `${best.name} has the newest data and is a read replica, which cannot become the leader. Follow Consul’s guide for a lost quorum.`,
+        sentence: `${best.name} has the newest data and is a read replica, which cannot become the leader. Recover manually: ${RECOVERY_GUIDE_URL}`,
         ...found,
       };
     }
@@ -104,7 +109,7 @@ export const bestSurvivorGuard: Guard = {
       const info = execCommand(context.set, name, 'consul info');
       return {
         outcome: 'fail',
-        sentence: `${name} speaks version ${protocolVersion} of raft’s protocol, and would not read the peers.json of this repair, which is of version ${RAFT_PROTOCOL}. Follow Consul’s guide for a lost quorum.`,
+        sentence: `${name} uses Raft protocol ${protocolVersion}, and cannot read the protocol ${RAFT_PROTOCOL} peers.json of this repair. Recover manually: ${RECOVERY_GUIDE_URL}`,
         evidence: [
           evidence(
             `Consul/${name}`,
@@ -124,7 +129,7 @@ export const bestSurvivorGuard: Guard = {
     if (leaving) {
       return {
         outcome: 'fail',
-        sentence: `${leaving.name} has data and is on its way out, as the StatefulSet asks for ${context.set.replicas} replicas. Ask for as many as there are pods first.`,
+        sentence: `${leaving.name} has data and is being removed, because spec.replicas is ${context.set.replicas}. Scale the StatefulSet back up to its number of pods first.`,
         ...found,
         command: showStatefulSetCommand(context.set),
       };
@@ -133,7 +138,7 @@ export const bestSurvivorGuard: Guard = {
       outcome: 'pass',
       sentence:
         others.length > 0
-          ? `${best.name} is at least as far ahead as ${others
+          ? `${best.name} is at least as up to date as ${others
               .map(({ name }) => name)
               .join(' and ')}.`
           : `${best.name} is the only server that has data.`,

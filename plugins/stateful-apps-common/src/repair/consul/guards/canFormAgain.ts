@@ -8,6 +8,7 @@ import { Evidence, StatefulSetFacts } from '../../../model';
 import { showStatefulSetCommand } from '../../commands';
 import { usesAcls } from '../aclPermissions';
 import { RepairFacts } from '../facts/RepairFacts';
+import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { Guard } from './Guard';
 
 /** The revision of the pod that is made next under an ordinal. */
@@ -51,7 +52,7 @@ function changedTemplate({
   );
   return {
     outcome: 'fail',
-    sentence: `${names} would come back with another pod template, and nobody knows yet whether Consul runs with it. Go back to that of ${best.name} first, and change it again once all is well.`,
+    sentence: `${names} would be recreated from a different pod template, which is not known to work. Roll back to the template of ${best.name} first, and reapply the change after the repair.`,
     evidence: changed.map(({ name, revision }) =>
       evidence(`Pod/${name}`, 'controller-revision-hash', revision),
     ),
@@ -126,7 +127,7 @@ export const canFormAgainGuard: Guard = {
     if (uncertain) {
       return {
         ...refuse(
-          `It is unknown whether the data directory of ${uncertain.name} is on its volume or in its container, so neither a restart nor a rebuild is safe. Save its data, then follow Consul’s guide for a lost quorum.`,
+          `It is unknown whether the data directory of ${uncertain.name} is on its volume or in its container, so neither a restart nor a rebuild is safe. Save its data, then recover manually: ${RECOVERY_GUIDE_URL}`,
         ),
         outcome: 'unknown',
       };
@@ -135,7 +136,7 @@ export const canFormAgainGuard: Guard = {
     const best = inputs.probes.get(survivors[0].pin.podUid);
     if (hasAcls && best?.kind === 'consul' && best.config?.acl === false) {
       return refuse(
-        `Access control is on for new pods, but ${survivors[0].name} runs without ACLs, so its data has no tokens. Disable ACLs in the pod template, recreate the empty pods, and enable ACLs after the repair.`,
+        `ACLs are enabled for new pods, but ${survivors[0].name} runs without ACLs, so its data has no tokens. Disable ACLs in the pod template, recreate the empty pods, and enable ACLs after the repair.`,
       );
     }
     if (hasAcls && !inputs.hasSnapshotToken) {
@@ -150,16 +151,16 @@ export const canFormAgainGuard: Guard = {
     if (!hasAcls && acl === undefined && unread.length > 0) {
       return {
         ...refuse(
-          `Whether access control is on stands in ${unread.join(
+          `It is unknown whether ACLs are enabled, because the plugin does not read ${unread.join(
             ' and ',
-          )}, which is not read here. If it is, the new cluster would not take a token of before. Follow Consul’s guide for a lost quorum.`,
+          )}. With ACLs, the new cluster would reject existing tokens. Recover manually: ${RECOVERY_GUIDE_URL}`,
         ),
         outcome: 'unknown',
       };
     }
     if (readyBy && podManagementPolicy === 'OrderedReady') {
       return refuse(
-        `Pods start one after the other, each once the one before is ready, and ${readyBy} fails without a leader: the first would wait for ever. Take the readiness probe away first.`,
+        `With OrderedReady, each pod starts only after the previous pod is ready. ${readyBy} fails without a leader, so the first pod would never become ready. Remove the readiness probe first.`,
       );
     }
     const changed = changedTemplate(found);
@@ -172,9 +173,9 @@ export const canFormAgainGuard: Guard = {
     });
     if (closed.length > 0) {
       return refuse(
-        `No new pod may start on ${closed.join(
+        `New pods cannot be scheduled on ${closed.join(
           ' and ',
-        )}, where one runs now. Uncordon the node first: without all pods no new cluster forms.`,
+        )}, where a pod runs now. Uncordon or recover the node first: a new cluster needs all pods.`,
         'kubectl get nodes',
       );
     }
@@ -184,31 +185,33 @@ export const canFormAgainGuard: Guard = {
       )
     ) {
       return refuse(
-        'A server outside of the StatefulSet is in gossip. It would keep the new cluster from forming: end it first.',
+        'A server outside the StatefulSet is alive in gossip, and would prevent a new cluster from forming. Stop it first.',
         members,
       );
     }
     if (consul.views.some(({ probe }) => probe.isFederated)) {
       return refuse(
-        'Consul is joined with other datacenters, and what they share would not fit a new cluster. Follow Consul’s guide for a lost quorum.',
+        `Consul is federated with other datacenters, and their shared state would not match a new cluster. Recover manually: ${RECOVERY_GUIDE_URL}`,
         `${members} -wan`,
       );
     }
     if (bootstrapExpect > replicas && outsideJoins(context).length > 0) {
       return refuse(
-        `Consul waits for ${bootstrapExpect} servers, and retry-join names servers outside this StatefulSet. A rebuild covers only one StatefulSet: follow Consul’s guide for a lost quorum.`,
+        `Consul waits for ${bootstrapExpect} servers, and retry-join names servers outside this StatefulSet. A rebuild covers only one StatefulSet. Recover manually: ${RECOVERY_GUIDE_URL}`,
       );
     }
     if (bootstrapExpect !== replicas) {
       return refuse(
-        `Consul waits for ${bootstrapExpect} servers before it forms a cluster, and the set has ${replicas}. Make them equal first.`,
+        `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}. Make them equal first, so that a new cluster can form.`,
       );
     }
     const missing = replicas - survivors.length - newcomers.length;
     if (missing > 0) {
       return {
         ...refuse(
-          `${missing} of ${replicas} servers do not run. Without them no new cluster forms: have their pods run first.`,
+          `${missing} of ${replicas} servers ${
+            missing === 1 ? 'is' : 'are'
+          } not running. A new cluster needs all servers: get their pods running first.`,
           members,
         ),
         evidence: [...facts, ...describeAbsentServers(found)],
@@ -216,7 +219,7 @@ export const canFormAgainGuard: Guard = {
     }
     return {
       outcome: 'pass',
-      sentence: `All ${replicas} servers run, ${newcomers.length} of them empty.`,
+      sentence: `All ${replicas} servers are running, ${newcomers.length} of them empty.`,
       evidence: facts,
       command: members,
     };

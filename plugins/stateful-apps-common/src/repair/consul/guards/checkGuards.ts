@@ -23,7 +23,7 @@ export const quorumLostGuard: Guard = {
       evidence(
         `Consul/${name}`,
         '/v1/status/leader',
-        leader === undefined ? 'no answer' : leader || '""',
+        leader === undefined ? 'no response' : leader || '""',
         askedAt,
       ),
     );
@@ -37,7 +37,7 @@ export const quorumLostGuard: Guard = {
     if (leading) {
       return {
         outcome: 'fail',
-        sentence: `${leading.name} has a leader: the quorum is not lost. Remove single servers with consul force-leave, or wait.`,
+        sentence: `${leading.name} reports a leader, so quorum is not lost. Remove individual servers with consul force-leave, or wait.`,
         ...found,
       };
     }
@@ -48,8 +48,8 @@ export const quorumLostGuard: Guard = {
       return {
         outcome: 'unknown',
         sentence: old
-          ? `${old.name} has not answered lately; look again in a moment.`
-          : `${consul.quorum.sentence} Look again once a server tells the raft configuration.`,
+          ? `${old.name} has not responded recently. Check again in a moment.`
+          : `${consul.quorum.sentence} Check again once a server reports the Raft configuration.`,
         ...found,
       };
     }
@@ -61,15 +61,15 @@ export const quorumLostGuard: Guard = {
     if (seen < SEEN_MS) {
       return {
         outcome: 'unknown',
-        sentence: `The quorum is seen lost for ${Math.round(
+        sentence: `Quorum has been lost for ${Math.round(
           seen / 1000,
-        )} s. After 30 s it is certain.`,
+        )} s. The loss is confirmed after 30 s.`,
         ...found,
       };
     }
     return {
       outcome: 'pass',
-      sentence: `${consul.quorum.sentence} It has been so since ${since}.`,
+      sentence: `${consul.quorum.sentence} The outage began at ${since}.`,
       ...found,
     };
   },
@@ -94,7 +94,7 @@ export const lostServersFencedGuard: Guard = {
     if (first) {
       const { name, nodeId, fence } = first;
       const { command = peers } = fence;
-      const id = nodeId ? ` (node id ${nodeId})` : '';
+      const id = nodeId ? ` (node ID ${nodeId})` : '';
       return {
         outcome: open.length > 0 ? 'fail' : 'unknown',
         sentence: `${name}${id} ${fence.why}.`,
@@ -107,7 +107,7 @@ export const lostServersFencedGuard: Guard = {
       sentence:
         lost.length > 0
           ? lost.map(({ name, fence }) => `${name} ${fence.why}.`).join(' ')
-          : 'No other server was ever in raft.',
+          : 'No other server was ever a Raft peer.',
       evidence: fenceEvidence,
       ...(peers && { command: peers }),
     };

@@ -38,7 +38,7 @@ function forceLeaveHint(
   if (!stranger || !survivor) return '';
   const { name } = stranger;
   const leave = leaveCommand(context.set, survivor.name, name);
-  return ` Only once you have made sure that ${name} is off for good and that its data are deleted, have it leave: “${leave}”.`;
+  return ` Force-leave ${name} only after you have made sure that it is permanently off and its data is deleted: “${leave}”.`;
 }
 
 function namesOf(left: readonly LeftoverMember[]): string {
@@ -66,13 +66,13 @@ function retainedVolumesHint(
   const kept = bindable.length > 0 ? bindable : found;
   const volumes = kept.flatMap(({ volume }) => volume ?? []);
   const [names, places] = [namesOf(kept), listNames(volumes)];
-  const where = `The data of ${names} are still on ${places}: only the claims were deleted.`;
+  const where = `The data of ${names} is still on ${places}: only the PVCs were deleted.`;
   const all = volumes.map(quote).join(' ');
-  const last = `Only if they can never be read again, give them up for good: “kubectl delete pv ${all}”.`;
+  const last = `Only if the data is permanently unreadable, delete the volumes: “kubectl delete pv ${all}”.`;
   if (bindable.length === 0) {
     return {
       outcome: 'fail',
-      sentence: `${where} Their disks are on machines that do not answer: bring one back, and they can be bound again. ${last}`,
+      sentence: `${where} The disks are on unreachable hosts. Bring a host back, so that its volume can be bound again. ${last}`,
       command: `kubectl get pv ${all}`,
     };
   }
@@ -86,7 +86,7 @@ function retainedVolumesHint(
   if (silent) {
     return {
       outcome: 'unknown',
-      sentence: `${where} They can be bound again once it is certain that nothing is lost by it: have ${silent} answer first.`,
+      sentence: `${where} Binding the volumes again deletes the current PVCs, which must be proven empty: get ${silent} to respond first.`,
       command: `kubectl get pv ${all}`,
     };
   }
@@ -100,7 +100,7 @@ function retainedVolumesHint(
   ];
   return {
     outcome: 'fail',
-    sentence: `${where} Have them bound again by the command, rather than go on without them. ${last}`,
+    sentence: `${where} Bind the volumes again with the command, instead of recovering without that data. ${last}`,
     command: commands.join(' && '),
   };
 }
@@ -133,8 +133,7 @@ export const noWayBackGuard: Guard = {
     if (kept) return { ...found, ...kept };
     if (consul.canReturn || away.length > 0) {
       const names =
-        away.map(({ name }) => name).join(' and ') ||
-        'A server that is missing';
+        away.map(({ name }) => name).join(' and ') || 'A missing server';
       const [its, it] = away.length > 1 ? ['their', 'them'] : ['its', 'it'];
       const slots = away.flatMap(
         ({ entry }) => entry.slot ?? formerIdentity(context, entry) ?? [],
@@ -145,20 +144,20 @@ export const noWayBackGuard: Guard = {
         ),
       );
       const release = held
-        ? ` Once its machine is known to be off for good, ${held} can be let go from a lost node, and a claim may be had elsewhere.`
+        ? ` Once the host is confirmed permanently off, you can force-delete ${held}, and the PVC may be usable on another node.`
         : '';
       const claims = listNames(left.map(({ claim }) => claim));
       const moved = claims
-        ? ` The pod template no longer has the data directory where it was, on ${claims}: correct it.`
+        ? ` The pod template moved the data directory away from its location on ${claims}: correct the template.`
         : '';
       const giveUp = discardDataCommand(context, slots, left);
       const last = giveUp
-        ? ` Only if ${its} data can never be read again, give them up for good: “${giveUp}”.`
+        ? ` Only if ${its} data is permanently unreadable, delete it: “${giveUp}”.`
         : '';
       const leave = forceLeaveHint({ context, survivors }, entries);
       return {
         outcome: 'fail',
-        sentence: `${names} may come back with ${its} data. Bring ${it} back rather than go on without ${it}.${moved}${release}${last}${leave}`,
+        sentence: `${names} may return with ${its} data. Bring ${it} back instead of recovering without ${it}.${moved}${release}${last}${leave}`,
         ...found,
       };
     }
@@ -166,15 +165,15 @@ export const noWayBackGuard: Guard = {
     if (unknown.length > 0) {
       return {
         outcome: 'unknown',
-        sentence: `Nobody can tell what has become of ${unknown
+        sentence: `The state of ${unknown
           .map(({ name }) => name)
-          .join(' and ')}. Look at its pod and its node first.`,
+          .join(' and ')} is unknown. Check the pods and their nodes first.`,
         ...found,
       };
     }
     return {
       outcome: 'pass',
-      sentence: 'The servers that are missing are gone, and so are their data.',
+      sentence: 'The missing servers and their data are gone.',
       ...found,
     };
   },

@@ -45,7 +45,7 @@ function cordonedSurvivor(
     if (hasClaim && keepsRaftData(context, slot, nodeId, 'pod')) continue;
     return {
       outcome: 'fail',
-      sentence: `${name} has data and runs on ${node.name}, which is cordoned: a drain would evict it in the middle of the repair. End the drain, if there is one, and uncordon the node by the command.`,
+      sentence: `${name} has data and runs on ${node.name}, which is cordoned. A drain would evict it during the repair. Stop any drain, and uncordon the node with the command.`,
       evidence: [evidence(`Node/${node.name}`, 'spec.unschedulable', true)],
       command: shellCommand`kubectl uncordon ${node.name}`,
     };
@@ -101,10 +101,10 @@ function pauseRolloutHint(
   const pods = free.map(({ name }) => name);
   const names = listNames(pods);
   const remade = names
-    ? `, which has ${names} made anew by the template of before`
+    ? `, which also deletes ${names} to be recreated from the previous template`
     : '';
   return {
-    sentence: `It would replace servers in the middle of the repair. Hold it by the command${remade}. Once all is well, and the template too, let it go on: “${letGo}”.`,
+    sentence: `The rollout would replace servers during the repair. Pause it with the command${remade}. After the repair, fix the template and resume the rollout: “${letGo}”.`,
     command: names
       ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
           ' && ',
@@ -123,7 +123,7 @@ type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &
  */
 function afterwards({ partition }: StatefulSetFacts): string {
   return partition > 0
-    ? ` Partition ${partition} holds roll-outs back. If it was raised for this repair, set it back to what it was before, once all is well, and the template too.`
+    ? ` Partition ${partition} pauses rollouts. If you raised it for this repair, restore its previous value once the app is healthy and the template is fixed.`
     : '';
 }
 
@@ -137,7 +137,7 @@ function whyNotPaused(set: StatefulSetFacts, source: AdviceSource): string {
         set,
         source,
       )}". Then confirm with the command.`
-    : `${tool} puts back what its source says. Pause it and say so by the command, or repair from there.`;
+    : `${tool} reverts changes when it syncs. Pause it and confirm that with the command, or make the change in its source.`;
 }
 
 /** A missing marker does not prove that nothing manages the StatefulSet. */
@@ -197,10 +197,11 @@ export const nobodyElseActsGuard = {
       const held =
         consul && !isChanging && pauseRolloutHint({ context, consul, rollout });
       const sentence =
-        rollout.sentence ?? 'A change of the StatefulSet is being taken up.';
+        rollout.sentence ??
+        'The controller is still processing a change to the StatefulSet.';
       const wayOn = held
         ? held.sentence
-        : 'Wait until it has ended, or undo it.';
+        : 'Wait until it finishes, or roll it back.';
       return {
         outcome: 'fail',
         sentence: `${sentence} ${wayOn}`,
@@ -217,12 +218,12 @@ export const nobodyElseActsGuard = {
     const cordoned = cordonedSurvivor(context, survivors);
     if (cordoned) return cordoned;
     const others = paused
-      ? `${tool} is paused by the word of ${paused.saidBy}`
+      ? `${paused.saidBy} confirmed that ${tool} is paused`
       : markersOf(context.set);
     const letGo = consul ? afterwards(context.set) : '';
     return {
       outcome: 'pass',
-      sentence: `No roll-out is under way, and ${others}.${letGo}`,
+      sentence: `No rollout is in progress, and ${others}.${letGo}`,
       evidence: [
         evidence(
           object,

@@ -45,9 +45,9 @@ export function cleanCatalogStep(
   // The API server's proxy passes on no token.
   const isOpen = !usesAcls(inputs);
   return {
-    sentence: `Take the servers of before out of the catalog${
+    sentence: `Deregister the former servers from the catalog${
       isOpen ? '' : ', with a token that has node:write'
-    }; those that run register themselves again.`,
+    }. Running servers register themselves again.`,
     commands: [...(isOpen ? servers : [])].map(([ID, Node]) => {
       const body = quote(
         JSON.stringify([
@@ -60,7 +60,7 @@ export function cleanCatalogStep(
       )}`;
     }),
     expects:
-      'Each is gone now, or was before. Within a minute the service consul has the addresses of now.',
+      'Each former server is deregistered, or was already. Within a minute, the consul service lists the current addresses.',
     action: { type: 'mend-catalog', pod, nodeIds: [...servers.keys()] },
   };
 }

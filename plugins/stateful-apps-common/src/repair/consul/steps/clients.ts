@@ -82,8 +82,8 @@ export function clientTrafficSteps(
   return [
     {
       sentence: holds
-        ? `Keep clients away: Service ${names} selects no pods until the data are back.`
-        : `Let clients in again through Service ${names}.`,
+        ? `Block client traffic: Service ${names} selects no pods until the data is restored.`
+        : `Unblock client traffic to Service ${names}.`,
       commands: services.map(
         name =>
           `kubectl -n ${quote(set.namespace ?? '')} patch service ${quote(
@@ -91,8 +91,8 @@ export function clientTrafficSteps(
           )} --type=merge -p ${patch}`,
       ),
       expects: holds
-        ? 'Its endpoints are gone. Clients that go to a pod by themselves have to wait, too: what they write before the data are back is lost.'
-        : 'Its endpoints are back.',
+        ? 'The Service has no endpoints. Also stop clients that connect directly to a pod: their writes before the restore are lost.'
+        : 'The Service has endpoints again.',
       action: { type, services },
     },
   ];

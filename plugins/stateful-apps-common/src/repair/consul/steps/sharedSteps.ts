@@ -15,7 +15,7 @@ export function awaitLeaderStep(
   return {
     sentence,
     commands: [`until ${leader} | grep :; do sleep 2; done`],
-    expects: `${expects} It takes about 12 s, and up to five minutes more where the container has ended often. After that stop waiting, and look at the log of ${pod}.`,
+    expects: `${expects} This takes about 12 s, and up to five more minutes if the container is in CrashLoopBackOff. After that, stop waiting and check the log of ${pod}.`,
     action: { type: 'await', until: 'leader' },
   };
 }
@@ -27,11 +27,11 @@ export function awaitVotersStep(
 ): RepairStep {
   const peers = serverRequestCommand(set, pod, 'status/peers');
   return {
-    sentence: 'Watch the others join.',
+    sentence: 'Wait for the other servers to join.',
     commands: [
       `until [ "$(${peers} | grep -o '"[^"]*"' | wc -l)" -ge ${set.replicas} ]; do sleep 2; done`,
     ],
-    expects: `${set.replicas} servers are in raft. They catch up, vote some 10 s later, and the board is healthy.`,
+    expects: `${set.replicas} servers are Raft peers. They catch up and become voters about 10 s later. The app is then healthy.`,
     action: { type: 'await', until: 'voters' },
   };
 }
@@ -43,7 +43,7 @@ export function saveDataStep(facts: RepairFacts): RepairStep {
   return {
     sentence: `Save the data of ${survivors
       .map(({ name }) => name)
-      .join(' and ')} outside of the cluster.`,
+      .join(' and ')} outside the cluster.`,
     commands: survivors.flatMap(({ name, nodeId, pin }) => {
       const folder = quote(pin.dataPath);
       const file = dataFile(facts, name);
@@ -62,7 +62,7 @@ export function saveDataStep(facts: RepairFacts): RepairStep {
       ];
     }),
     expects:
-      'node-id for each of them. Keep the files until all is well again.',
+      'The output is node-id for each server. Keep the files until the app is healthy.',
     action: { type: 'save-data', servers: survivors.map(({ pin }) => pin) },
   };
 }
@@ -88,7 +88,7 @@ export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
   const last = `${pods.at(-1)}-${inputs.now}`;
   const read = kv('$pod', `get -stale ${KEY}`);
   return {
-    sentence: `Write and read with every server, and compare their records.${whoDoes(
+    sentence: `Test a write and a read on every server, and compare their data.${whoDoes(
       usesAcls(inputs),
       set.app.endpoint?.scheme === 'https',
     )}`,
@@ -99,14 +99,16 @@ export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
       kv(name, `delete ${KEY}`),
     ],
     expects:
-      'Every server has what was written last, and the keys of before: while nobody writes, the digest of each is the same.',
+      'Every server has the last write and the previous keys. Without other writes, the digests are equal.',
     action: { type: 'verify' },
   };
 }
 
 function whoDoes(hasAcl: boolean, hasTls: boolean): string {
   if (hasAcl) {
-    return ' Without a repairToken it is left to you, with a token of yours; docs/consul-access.md shows how the commands get it.';
+    return ' Without a repairToken, you must run this step with your own token; see docs/consul-access.md.';
   }
-  return hasTls ? ' Without a ca for Consul’s API it is left to you.' : '';
+  return hasTls
+    ? ' Without a ca for Consul’s API, you must run this step yourself.'
+    : '';
 }

@@ -29,20 +29,21 @@ export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
   );
   const votes =
     names.length > 1
-      ? ` Only ${best.name} votes at first, as nobody is further ahead; the others do once they have what it has.`
+      ? ` Only ${best.name}, the most up-to-date server, is a voter at first. The others become voters once they catch up.`
       : '';
   return [
     saveDataStep(facts),
     {
-      sentence: `Tell ${names.join(
+      sentence: `Write peers.json on ${names.join(
         ' and ',
-      )} who is left in raft, and restart Consul at once where it is. The pods stay: deleting one would have it leave.${votes}`,
+      )}, which excludes all other servers from Raft, and immediately restart Consul in place. Do not delete the pods: a deleted server would leave the cluster.${votes}`,
       commands: recoverCommands(
         context.set,
         survivors.map(({ pin }) => pin),
         peers,
       ),
-      expects: `The containers start again, and their logs say “found peers.json file, recovering Raft configuration”. Do not stop in between: the file raft/peers.json is read at the next start, whenever that is. If you have to, remove it again.`,
+      expects:
+        'The containers restart and log “found peers.json file, recovering Raft configuration”. Do not stop between the commands: Consul reads raft/peers.json at its next start, whenever that is. If you must stop, delete the file.',
       isPointOfNoReturn: true,
       action: {
         type: 'recover-peers',
@@ -50,7 +51,7 @@ export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
         peers,
       },
     },
-    awaitLeaderStep(facts, best.name, `${best.name} leads.`),
+    awaitLeaderStep(facts, best.name, `${best.name} is the leader.`),
     cleanCatalogStep(facts, best.name, false),
     awaitVotersStep(facts, best.name),
     verifyStep(facts),
@@ -82,14 +83,15 @@ function deletePods({
     );
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   return {
-    sentence: 'Delete all pods of the set, so that a new cluster forms.',
+    sentence:
+      'Delete all pods of the StatefulSet and the data in them, so that a new, empty cluster forms.',
     commands: [
       `${kubectl} delete pod ${pods
         .map(({ pod }) => quote(pod))
         .join(' ')} --grace-period=${GRACE_SECONDS}`,
       `${kubectl} rollout status statefulset/${quote(set.name)} --timeout=5m`,
     ],
-    expects: 'All pods run again.',
+    expects: 'All pods are running again.',
     isPointOfNoReturn: true,
     action: { type: 'delete-pods', pods, gracePeriodSeconds: GRACE_SECONDS },
   };
@@ -99,11 +101,11 @@ function removeRescue(facts: RepairFacts): RepairStep {
   const rescuePod = rescuePodOf(facts);
   const { namespace } = facts.context.set;
   return {
-    sentence: `Remove ${rescuePod}.`,
+    sentence: `Delete the rescue pod ${rescuePod}.`,
     commands: [
       shellCommand`kubectl -n ${namespace} delete pod ${rescuePod} --wait=false`,
     ],
-    expects: 'It is gone. The saved files stay.',
+    expects: 'The pod is gone. The saved files are kept.',
     action: { type: 'remove-rescue', rescuePod },
   };
 }
@@ -120,11 +122,12 @@ export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
     verifyCopyStep(facts),
     ...clientTrafficSteps(facts, 'hold-clients'),
     deletePods(facts),
-    awaitLeaderStep(facts, name, 'A cluster that is empty has a leader.'),
+    awaitLeaderStep(facts, name, 'The new, empty cluster has a leader.'),
     {
       sentence: 'Restore the snapshot.',
       commands: [execWithToken(facts, name, restore, snapshotFile(facts))],
-      expects: '“Restored snapshot”, and the keys of before.',
+      expects:
+        'The output is “Restored snapshot”, and the previous keys are back.',
       action: { type: 'restore-snapshot', pod: name },
     },
     cleanCatalogStep(facts, name, true),

@@ -73,7 +73,7 @@ export function verifyCopyStep(facts: RepairFacts): RepairStep {
     ? ' The last command, and later ones, need the acl.tokens.initial_management token in CONSUL_HTTP_TOKEN.'
     : '';
   return {
-    sentence: `Start a server of its own on the copy of ${best.name}. It leads alone, and gives a snapshot of all that ${best.name} has.`,
+    sentence: `Start a temporary server on the copy of ${best.name}, and take a complete snapshot from it.`,
     commands: [
       `${kubectl} run ${rescuePod} --image=${quote(
         best.image,
@@ -97,7 +97,7 @@ export function verifyCopyStep(facts: RepairFacts): RepairStep {
         `rm "$(mktemp)" && ${consulCli(set)} info > /dev/null`,
       ),
     ],
-    expects: `It refuses until it leads, for some seconds. Then the saved file has state.bin. Continue only if the snapshot's index is at least ${best.lastIndex} and the last command succeeds: it tests what the restore needs.${token}`,
+    expects: `Errors for a few seconds until the server is the leader, then state.bin. Continue only if the snapshot's index is at least ${best.lastIndex} and the last command succeeds: it tests what the restore needs.${token}`,
     action: {
       type: 'prove-copy',
       server: best.pin,

@@ -1,0 +1,3 @@
+/** Consul's outage recovery guide, for the cases that a repair does not cover. @internal */
+export const RECOVERY_GUIDE_URL =
+  'https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage';
