@@ -150,7 +150,7 @@ function outcomeOf(
   if (outcome === 'done') return { meta };
   const reason = failure
     ? `${nameObject(failure.object)}: ${failure.message}`
-    : 'The preflight refuses it.';
+    : 'The preflight refused the request.';
   return { meta, error: new Error(reason) };
 }
 

@@ -119,7 +119,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
       call,
     );
     if (view.clusters.length > 0 || view.message) return view;
-    const message = `You may create apps in none of the clusters and namespaces that are set up for it: the permission ${permission.name} covers none. Ask those who look after this Backstage for it.`;
+    const message = `Permission denied: your ${permission.name} permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.`;
     return { ...view, message };
   }
 
@@ -213,7 +213,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
       return credentials.principal.userEntityRef;
     }
     throw new NotAllowedError(
-      'Apps are created and deleted in the name of a user; call with the credentials of the user who asks for it.',
+      "Only users can create and delete apps. Call the API with the requesting user's credentials.",
     );
   }
 
@@ -236,9 +236,11 @@ export class AuthorizedAppCreationService implements AppCreationService {
     if (this.#matches(decision, resource)) return;
     const { action } = permission.attributes;
     throw new NotAllowedError(
-      `You may not ${action} ${stringifyAppRef(ref)}: the permission ${
+      `Permission denied: cannot ${action} ${stringifyAppRef(
+        ref,
+      )}. Ask your Backstage administrator for the permission ${
         permission.name
-      } does not cover it. Ask those who look after this Backstage for it.`,
+      } on this app.`,
     );
   }
 

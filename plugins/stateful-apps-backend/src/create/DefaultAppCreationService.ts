@@ -195,7 +195,7 @@ export class DefaultAppCreationService implements AppCreationService {
       return;
     }
     throw new NotAllowedError(
-      `Nothing is done to apps in namespace ${namespace} of cluster ${cluster}: statefulApps.create.clusters does not name it.`,
+      `Managing apps is disabled in namespace ${namespace} of cluster ${cluster}. Add it to statefulApps.create.clusters.`,
     );
   }
 
@@ -236,7 +236,7 @@ export class DefaultAppCreationService implements AppCreationService {
     const app = stringifyAppRef(ref);
     if (this.#busy.has(app)) {
       throw new ConflictError(
-        `${app} is being created or deleted by another request; ask again when that has ended.`,
+        `Another request is creating or deleting ${app}. Try again when it has finished.`,
       );
     }
     this.#busy.add(app);
@@ -266,7 +266,7 @@ function mayRun({ objects }: PreflightFacts): boolean {
 function unread(error: unknown, ref: AppRef): unknown {
   if (!(error instanceof GatewayError)) return error;
   return new ServiceUnavailableError(
-    `What belongs to ${stringifyAppRef(ref)} cannot be read: ${error.message}`,
+    `Cannot read the objects of ${stringifyAppRef(ref)}: ${error.message}`,
     error,
   );
 }

@@ -56,7 +56,7 @@ async function runOnServer<T>(
 ): Promise<{ answer: T; pod: string }> {
   const store = requireStore(watched, ref);
   const pods = readyPodsOf(store, requireConsul(store, ref));
-  let problem = 'no pod is ready; see why on its page.';
+  let problem = "no pod is ready. Check the app's status.";
   for (const { name: pod, uid } of pods) {
     try {
       const { exitCode, stdout, stderr } = await gateway.runInContainer({
@@ -74,15 +74,17 @@ async function runOnServer<T>(
       if (answer !== undefined) return { answer, pod };
       problem =
         exitCode === 0
-          ? `what it prints in pod ${pod} cannot be read.`
-          : `in pod ${pod} it ended with ${exitCode}: ${cleanLines(stderr)}`;
+          ? `the command's output in pod ${pod} cannot be parsed.`
+          : `the command exited with code ${exitCode} in pod ${pod}: ${cleanLines(
+              stderr,
+            )}`;
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error;
       problem = `pod ${pod}: ${error.message}`;
     }
   }
   throw new ServiceUnavailableError(
-    `Consul cannot be asked in the pods of ${stringifyAppRef(ref)}: ${problem}`,
+    `Cannot query Consul in the pods of ${stringifyAppRef(ref)}: ${problem}`,
   );
 }
 
@@ -91,8 +93,9 @@ function requireStore(
   ref: AppRef,
 ): ClusterStore {
   if (watched?.watcher) return watched.watcher.store;
-  if (!watched) throw new NotFoundError(`There is no cluster ${ref.cluster}.`);
-  const { message = 'it is not being read.' } = watched.cluster;
+  if (!watched)
+    throw new NotFoundError(`Cluster ${ref.cluster} was not found.`);
+  const { message = 'it is not being watched.' } = watched.cluster;
   throw new ServiceUnavailableError(`Cluster ${ref.cluster}: ${message}`);
 }
 
@@ -102,9 +105,9 @@ function requireConsul(store: ClusterStore, ref: AppRef): StatefulSetFacts {
     return set;
   }
   throw new NotFoundError(
-    `There is no Consul cluster ${stringifyAppRef(
+    `${stringifyAppRef(
       ref,
-    )} that was created here; commands are run in no other.`,
+    )} is not a Consul cluster that this plugin created. Commands run only in such clusters.`,
   );
 }
 

@@ -15,7 +15,8 @@ import { findObjects, FoundObject } from './findObjects';
 import { explainFailure, WriteProblem } from './write/errors';
 import { requireManaged, requireWanted } from './write/preconditions';
 
-const GO_ON = 'What was not deleted stands as it was; ask again to go on.';
+const GO_ON =
+  'The remaining objects are unchanged. Repeat the request to continue.';
 
 /**
  * Deletes an app that was created here, and nothing else. The StatefulSet goes
@@ -98,17 +99,17 @@ function requireDeletable(
   if (policy?.whenDeleted !== 'Delete') return;
   throw new WriteProblem(
     ref,
-    `${nameObject(
+    `Deleting ${nameObject(
       ref,
-    )} was changed to take its claims with it when it is deleted, and the data on them.`,
-    'Set its persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, or ask for the claims to be deleted.',
+    )} would also delete its PVCs and their data, because its retention policy was changed.`,
+    'Set its persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, or set deleteClaims to delete the PVCs too.',
   );
 }
 
 function nothingOf(ref: AppRef): NotFoundError {
   return new NotFoundError(
-    `There is nothing of ${stringifyAppRef(
+    `${stringifyAppRef(
       ref,
-    )}: no StatefulSet of this name, and no object that was created here for it.`,
+    )} was not found: no StatefulSet has this name, and no object that this plugin created for it remains.`,
   );
 }

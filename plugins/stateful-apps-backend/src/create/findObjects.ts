@@ -91,7 +91,9 @@ export async function findLeftoverOwnership(
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;
     throw new ServiceUnavailableError(
-      `Whose ${stringifyAppRef(ref)} was cannot be read: ${error.message}`,
+      `Cannot determine the former owner of ${stringifyAppRef(ref)}: ${
+        error.message
+      }`,
       error,
     );
   }

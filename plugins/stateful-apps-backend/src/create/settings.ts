@@ -38,13 +38,13 @@ export function readCreateSettings(config: Config): CreateSettings {
       withConfigProblems(
         config,
         `${PATH}.enabled`,
-        `Creating apps is switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters.`,
+        `Creating apps is disabled. Set ${PATH}.enabled to true, and list clusters and namespaces in ${PATH}.clusters.`,
       ),
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
     return off(
-      `Creating apps is refused, as permission.enabled is not true: everybody who is signed in could create and delete apps. Switch the permission framework on.`,
+      'Creating apps is disabled, because every signed-in user could create and delete apps. Set permission.enabled to true.',
     );
   }
   const clusters = new Map<string, CreateClusterSettings>();
@@ -64,7 +64,7 @@ export function readCreateSettings(config: Config): CreateSettings {
     withConfigProblems(
       config,
       `${PATH}.clusters`,
-      `There is no cluster to create apps in; name clusters and namespaces in ${PATH}.clusters.`,
+      `No cluster is configured for creating apps. List clusters and namespaces in ${PATH}.clusters.`,
     ),
   );
 }

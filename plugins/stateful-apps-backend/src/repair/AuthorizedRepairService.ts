@@ -161,7 +161,7 @@ export class AuthorizedRepairService implements RepairService {
     const off = repairDisabledReason(this.#settings, ref);
     if (off !== undefined) return off;
     if (!this.#auth.isPrincipal(credentials, 'user')) {
-      return 'Apps are repaired in the name of a user; call with the credentials of the user who approves it.';
+      return "Only users can repair apps. Call the API with the approving user's credentials.";
     }
     return this.#authorizer.refusalOf(permission, ref, credentials, setUid);
   }

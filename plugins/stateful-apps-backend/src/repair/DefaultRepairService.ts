@@ -45,7 +45,9 @@ import { RepairCall, RepairService } from './RepairService';
 /** What keeps a plan back, in the words of the guard. */
 function refusalOf({ refusedBy, guards }: RepairPlan): string {
   const refusal = guards.find(({ guard }) => guard === refusedBy);
-  return refusal ? ` ${refusal.guard} keeps it back: ${refusal.sentence}` : '';
+  return refusal
+    ? ` The precheck ${refusal.guard} blocks it: ${refusal.sentence}`
+    : '';
 }
 
 /** Plans from what is known at this moment, and writes into the journal what was approved; who may is decided around it. */
@@ -146,9 +148,7 @@ export class DefaultRepairService implements RepairService {
   async get(ref: AppRef, id: string): Promise<RepairRun> {
     const run = await this.#journal.find(ref, id);
     if (run) return run;
-    throw new NotFoundError(
-      `There is no repair ${id} of ${stringifyAppRef(ref)}.`,
-    );
+    throw new NotFoundError(`${stringifyAppRef(ref)} has no repair ${id}.`);
   }
 
   async cancel(ref: AppRef, id: string): Promise<RepairRun> {
@@ -173,10 +173,10 @@ export class DefaultRepairService implements RepairService {
     const all = await this.#backups.list(id);
     throw new NotFoundError(
       all.length > 0
-        ? `Repair ${id} saved no ${name}; there are ${all
+        ? `Repair ${id} has no file ${name}. Its files are: ${all
             .map(it => it.name)
             .join(', ')}.`
-        : `Nothing is kept of what repair ${id} saved: it saved nothing, or more than a week ago.`,
+        : `Repair ${id} has no saved files. It saved none, or they expired after a week.`,
     );
   }
 
@@ -192,7 +192,7 @@ export class DefaultRepairService implements RepairService {
     requireFresh(ref, plan, approval, this.#clock.now());
     if (planIdOf(plan) !== approval.planId) {
       throw new ConflictError(
-        `The plan for ${name} is another one by now, as what it rests on has changed: read it again.${refusal} Nothing was changed.`,
+        `The plan for ${name} has changed because the app's state has changed. Review it again.${refusal} Nothing was changed.`,
       );
     }
     requireConsent(ref, plan, approval);
@@ -227,10 +227,10 @@ export class DefaultRepairService implements RepairService {
       request.repair === 'quorum'
         ? `${stringifyAppRef(
             ref,
-          )} is no Consul cluster: there is no quorum to repair.`
-        : `There is no plan for ${request.repair} of ${stringifyAppRef(
+          )} is not a Consul cluster, so it has no quorum to repair.`
+        : `The operation ${request.repair} does not apply to ${stringifyAppRef(
             ref,
-          )}: it makes no sense for this app.`,
+          )}.`,
     );
   }
 
@@ -253,7 +253,7 @@ export class DefaultRepairService implements RepairService {
       return credentials.principal.userEntityRef;
     }
     throw new NotAllowedError(
-      'Repairs are approved by users; call with the credentials of the one who approves it.',
+      "Only users can approve repairs. Call the API with the approving user's credentials.",
     );
   }
 }

@@ -101,7 +101,7 @@ export class NodeLeases {
         await this.#gateway.nodeLease(cluster, node),
       );
       if (!renewal) {
-        const unknown = `no Lease in kube-node-lease tells when ${node} was last heard of`;
+        const unknown = `no Lease in kube-node-lease shows the last heartbeat of ${node}`;
         return { node, unknown };
       }
       const { renewedAt, resumedAt } = this.#remember(
@@ -133,7 +133,7 @@ export class NodeLeases {
 
 function whyUnread(node: string, error: unknown): string {
   if (error instanceof GatewayError && error.reason === 'forbidden') {
-    return `the Lease of ${node} may not be read (missing verb get on leases in namespace kube-node-lease: apply docs/rbac/read.yaml)`;
+    return `permission to read the Lease of ${node} is denied (missing verb get on leases in namespace kube-node-lease: apply docs/rbac/read.yaml)`;
   }
   const why = error instanceof Error ? error.message : String(error);
   const told = cleanText(why, MAX_MESSAGE_LENGTH).replace(/\.$/, '');

@@ -39,7 +39,7 @@ export class RepairTraces {
       this.#readAt = now;
       this.#read().catch(error => {
         this.#logger.warn(
-          'It could not be read what repairs have saved and left out; it is tried again in a moment.',
+          'Cannot read repair backups and excluded servers from the database. Retrying shortly.',
           error,
         );
       });

@@ -25,7 +25,7 @@ export class BeingRepairedError extends ConflictError {
     super(
       `${stringifyAppRef(
         ref,
-      )} is being repaired already, since ${approvedAt} and approved by ${approvedBy}: repair ${id}. Follow that one, or cancel it first.`,
+      )} is already being repaired: ${approvedBy} approved repair ${id} at ${approvedAt}. Follow that repair, or cancel it first.`,
     );
     const page = `${appPagePath(ref)}?repair=${id}`;
     this.repair = { id, approvedBy, approvedAt, page };
@@ -60,13 +60,13 @@ export function requireFresh(
   const leftMs = Date.parse(approval.expiresAt) - now;
   if (leftMs <= 0) {
     throw new ConflictError(
-      `The plan for ${name} has expired: read it again. Nothing was changed.`,
+      `The plan for ${name} has expired. Review it again. Nothing was changed.`,
     );
   }
   const validMs = Date.parse(plan.expiresAt) - Date.parse(plan.madeAt);
   if (leftMs > validMs + APART_MS) {
     throw new ConflictError(
-      `No plan for ${name} is valid until ${approval.expiresAt}: read it again, and send its own expiresAt. Nothing was changed.`,
+      `No plan for ${name} is valid until ${approval.expiresAt}. Request the plan again and send its expiresAt. Nothing was changed.`,
     );
   }
 }
@@ -140,6 +140,6 @@ export function requireSameApproval(
     return before;
   }
   throw new ConflictError(
-    `Another approval has the id ${before.id} already: send a new one. Nothing was changed.`,
+    `Another approval already has the ID ${before.id}. Send a new ID. Nothing was changed.`,
   );
 }

@@ -127,11 +127,11 @@ async function findForbidden(
   if (missing.length === 0) return undefined;
   const rights = missing.map(({ right }) => right).join(', ');
   const reason = missing.find(it => it.reason)?.reason;
-  return `The account that repairs apps may not ${rights} in namespace ${
+  return `Permission denied: the repair ServiceAccount cannot ${rights} in namespace ${
     ref.namespace
   }${
     reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : ''
-  }: bind the role of docs/rbac/repair.yaml to it there`;
+  }. Bind the role in docs/rbac/repair.yaml to it in that namespace`;
 }
 
 /** What a role that is for the pods of this app alone has for `resourceNames`. */
@@ -173,15 +173,15 @@ async function findMissing(
   // One without data knows no token.
   const best = plan.survivors[0]?.name;
   const server = servers.find(({ pod }) => pod === best) ?? servers[0];
-  if (!server) throw new ConflictError(`No server of ${ref.name} runs.`);
+  if (!server) throw new ConflictError(`No server of ${ref.name} is running.`);
   const command = { command: 'check-rights', rights } as const;
   const { exitCode, stderr } = await gateway.run(server, command);
   if (exitCode === 0) return undefined;
   if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
   // What Consul says itself of one that it does not know.
   const isOurs = /^(lacks|is missing)/.test(stderr);
-  const told = cleanText(stderr, MAX_MESSAGE_LENGTH);
-  return `The token by which Consul of ${stringifyAppRef(ref)} is repaired ${
-    isOurs ? told : `is refused: ${told}`
+  const detail = cleanText(stderr, MAX_MESSAGE_LENGTH);
+  return `The ACL token for repairs of ${stringifyAppRef(ref)} ${
+    isOurs ? detail : `was refused: ${detail}`
   }`;
 }

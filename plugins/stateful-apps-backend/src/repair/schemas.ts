@@ -9,7 +9,7 @@ const nodeId = z
   .string()
   .regex(
     /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i,
-    'must be a node id of Consul, as "consul operator raft list-peers" tells them',
+    'must be a Consul node ID, as listed by "consul operator raft list-peers"',
   );
 
 /** It becomes a word of a command, and so must not look like an option. */
@@ -18,7 +18,7 @@ const member = z
   .max(253)
   .regex(
     /^[A-Za-z0-9_][\w.-]*$/,
-    'must be the name of a member, as "consul members" tells them',
+    'must be a member name, as listed by "consul members"',
   );
 
 /** The keys of a restore travel in the URL of its plan. */
@@ -55,10 +55,13 @@ const restore = z
 
 /** @param count - how a number is written. */
 function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
-  const ordinal = count.refine(it => it <= 2_147_483_647, 'is no ordinal');
+  const ordinal = count.refine(
+    it => it <= 2_147_483_647,
+    'is too large for an ordinal',
+  );
   const replicas = count.refine(
     it => it <= MAX_PODS,
-    `must be ${MAX_PODS} at most`,
+    `must be at most ${MAX_PODS}`,
   );
   return z.discriminatedUnion('repair', [
     z.object({ repair: z.literal('quorum') }).strict(),
@@ -104,7 +107,7 @@ export const approvalSchema = z
   .object({
     id: z.guid('must be a UUID').optional(),
     request: repairRequestSchema,
-    planId: z.string().regex(/^[0-9a-f]{64}$/, 'must be the id of a plan'),
+    planId: z.string().regex(/^[0-9a-f]{64}$/, 'must be the ID of a plan'),
     expiresAt: z.iso.datetime(),
     name: z.string().max(253),
     acceptsLoss: z.boolean(),
@@ -113,7 +116,7 @@ export const approvalSchema = z
     reason: z
       .string()
       .trim()
-      .min(1, 'must say why the repair is made')
+      .min(1, 'must give a reason for the repair')
       .max(500)
       .regex(/^\P{Cc}*$/u, 'must be one line of text'),
   })

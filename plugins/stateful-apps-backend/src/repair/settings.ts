@@ -46,13 +46,13 @@ export function readRepairSettings(
       withConfigProblems(
         config,
         `${PATH}.enabled`,
-        `Repairs are switched off; set ${PATH}.enabled to true and name clusters and namespaces in ${PATH}.clusters. The commands of the plan can be run by hand.`,
+        `Repairs are disabled. Set ${PATH}.enabled to true, and list clusters and namespaces in ${PATH}.clusters. You can still run the plan's commands manually.`,
       ),
     );
   }
   if (config.getOptionalBoolean('permission.enabled') !== true) {
     return disabledSettings(
-      'Repairs are refused, as permission.enabled is not true: everybody who is signed in could carry them out. Switch the permission framework on.',
+      'Repairs are disabled, because every signed-in user could run them. Set permission.enabled to true.',
     );
   }
   // Not trimmed: existing backups are encrypted with the exact value.
@@ -64,13 +64,13 @@ export function readRepairSettings(
       withConfigProblems(
         config,
         `${PATH}.backupKey`,
-        `Repairs are refused, as ${PATH}.backupKey has fewer than ${MIN_KEY_LENGTH} characters: the data that they save first are encrypted with it. Make one with: openssl rand -base64 32`,
+        `Repairs are disabled because ${PATH}.backupKey has fewer than ${MIN_KEY_LENGTH} characters. It encrypts the data that a repair saves first. Generate a key with: openssl rand -base64 32`,
       ),
     );
   }
   if (isDatabaseInMemory) {
     return disabledSettings(
-      'Repairs are refused, as the database is in memory: what a repair has done and saved would be lost with the backend. Set backend.database to PostgreSQL or a file.',
+      "Repairs are disabled because the database is in memory, so a repair's journal and backups would be lost when the backend stops. Set backend.database to PostgreSQL or a SQLite file.",
     );
   }
   const clusters = readNamespacesByCluster(
@@ -79,7 +79,7 @@ export function readRepairSettings(
   const maxBackupMiB = config.getOptionalNumber(`${PATH}.maxBackupMiB`);
   if (maxBackupMiB !== undefined && !(maxBackupMiB > 0)) {
     return disabledSettings(
-      `Repairs are refused, as ${PATH}.maxBackupMiB is ${maxBackupMiB}: no data could be saved first. Set a size above 0, or leave it out.`,
+      `Repairs are disabled because ${PATH}.maxBackupMiB is ${maxBackupMiB}, so no backup could be saved. Set a size above 0, or remove the setting.`,
     );
   }
   const totalMiB = config.getOptionalNumber(`${PATH}.maxTotalBackupMiB`);
@@ -115,8 +115,8 @@ export function repairDisabledReason(
   const { cluster, namespace } = ref;
   if (matchesNamespace(clusters.get(cluster) ?? [], namespace))
     return undefined;
-  return `Apps in namespace ${namespace} of cluster ${cluster} are not repaired from here: it is not named in statefulApps.repair.clusters.${describeNearMiss(
+  return `Repairs are disabled in namespace ${namespace} of cluster ${cluster}. Add it to statefulApps.repair.clusters.${describeNearMiss(
     clusters,
     ref,
-  )} The commands of the plan can be run by hand.`;
+  )} You can still run the plan's commands manually.`;
 }

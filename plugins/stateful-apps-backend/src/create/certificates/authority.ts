@@ -77,10 +77,10 @@ export function checkAuthority(
     return { problem: `its certificate cannot be read: ${error}` };
   }
   if (isWithinDays(end, now, 0)) {
-    return { problem: `the authority ended at ${end.toISOString()}` };
+    return { problem: `the CA expired at ${end.toISOString()}` };
   }
   if (!isWithinDays(end, now, EXPIRY_WARNING_DAYS)) return {};
   return {
-    warning: `ends at ${end.toISOString()}, and every certificate by it with it. It is never replaced by itself: plan to make the cluster anew, or to give all servers and clients another authority.`,
+    warning: `expires at ${end.toISOString()}, and so does every certificate that it signed. The CA is never renewed automatically. Plan to recreate the cluster, or to give all servers and clients a new CA.`,
   };
 }

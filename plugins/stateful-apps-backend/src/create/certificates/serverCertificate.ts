@@ -114,11 +114,11 @@ export async function renewalReason(options: {
     { publicKey: authority, signatureOnly: true },
     crypto,
   );
-  if (!signed) return 'it was signed by another authority';
+  if (!signed) return 'it was signed by another CA';
   if (isWithinDays(certificate.notAfter, now, RENEW_DAYS)) {
-    return `it ends at ${certificate.notAfter.toISOString()}`;
+    return `it expires at ${certificate.notAfter.toISOString()}`;
   }
-  if (!hasNames(certificate, names)) return 'the names of the servers differ';
+  if (!hasNames(certificate, names)) return 'the server names have changed';
   return undefined;
 }
 

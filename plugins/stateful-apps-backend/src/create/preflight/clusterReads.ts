@@ -31,7 +31,7 @@ export function knownObjects<R extends ResourceName>(
   const watcher = watched?.watcher;
   if (!watcher) {
     const message =
-      watched?.cluster.message ?? 'The cluster is not being read.';
+      watched?.cluster.message ?? 'The cluster is not being watched.';
     return { known: false, message };
   }
   const freshness = watcher
@@ -39,7 +39,7 @@ export function knownObjects<R extends ResourceName>(
     .find(it => it.resource === resource);
   switch (freshness?.state) {
     case 'loading':
-      return { known: false, message: `${resource} are still being read.` };
+      return { known: false, message: `${resource} are still loading.` };
     case 'forbidden':
     case 'failed':
       return {

@@ -152,7 +152,7 @@ export async function gatherPreflightFacts(
 
   const { state, message, unreachable, metadata } = enabled
     ? await readNamespace(gateway, { cluster, namespace, signal })
-    : { state: 'unknown' as const, message: 'It was not asked.' };
+    : { state: 'unknown' as const, message: 'It was not checked.' };
   const askable = enabled && unreachable === undefined;
   const holdsObjects = askable && state !== 'missing';
   const rights = listNeededRights(manifests, mayCreate && state === 'missing');

@@ -126,7 +126,7 @@ export class SecretProvisioner {
       namespace: need.namespace,
       name: this.#app,
     });
-    const note = `The certificate of the servers is made anew, as ${reason}. Two minutes from now, when it has reached their pods, have them read it. That takes no restart, which could cost the quorum: ${reload}`;
+    const note = `The server certificate is renewed because ${reason}. Wait two minutes for it to reach the pods, then reload Consul. Do not restart the servers, because that could cost the quorum. Run: ${reload}`;
     return { change, notes: [note, ...notes] };
   }
 
@@ -154,7 +154,7 @@ export class SecretProvisioner {
     const name = nameObject(secretRef(need));
     return {
       ...unchanged(need),
-      notes: warning ? [`The authority in ${name} ${warning}`] : [],
+      notes: warning ? [`The CA in ${name} ${warning}`] : [],
     };
   }
 
@@ -217,8 +217,8 @@ export class SecretProvisioner {
       secretRef(need),
       `${nameObject(
         secretRef(need),
-      )} is gone, but pods of the app may use what was in it; another one would part them from those that start later.`,
-      `Put the Secret back from a copy. If there is none, ${beginAnew(need)}.`,
+      )} is missing, but running pods may still use its contents. With a new Secret, they could not communicate with pods that start later.`,
+      `Restore the Secret from a copy. If you have none, ${beginAnew(need)}.`,
     );
   }
 
@@ -233,7 +233,7 @@ export class SecretProvisioner {
     return new WriteProblem(
       secretRef(need),
       `${nameObject(secretRef(need))} cannot be used: ${what}.`,
-      `Put back what was in it. If that is lost, ${beginAnew(need)}.`,
+      `Restore its contents. If they are lost, ${beginAnew(need)}.`,
     );
   }
 }
@@ -274,13 +274,13 @@ function describeExpiry(
   if (purpose !== 'server-certificate') return [];
   const end = new X509Certificate(values['tls.crt']).notAfter.toISOString();
   return [
-    `The certificate of the servers ends at ${end}: create the app with the same input again in its last 30 days, and it is renewed.`,
+    `The server certificate expires at ${end}. To renew it, create the app again with the same input during its last 30 days.`,
   ];
 }
 
 /** How to go on where nobody has what was in a Secret. */
 function beginAnew({ purpose }: SecretNeed): string {
   return purpose === 'gossip-key'
-    ? 'save a snapshot, delete the app with its Secrets and its claims, as volumes keep the old key, and create it again'
-    : 'delete the app and this Secret, but no claims, and create it again';
+    ? 'save a snapshot, delete the app with its Secrets and PVCs (the volumes store the old key), and create it again'
+    : 'delete the app and this Secret, keep its PVCs, and create the app again';
 }

@@ -24,6 +24,9 @@ export function secretObject(
 
 /** A Secret that is only shown: no key is made for it. */
 export function placeholderSecret(need: SecretNeed): SecretObject {
-  const values = SECRET_KEYS[need.purpose].map(key => [key, 'not made yet']);
+  const values = SECRET_KEYS[need.purpose].map(key => [
+    key,
+    'not generated yet',
+  ]);
   return secretObject(need, Object.fromEntries(values));
 }

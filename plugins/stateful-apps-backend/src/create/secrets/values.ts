@@ -52,7 +52,8 @@ export async function generateSecretValues(options: {
       return { 'tls.crt': pair.certificate, 'tls.key': pair.privateKey };
     }
     case 'server-certificate': {
-      if (!authority) throw new Error(`${need.authority} is not there yet`);
+      if (!authority)
+        throw new Error(`The CA ${need.authority} does not exist yet`);
       const names: ServerNames = need;
       const pair = await issueServerCertificate({
         ...need,

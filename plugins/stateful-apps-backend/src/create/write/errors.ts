@@ -56,7 +56,7 @@ function nextOf({ reason }: GatewayError, { kind }: ObjectRef): string {
       return afterRefusal(reason, kind);
     case 'forbidden':
     case 'unauthorized':
-      return 'Have the role of docs/rbac/create.yaml given to the credential of statefulApps.create.clusters.';
+      return 'Bind the role in docs/rbac/create.yaml to the ServiceAccount whose token is in statefulApps.create.clusters.';
     default:
       return afterRefusal('other', kind);
   }

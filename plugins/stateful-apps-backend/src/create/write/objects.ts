@@ -30,9 +30,7 @@ export function readKubeObject(raw: unknown): KubeObject {
   const { path, message } = result.error.issues[0];
   throw new GatewayError(
     'malformed',
-    `The API server answers with something that is no object: ${path.join(
-      '.',
-    )}: ${message}`,
+    `The API server returned an invalid object: ${path.join('.')}: ${message}`,
   );
 }
 
@@ -61,7 +59,7 @@ export function gatewayRef(
   const definition = Object.values(WRITABLE_RESOURCES).find(
     it => it.kind === kind,
   );
-  if (!definition) throw new Error(`Objects of kind ${kind} are not written`);
+  if (!definition) throw new Error(`Objects of kind ${kind} cannot be written`);
   return { cluster, resource: definition.name, namespace, name };
 }
 

@@ -29,8 +29,10 @@ export function requireManaged(
   if (isOurs(standing, app)) return;
   throw new WriteProblem(
     object,
-    `${nameObject(object)} is not of the app ${app}, and is left as it is.`,
-    `Rename or remove it if nobody needs it, or choose another name for the app; then ask again.`,
+    `${nameObject(
+      object,
+    )} does not belong to the app ${app}, so it was left unchanged.`,
+    'Rename or delete it if it is unused, or choose another name for the app. Then try again.',
   );
 }
 
@@ -62,10 +64,10 @@ export function requireValid(
   } catch (error) {
     throw new WriteProblem(
       ref,
-      `${nameObject(ref)} does not fit Kubernetes’ schema: ${
+      `${nameObject(ref)} does not match the Kubernetes schema: ${
         (error as Error).message
       }.`,
-      'Correct what is asked for.',
+      'Correct the request.',
     );
   }
 }
@@ -78,7 +80,7 @@ export function requireWanted(
   if (!signal?.aborted) return;
   throw new WriteProblem(
     object,
-    'Whoever asked for it went away before this object.',
-    'Nothing is wrong with it.',
+    'The request was cancelled before it reached this object.',
+    'The object itself has no problem.',
   );
 }

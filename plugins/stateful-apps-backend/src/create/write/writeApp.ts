@@ -43,7 +43,7 @@ async function writeNamespace(options: {
 }
 
 const GO_ON =
-  'What was written before it stands: ask again to go on, or delete the app to remove it.';
+  'Objects written before it remain. Repeat the request to continue, or delete the app to remove them.';
 const GO_ON_DRY = 'Nothing was written.';
 
 interface WriteAppOptions {
@@ -102,7 +102,7 @@ function stepsOf(options: WriteAppOptions): Step[] {
   const namespace = namespaceStep(options);
   if (!dryRun) return [namespace, ...objectSteps(options)];
   // The API server refuses objects of a namespace that does not exist, also to try.
-  const note = `Namespace ${ref.namespace} does not exist yet, so the API server can try no object in it: those were only held against Kubernetes’ schema.`;
+  const note = `Namespace ${ref.namespace} does not exist yet, so the API server cannot dry-run objects in it. They were only validated against the Kubernetes schema.`;
   const objects = [
     ...manifests.secrets.map(placeholderSecret),
     ...manifests.objects,
@@ -144,9 +144,9 @@ function objectSteps(options: WriteAppOptions): Step[] {
     write: async (before: readonly ObjectChange[]) => {
       if (dryRun && bindsNewRole(object, before)) {
         const ref = objectRef(object);
-        const note = `The API server tries ${nameObject(
+        const note = `The API server cannot dry-run ${nameObject(
           ref,
-        )} only where its Role exists; it was only held against Kubernetes’ schema.`;
+        )} until its Role exists. It was only validated against the Kubernetes schema.`;
         return { change: imagine(object), notes: [note] };
       }
       const change = await writeObject({

@@ -105,7 +105,7 @@ function changedSince(
     ref,
     `${nameObject(
       ref,
-    )} is not as it was when the preflight looked at it; a pod of it may have gone down.`,
-    'Nothing of it was changed.',
+    )} has changed since the preflight. One of its pods may have gone down.`,
+    'The object was not modified.',
   );
 }

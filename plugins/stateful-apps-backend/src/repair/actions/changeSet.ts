@@ -45,12 +45,14 @@ export const changeSet: ActionHandler<'change-set'> = async (
   if ('replicas' in change) {
     const { replicas } = change;
     await patch({ replicas });
-    return `StatefulSet ${name} has ${replicas} replicas.`;
+    return `Scaled StatefulSet ${name} to ${replicas} ${
+      replicas === 1 ? 'replica' : 'replicas'
+    }.`;
   }
   if ('restartedAt' in change) {
     const annotations = { [RESTARTED_AT]: change.restartedAt };
     await patch({ template: { metadata: { annotations } } });
-    return `StatefulSet ${name} replaces its pods.`;
+    return `Started a rolling restart of StatefulSet ${name}.`;
   }
   const { revision } = change;
   const { $patch, ...wanted } = templateOf(
@@ -62,7 +64,7 @@ export const changeSet: ActionHandler<'change-set'> = async (
     const template = mergePatchOf(templateOf(set), wanted);
     await patch({ template }, set.metadata.resourceVersion);
   });
-  return `StatefulSet ${name} goes back to revision ${revision}.`;
+  return `Started the rollback of StatefulSet ${name} to revision ${revision}.`;
 };
 
 async function read(
@@ -74,11 +76,11 @@ async function read(
   const ref = objectRef(context, resource, name);
   const object = await gateway.getObject(ref, { signal });
   if (object) return object;
-  throw new GatewayError('not-found', `There are no ${resource} ${name}.`);
+  throw new GatewayError('not-found', `${resource}/${name} was not found.`);
 }
 
 function templateOf(object: { spec?: { template?: Template } }): Template {
   const template = object?.spec?.template;
   if (template) return template;
-  throw new Error('It has no pod template.');
+  throw new Error('The StatefulSet or its revision has no pod template.');
 }

@@ -15,9 +15,9 @@ export const cleanCatalog: ActionHandler<'mend-catalog'> = async (
   );
   if (isLeft) {
     throw new UnfinishedError(
-      `Left to you, as no repairToken is set: take the nodes ${nodeIds.join(
+      `No repairToken is set. Deregister these nodes manually if they are still in the Consul catalog: ${nodeIds.join(
         ', ',
-      )} out of the catalog where they are still in it.`,
+      )}.`,
     );
   }
   for (const nodeId of nodeIds) {
@@ -26,5 +26,5 @@ export const cleanCatalog: ActionHandler<'mend-catalog'> = async (
       runInServer(context, currentServer(context, pod), { command, nodeId }),
     );
   }
-  return 'The servers of before are not in the catalog any more.';
+  return 'Deregistered the former servers from the Consul catalog.';
 };

@@ -8,7 +8,7 @@ export const deleteClaim: ActionHandler<'delete-claim'> = async (
 ) => {
   const ref = { resource: 'persistentvolumeclaims', name: claim } as const;
   await deleteIfExists(context, ref, { uid: claimUid });
-  return `Claim ${claim} goes with the pod that uses it.`;
+  return `PVC ${claim} is marked for deletion. Kubernetes deletes it once its pod is gone.`;
 };
 
 /** In the order of the plan; where the first one is refused, all stand. */

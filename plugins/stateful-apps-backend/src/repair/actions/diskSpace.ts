@@ -43,9 +43,9 @@ export function requireDiskSpace({
 }): void {
   if (wanted === undefined || free === undefined || wanted <= free) return;
   throw new Error(
-    `${what} ${Math.ceil(wanted / MIB)} MiB, and ${Math.floor(
+    `${what} ${Math.ceil(wanted / MIB)} MiB, but only ${Math.floor(
       free / MIB,
-    )} MiB are free ${where}: make room there first.`,
+    )} MiB is free ${where}. Free up space first.`,
   );
 }
 
@@ -56,9 +56,9 @@ export async function requireSpaceForBackup(
   { used: wanted }: Disk,
 ): Promise<void> {
   requireDiskSpace({
-    what: `The data of ${pods} take`,
+    what: `The data of ${pods} needs`,
     wanted,
-    where: "where Backstage's database lies",
+    where: "on the disk of Backstage's database",
     free: await backups.freeBytes(),
   });
 }

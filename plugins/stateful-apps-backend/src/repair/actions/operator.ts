@@ -32,7 +32,7 @@ export const removePeer: ActionHandler<'remove-peer'> = async (
   context,
 ) => {
   await ask(context, server, { command: 'remove-peer', nodeId });
-  return `Server ${nodeId} is out of raft.`;
+  return `Removed the Raft peer ${nodeId}.`;
 };
 
 export const forceLeave: ActionHandler<'force-leave'> = async (
@@ -40,7 +40,7 @@ export const forceLeave: ActionHandler<'force-leave'> = async (
   context,
 ) => {
   await ask(context, server, { command: 'force-leave', member });
-  return `Member ${member} was told to leave.`;
+  return `Forced member ${member} to leave.`;
 };
 
 export const transferLeader: ActionHandler<'transfer-leader'> = async (
@@ -51,7 +51,7 @@ export const transferLeader: ActionHandler<'transfer-leader'> = async (
     nodeIdIn(context, toPod),
   );
   await ask(context, server, { command: 'transfer-leader', nodeId });
-  return `${server.pod} has handed over to ${toPod}.`;
+  return `${server.pod} transferred leadership to ${toPod}.`;
 };
 
 /** A server without a volume gets another id with each pod. */
@@ -60,5 +60,5 @@ function nodeIdIn({ inputs }: ActionContext, name: string): string {
   const pod = now?.pods.find(it => it.name === name);
   const probe = now?.probes.get(pod?.uid ?? '');
   if (probe?.kind === 'consul' && probe.nodeId) return probe.nodeId;
-  throw new Error(`The server in ${name} does not say who it is.`);
+  throw new Error(`The server in ${name} does not report its node ID.`);
 }

@@ -42,7 +42,7 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'verify-restore': verifyRestore,
   'accept-loss': acceptLoss,
   'reconcile-nodes': reconcileNodes,
-  await: async () => 'Nothing was to be done.',
+  await: async () => 'No action was needed.',
   verify,
 };
 

@@ -81,15 +81,15 @@ export const recoverPeers: ActionHandler<'recover-peers'> = async (
   // Nobody was told anything yet, and it would go on as before.
   if (other && !context.isRepeated) {
     throw new ActionUndoneError(
-      `${other.pod} was replaced or has started again. Nothing was changed.`,
+      `${other.pod} was replaced or has restarted. Nothing was changed.`,
     );
   }
   const [best] = servers;
   if (!left.includes(best)) {
     await unstageFollowers(context, left);
     return left.length > 0
-      ? `${best.pod} has started again; ${namesOf(left)} had no need to.`
-      : `${best.pod} has started again.`;
+      ? `${best.pod} has restarted; ${namesOf(left)} did not need a restart.`
+      : `${best.pod} has restarted.`;
   }
   if (!isStaged) await stage(context, action, left);
   await restart(context, left, left.length < servers.length);
@@ -114,14 +114,14 @@ async function stage(
     const { message } = error as Error;
     if (context.isRepeated) {
       throw new Error(
-        `${message} peers.json was taken away again; whether a server was restarted before is not known.`,
+        `${message} peers.json was removed. It is unknown whether an earlier attempt restarted a server.`,
       );
     }
     throw new ActionUndoneError(
-      `${message} No server was restarted, and peers.json was taken away again.`,
+      `${message} No server was restarted, and peers.json was removed.`,
     );
   }
-  await context.note('All have the same peers.json now.', {
+  await context.note('Wrote the same peers.json to every surviving server.', {
     code: 'peers-staged',
   });
 }
@@ -139,7 +139,7 @@ async function unstageFollowers(
     const names = namesOf(servers);
     const { message } = error as Error;
     await context.note(
-      `peers.json may still lie in ${names}, and is taken away before the repair is done: ${message}`,
+      `peers.json may still exist in ${names}. It is removed before the repair finishes. Error: ${message}`,
     );
   }
 }
@@ -162,7 +162,7 @@ async function restart(
     const running = await yetToRead(context, servers);
     if (running.length === 0) return;
     const [first] = running;
-    const why = failures.get(first)?.message ?? 'Nobody knows why.';
+    const why = failures.get(first)?.message ?? 'The cause is unknown.';
     const error = new Error(`Consul was not restarted in ${first.pod}: ${why}`);
     if (isBegun || running.length < servers.length) tryAgain(error);
     throw error;

@@ -30,14 +30,16 @@ export async function deleteRestoredMarker(
   const { run, note } = context;
   if (!restores(run)) return;
   if (!isSettled(run)) {
-    await note('Every server has what was restored.', {
+    await note('Every server has the restored data.', {
       code: 'restore-verified',
     });
   }
   await runInServer(context, server, {
     command: 'delete-marker',
     marker: 'restored',
-  }).catch((error: Error) => note(`Our own key stays: ${error.message}`));
+  }).catch((error: Error) =>
+    note(`Could not delete the repair's marker key: ${error.message}`),
+  );
 }
 
 function restores({ plan }: RepairRun): boolean {
@@ -60,7 +62,7 @@ function requireFormerLog({ run, inputs }: ActionContext): void {
   );
   if (isReached) return;
   throw new Error(
-    `No server shows a log that goes as far as that of ${best.name} did, to entry ${best.lastIndex}. The saved copy has what it had.`,
+    `No server's Raft log reaches index ${best.lastIndex}, the last entry of ${best.name}. The saved copy contains that server's data.`,
   );
 }
 
@@ -78,7 +80,7 @@ async function requireRestored(
     const { exitCode } = await gateway.run(server, command, { signal });
     if (exitCode === 0) return;
     throw new Error(
-      `${server.pod} does not show that it has what was restored. The saved snapshot has it.`,
+      `Cannot confirm that ${server.pod} has the restored data. The saved snapshot contains it.`,
     );
   });
 }

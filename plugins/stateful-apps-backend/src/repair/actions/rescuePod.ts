@@ -95,10 +95,12 @@ export const removeRescue: ActionHandler<'remove-rescue'> = async (
 ) => {
   const { gateway, signal } = context;
   const pod = await readPod(context, name);
-  if (!pod) return `There is no pod ${name} any more.`;
+  if (!pod) return `Pod ${name} no longer exists.`;
   const { uid, labels } = pod.metadata;
   if (!labels?.[LABEL_RESCUE]) {
-    throw new Error(`Pod ${name} was not made by a repair, and stays.`);
+    throw new Error(
+      `Pod ${name} was not created by a repair, so it was not deleted.`,
+    );
   }
   try {
     await gateway.deleteObject(objectRef(context, 'pods', name), {
@@ -111,5 +113,5 @@ export const removeRescue: ActionHandler<'remove-rescue'> = async (
       throw error;
     }
   }
-  return `Pod ${name} was removed.`;
+  return `Deleted pod ${name}.`;
 };

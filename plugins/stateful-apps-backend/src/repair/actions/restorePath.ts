@@ -52,7 +52,7 @@ export async function checkRestorePath(
   );
   for (const [index, { tempFreeBytes }] of facts.entries()) {
     requireDiskSpace({
-      what: 'Restoring the snapshot takes',
+      what: 'Restoring the snapshot needs',
       wanted: snapshotBytes,
       where: `in the temp directory of ${servers[index].pod}`,
       free: tempFreeBytes,

@@ -36,7 +36,7 @@ async function isRestored(
     const [were, are] =
       keys === '1' ? ['1 key was', 'it is'] : [`${keys} keys were`, 'they are'];
     await context.note(
-      `${were} written to the new cluster before the restore: ${are} lost.`,
+      `${were} written to the new cluster before the restore, so ${are} lost.`,
       { isLoss: true },
     );
   }
@@ -49,5 +49,7 @@ function provenSnapshot({ run }: ActionContext): string {
       return backupNames.snapshot(action.server);
     }
   }
-  throw new Error('The plan proves no copy that could be restored.');
+  throw new Error(
+    'The plan has no step that verifies a copy, so there is no snapshot to restore.',
+  );
 }

@@ -83,16 +83,16 @@ export const saveData: ActionHandler<'save-data'> = async (
     }
     const { bytes } = await saveCopy(server, context);
     requireDiskSpace({
-      what: `A snapshot of ${server.pod} may take`,
+      what: `A snapshot of ${server.pod} may need`,
       // As it starts by its peers.json, Consul writes one that is not compressed.
       wanted: isRestarted ? disk.used ?? bytes : bytes,
-      where: 'where its data lie',
+      where: 'on its data volume',
       free: disk.free,
     });
     // A snapshot has the server rewrite the files that the copy is made of.
     await saveApplied(server, context);
   });
-  return `The data of ${names} are in Backstage's database, encrypted, for a week.`;
+  return `Saved the data of ${names} in Backstage's database. It is encrypted and kept for a week.`;
 };
 
 function saveCopy(
@@ -130,7 +130,7 @@ async function saveApplied(
     context.signal.throwIfAborted();
     // A server that has applied nothing since its start gives none; the copy has all.
     await context.note(
-      `There is no stale snapshot of ${server.pod}: ${
+      `Could not save a stale snapshot of ${server.pod}: ${
         (error as Error).message
       }`,
     );
@@ -163,9 +163,9 @@ export const saveSnapshot: ActionHandler<'save-snapshot'> = async (
     if (!(error instanceof GatewayError && error.reason === 'invalid')) {
       throw error;
     }
-    await context.note(`Consul gives no snapshot: ${error.message}`);
+    await context.note(`Consul refused to take a snapshot: ${error.message}`);
     await saveCopy(server, context);
-    return `The data of ${server.pod} are in Backstage's database, encrypted, for a week.`;
+    return `Saved the data of ${server.pod} in Backstage's database. It is encrypted and kept for a week.`;
   }
-  return "A snapshot of all data is in Backstage's database, encrypted, for a week.";
+  return "Saved a snapshot of all data in Backstage's database. It is encrypted and kept for a week.";
 };

@@ -17,12 +17,15 @@ const select =
         { signal },
       );
     }
-    return `Service ${services.join(' and ')} ${done}.`;
+    return `${done} Service ${services.join(' and ')}.`;
   };
 
-export const blockClients = select<'hold-clients'>('true', 'selects no pods');
+export const blockClients = select<'hold-clients'>(
+  'true',
+  'Blocked client traffic through',
+);
 
 export const unblockClients = select<'release-clients'>(
   null,
-  'selects its pods again',
+  'Unblocked client traffic through',
 );

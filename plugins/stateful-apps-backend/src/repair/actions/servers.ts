@@ -131,7 +131,7 @@ export function currentServer(
 ): RepairTarget {
   const found = currentServers(context).find(it => it.pod === pod);
   if (found) return found;
-  throw new Error(`${pod} does not run at the moment.`);
+  throw new Error(`${pod} is not running.`);
 }
 
 function reportedPath(probe: MemberProbe | undefined): string | undefined {

@@ -33,7 +33,7 @@ export async function undoAction(
     );
     if (read.includes(true)) return false;
     await context.note(
-      'No server has read its peers.json: each is taken away again.',
+      'No server has read its peers.json, so the files are being removed.',
       { code: 'peers-unstaged' },
     );
   }
@@ -72,8 +72,8 @@ async function unstage(
     const { pod, container, dataPath } = server;
     const file = `${dataPath}/raft/peers.json`;
     const command = shellCommand`kubectl -n ${run.ref.namespace} exec ${pod} -c ${container} -- rm -f ${file}`;
-    return `peers.json may still lie in ${pod}, and Consul would take it for true at its next start (${
+    return `peers.json may still exist in ${pod}, and Consul would apply it at its next start (${
       (error as Error).message
-    }). Take it away: ${command}`;
+    }). Remove it: ${command}`;
   }
 }

@@ -80,7 +80,11 @@ export const verify: ActionHandler<'verify'> = async (_, context) => {
     const found = currentServers(context);
     const replicas = context.inputs()?.statefulSet.replicas ?? 1;
     if (found.length >= replicas) return found;
-    throw new Error(`Only ${found.length} of ${replicas} servers run.`);
+    throw new Error(
+      `Only ${found.length} of ${replicas} servers ${
+        found.length === 1 ? 'is' : 'are'
+      } running.`,
+    );
   });
   await retryFor(context, AGREE_MS, () => removePeers(context));
   await retryFor(context, HEAR_MS, () => requireFormerData(context, servers));
@@ -108,7 +112,7 @@ async function tryServers(
   );
   if (why) {
     throw new UnfinishedError(
-      `Not verified, as ${why}: whether every server has what is written, and all of them the same records.`,
+      `Not verified, because ${why}: whether writes reach every server, and whether all servers have the same records.`,
     );
   }
   const seen = servers.map((server): Seen => ({ server, lines: new Set() }));
@@ -135,7 +139,10 @@ async function tryServers(
   } finally {
     // What went wrong before it is what counts.
     await runInServer(context, first, { command: 'delete-marker' }).catch(
-      (error: Error) => context.note(`Our own key stays: ${error.message}`),
+      (error: Error) =>
+        context.note(
+          `Could not delete the repair's test key: ${error.message}`,
+        ),
     );
   }
 }
@@ -175,7 +182,9 @@ async function whyUnasked(
   const hasAcl = inputs && usesAcls(inputs);
   if (!hasAcl && server.scheme !== 'https') return undefined;
   if (!(await lacksAccess(context, server))) return undefined;
-  return hasAcl ? 'no repairToken is set' : 'no ca is set for Consul’s API';
+  return hasAcl
+    ? 'no repairToken is set'
+    : 'no ca is set for Consul’s HTTPS API';
 }
 
 function requireSameRecords(seen: Seen[]): string {
@@ -190,20 +199,20 @@ function requireSameRecords(seen: Seen[]): string {
   const other = compared.find(({ found }) => found === 'different');
   if (other) {
     throw new Error(
-      `${other.both} have different ${other.kind} at the same index: two histories have grown. Keep the data of each, and ask a person who knows them.`,
+      `${other.both} have different ${other.kind} at the same index: their Raft logs have diverged. Keep the data of both servers, and ask the data's owner which is correct.`,
     );
   }
-  const written = `A key was written and read with each of ${seen.length} servers`;
+  const written = `A test key was written and read through each of ${seen.length} servers`;
   const apart = compared.find(({ found }) => found === 'apart');
   if (apart) {
     throw new UnfinishedError(
-      `${written}. Not verified: whether ${apart.both} have the same ${apart.kind}, as these change too fast to be seen at one index. Compare them while nobody writes.`,
+      `${written}. Not verified: whether ${apart.both} have the same ${apart.kind}, because these change too fast to compare at one index. Compare them while no client writes.`,
     );
   }
   const keys = compared.find(({ kind }) => kind === KEYS);
   if (keys?.found === 'untold') {
     throw new UnfinishedError(
-      `${written}. Not verified: whether all of them have the same ${KEYS}, as the repairToken may not read all of them. With enable_key_list_policy, it requires key:list.`,
+      `${written}. Not verified: whether all servers have the same ${KEYS}, because the repairToken cannot read all keys. With enable_key_list_policy, it requires key:list.`,
     );
   }
   const listed = (word: string) =>
@@ -211,7 +220,8 @@ function requireSameRecords(seen: Seen[]): string {
       new Set(compared.flatMap(it => (it.found === word ? it.kind : []))),
     );
   const untold = listed('untold');
-  return `${written}, and all of them have the same ${listed('same')}.${
-    untold && ` Not compared, as Consul does not tell all of them: ${untold}.`
+  return `${written}, and all servers have the same ${listed('same')}.${
+    untold &&
+    ` Not compared, because Consul does not return them in full: ${untold}.`
   }`;
 }

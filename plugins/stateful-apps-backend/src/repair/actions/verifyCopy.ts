@@ -25,7 +25,7 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   await removeRescue({ type: 'remove-rescue', rescuePod: name }, context);
   await retryFor(context, START_MS, async () => {
     if (await readPod(context, name))
-      throw new Error(`${name} is still there.`);
+      throw new Error(`Pod ${name} still exists.`);
   });
   const pod = await startPod(action, context);
   const { cluster, namespace } = run.ref;
@@ -43,9 +43,9 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   const disk = await readDiskSpace(context, targetOf(run.ref, server));
   // Of a node whose disk is full Kubernetes evicts pods, the survivor perhaps.
   requireDiskSpace({
-    what: `The data of ${server.pod} take`,
+    what: `The data of ${server.pod} needs`,
     wanted: disk.used,
-    where: `where ${name} runs`,
+    where: `on the node of ${name}`,
     free: (await readDiskSpace(context, target)).free,
   });
   await gateway.load(target, 'data', data, { signal });
@@ -59,7 +59,7 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
     peers: [{ id: nodeId, address: RESCUE_RAFT_ADDRESS, non_voter: false }],
     fence: hold.fence,
   });
-  await context.note(`${name} starts on the copy of ${server.pod}.`);
+  await context.note(`Starting ${name} on the copy of ${server.pod}.`);
   const { bytes } = await retryFor(context, LEAD_MS, async () => {
     // By this key a cluster is known that the snapshot was restored into.
     await runInServer(context, target, {
@@ -76,7 +76,7 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   const meta = await readMeta(context, server);
   requireLastIndex(context, server, meta.Index);
   await checkRebuildPath(context, server.pod, bytes + (meta.Size ?? 0));
-  return `A server led alone on the copy of ${server.pod}, and gave a consistent snapshot of it.`;
+  return `Verified the copy of ${server.pod}: a temporary server started from it, became the leader and produced a consistent snapshot.`;
 };
 
 async function readMeta(
@@ -116,7 +116,7 @@ export async function checkRebuildPath(
 ): Promise<void> {
   const servers = currentServers(context);
   const target = servers.find(it => it.pod === pod);
-  if (!target) throw new Error(`${pod} does not run at the moment.`);
+  if (!target) throw new Error(`${pod} is not running.`);
   const survivors = new Set(context.run.plan.survivors.map(it => it.name));
   const successors = servers.filter(
     it => it !== target && !survivors.has(it.pod),
@@ -157,9 +157,9 @@ async function startPod(
       MAX_MESSAGE_LENGTH,
     );
     throw new Error(
-      `Pod ${name} does not start${
+      `Pod ${name} did not start${
         why && ` (${why})`
-      }; see: kubectl -n ${namespace} describe pod ${name}`,
+      }. Run: kubectl -n ${namespace} describe pod ${name}`,
     );
   });
 }

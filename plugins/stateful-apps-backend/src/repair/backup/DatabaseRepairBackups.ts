@@ -157,9 +157,9 @@ export class DatabaseRepairBackups implements RepairBackups {
       size += chunk.length;
       if (size > this.#maxBytes) {
         throw new Error(
-          `${name} has more than ${Math.floor(
+          `${name} exceeds ${Math.floor(
             this.#maxBytes / MIB,
-          )} MiB, compressed: that is too much for Backstage's database. Repair it by hand, with the commands of the plan.`,
+          )} MiB compressed. Raise statefulApps.repair.maxBackupMiB, or run the plan's commands manually.`,
         );
       }
       this.#requireQuota(name, size, used);
@@ -311,9 +311,7 @@ async function written(
   try {
     await write;
   } catch (error) {
-    const said = toError(error).message.split(' - ').pop();
-    throw new Error(
-      `${name} cannot be written into Backstage's database: ${said}.`,
-    );
+    const detail = toError(error).message.split(' - ').pop();
+    throw new Error(`Cannot write ${name} to Backstage's database: ${detail}.`);
   }
 }

@@ -139,7 +139,7 @@ function checkData(
   }
   if (!files.has('raft/peers.info')) {
     throw new Error(
-      'It has no raft/peers.info: Consul would delete peers.json unread, and recover nothing.',
+      'It has no raft/peers.info, so Consul would delete peers.json without reading it and recover nothing.',
     );
   }
 }
@@ -150,7 +150,7 @@ function checkSnapshot(files: ReadonlyMap<string, ArchivedFile>): void {
   for (const name of ['meta.json', 'state.bin']) {
     const sum = files.get(name)?.sha256;
     if (!sum || !sums.includes(`${sum}  ${name}`)) {
-      throw new Error(`Its ${name} is missing, or is not what was saved.`);
+      throw new Error(`Its ${name} is missing or does not match its checksum.`);
     }
   }
 }

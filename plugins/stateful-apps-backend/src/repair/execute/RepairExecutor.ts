@@ -92,7 +92,7 @@ export class RepairExecutor {
         }
         for (const seen of open) if (this.#isFree(seen)) this.#take(seen);
       } catch (error) {
-        logger.warn('Repairs cannot be looked up', toError(error));
+        logger.warn('Cannot list the running repairs', toError(error));
       }
       await sleep(clock, POLL_INTERVAL_MS, this.#wake.signal);
     }
@@ -116,7 +116,7 @@ export class RepairExecutor {
     const run = this.#execute(seen).catch(error => {
       const app = stringifyAppRef(seen.ref);
       this.#tools.logger.warn(
-        `This backend does not go on with repair ${seen.id} of ${app}`,
+        `This backend replica stopped working on repair ${seen.id} of ${app}`,
         toError(error),
       );
     });

@@ -147,7 +147,7 @@ export class RepairRunner {
   async #reportWaitReason(error: Error): Promise<void> {
     const { journal, logger } = this.#tools;
     const { hold } = this.#lock;
-    logger.warn(`Repair ${hold.id} waits`, error);
+    logger.warn(`Repair ${hold.id} is waiting`, error);
     // Why a repair is ending is not forgotten over it.
     if (this.#hasWhy) return;
     await journal.writeWhy(hold, error.message).catch(() => {});
@@ -194,7 +194,7 @@ export class RepairRunner {
     { step, why }: Extract<RepairMove, { move: 'take-back' }>,
   ): Promise<boolean> {
     const { action } = run.plan.steps[step];
-    if (!action) throw new Error(`Step ${step + 1} is for a person.`);
+    if (!action) throw new Error(`Step ${step + 1} is a manual step.`);
     const { notes } = run.steps[step];
     const tell = (...added: Array<Omit<RepairNote, 'at'>>): RepairNote[] => {
       const at = isoTime(this.#tools.clock);
@@ -230,7 +230,7 @@ export class RepairRunner {
   /** @returns whether the step has an outcome. */
   async #do(run: RepairRun, step: number): Promise<boolean> {
     const { action } = run.plan.steps[step];
-    if (!action) throw new Error(`Step ${step + 1} is for a person.`);
+    if (!action) throw new Error(`Step ${step + 1} is a manual step.`);
     const { clock } = this.#tools;
     const { startedAt = isoTime(clock), notes } = run.steps[step];
     let current: RepairStepRun = { startedAt, notes };
@@ -305,8 +305,8 @@ export class RepairRunner {
       if (error instanceof LockLostError) throw error;
       const { id } = this.#lock.hold;
       const { logger } = this.#tools;
-      logger.warn(`Repair ${id} cannot be written down`, toError(error));
-      throw new UnconfirmedError("Backstage's database does not answer.");
+      logger.warn(`Cannot write the journal of repair ${id}`, toError(error));
+      throw new UnconfirmedError("Backstage's database is not responding.");
     }
   }
 

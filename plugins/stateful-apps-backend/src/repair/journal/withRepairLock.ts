@@ -25,7 +25,7 @@ export async function withRepairLock(
       .update({ ...change, beats: tx.raw('beats + 1') });
     if (held === 0) {
       throw new LockLostError(
-        `Repair ${id} has ended, or somebody else works on it by now.`,
+        `Repair ${id} has ended, or another backend replica has taken it over.`,
       );
     }
     await also(tx);

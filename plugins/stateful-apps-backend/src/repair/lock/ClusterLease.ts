@@ -113,7 +113,7 @@ export class ClusterLease {
     const lease = await this.#read();
     if (lease?.holder === id && lease.fence === fence) return lease;
     throw new LockLostError(
-      `Lease ${this.#name()} is not held by repair ${id} with fencing number ${fence} any more.`,
+      `Repair ${id} no longer holds Lease ${this.#name()} with fencing token ${fence}.`,
     );
   }
 
@@ -160,9 +160,9 @@ export class ClusterLease {
       if (!now?.holder) return;
       if (now.resourceVersion !== seen.resourceVersion) {
         throw new Error(
-          `Another Backstage repairs ${stringifyAppRef(
+          `Another Backstage instance is repairing ${stringifyAppRef(
             this.#ref,
-          )} at this moment: it holds Lease ${this.#name()}. Follow its repair there.`,
+          )} and holds Lease ${this.#name()}. Follow the repair in that instance.`,
         );
       }
     }

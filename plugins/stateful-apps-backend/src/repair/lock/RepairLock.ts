@@ -120,7 +120,10 @@ export class RepairLock {
       await end().catch(error => {
         // It runs out by itself.
         const { id } = this.#hold;
-        this.#logger.debug(`Repair ${id} is not let go`, toError(error));
+        this.#logger.debug(
+          `Cannot release the lock of repair ${id}`,
+          toError(error),
+        );
       });
     }
   }
@@ -140,7 +143,7 @@ export class RepairLock {
   async #show(): Promise<void> {
     if (this.#clock.elapsed() - this.#seenAt > OWN_MS) {
       const { id } = this.#hold;
-      const why = `Repair ${id} could not be confirmed for ${OWN_MS} ms.`;
+      const why = `The lock of repair ${id} could not be confirmed for ${OWN_MS} ms.`;
       this.#lost.abort(new LockLostError(why));
       return;
     }
