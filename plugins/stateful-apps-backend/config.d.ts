@@ -2,20 +2,29 @@ import { HumanDuration } from '@backstage/types';
 
 export interface Config {
   statefulApps?: {
-    /** Settings of single clusters, by the name that plugin-kubernetes has for them. */
+    /**
+     * Settings per cluster. `name` is the cluster's name in the Kubernetes
+     * plugin.
+     */
     clusters?: Array<{
       name: string;
 
       /**
-       * Namespaces that are read one by one where the cluster's credential
-       * may not list all of them at once. Exact names only.
+       * Namespaces to watch one by one if the cluster's credential cannot list
+       * all namespaces. Exact names only. Default: none.
        */
       namespaces?: string[] | string;
     }>;
 
-    /** Creating and deleting apps. The gateway module has its tokens. */
+    /**
+     * Creating and deleting apps. The tokens are part of the gateway module's
+     * config.
+     */
     create?: {
-      /** Off unless said otherwise, and wherever permission.enabled is not true. */
+      /**
+       * Enables creating and deleting apps. Requires
+       * `permission.enabled: true`. Default: `false`.
+       */
       enabled?: boolean;
 
       /**
@@ -25,15 +34,17 @@ export interface Config {
        */
       allowedImages?: string[] | string;
 
-      /** Where apps may be created; nowhere else. */
+      /** The only clusters and namespaces in which apps can be created. */
       clusters?: Array<{
-        /** The name that plugin-kubernetes has for the cluster. */
+        /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
         /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
         namespaces: string[] | string;
 
-        /** Whether those of these namespaces that do not exist may be created. */
+        /**
+         * Creates listed namespaces that do not exist yet. Default: `false`.
+         */
         createNamespaces?: boolean;
 
         /**
@@ -44,19 +55,26 @@ export interface Config {
       }>;
     };
 
-    /** Carrying out repairs. The gateway module has its tokens. */
+    /** Running repairs. The tokens are part of the gateway module's config. */
     repair?: {
-      /** Off unless said otherwise, and wherever permission.enabled is not true. */
+      /**
+       * Enables repairs. Requires `permission.enabled: true`. Default: `false`.
+       */
       enabled?: boolean;
 
       /**
-       * Encrypts what a repair saves in the database before it changes anything:
-       * at least 32 characters, as of `openssl rand -base64 32`.
+       * Encrypts the backups that a repair stores in the database before it
+       * changes anything. At least 32 characters; generate it with
+       * `openssl rand -base64 32`.
+       *
        * @visibility secret
        */
       backupKey?: string;
 
-      /** How much the copy of one server's data may take of the database, compressed; 1024 if left out. */
+      /**
+       * Limits the compressed backup of one server's data, in MiB. Default:
+       * `1024`.
+       */
       maxBackupMiB?: number;
 
       /**
@@ -75,9 +93,9 @@ export interface Config {
        */
       resolvedRepairs?: string[];
 
-      /** Where apps may be repaired; nowhere else. */
+      /** The only clusters and namespaces in which apps can be repaired. */
       clusters?: Array<{
-        /** The name that plugin-kubernetes has for the cluster. */
+        /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
         /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
@@ -85,7 +103,10 @@ export interface Config {
       }>;
     };
 
-    /** Backups of Consul apps. The gateway module has their tokens. See docs/backup-restore.md. */
+    /**
+     * Backups of Consul apps. The tokens are part of the gateway module's
+     * config. See docs/backup-restore.md.
+     */
     backups?: {
       /** Enables backups. Requires `permission.enabled: true`. Default: `false`. */
       enabled?: boolean;
@@ -168,14 +189,17 @@ export interface Config {
           };
     };
 
-    /** Telling the owners of apps that these have become worse, where Backstage has notifications. */
+    /**
+     * Notifies owners when their app gets worse. Requires Backstage's
+     * notifications plugin.
+     */
     notifications?: {
-      /** On unless said otherwise. */
+      /** Enables notifications. Default: `true`. */
       enabled?: boolean;
 
       /**
-       * How long an app has to need a person before somebody is told, for
-       * example `5m` or `{ minutes: 1 }`, which is the default.
+       * How long an app must require action before its owners are notified,
+       * such as `5m` or `{ minutes: 5 }`. Default: `1m`.
        */
       delay?: HumanDuration | string;
     };
@@ -189,12 +213,12 @@ export interface Config {
       gracePeriod?: HumanDuration | string;
     };
 
-    /** What is remembered of the apps: replacements of their pods, and their timelines. */
+    /** The stored history of apps: pod replacements and timelines. */
     history?: {
       /**
-       * How long it is remembered, for example `30d` or `{ days: 30 }`, which is
-       * the default. Of each app at most the newest 200 replacements and 500
-       * entries of the timeline are kept.
+       * How long history is kept, such as `30d` or `{ days: 30 }`. Each app
+       * keeps at most its newest 200 replacements and 500 timeline entries.
+       * Default: `30d`.
        */
       retention?: HumanDuration | string;
     };

@@ -16,11 +16,11 @@ function registerExplainApp(
   registry.register({
     name: 'explain-stateful-app',
     title: 'Explain Stateful App',
-    description: `Explains how one StatefulSet is, in words: the verdict with the facts behind it, what happens next by itself or has to be done by a person, what happened lately, and advice on what it would not bear.
+    description: `Explains the health of one StatefulSet in plain text: its status with the evidence, what happens next automatically or what an operator must do, recent events, and recommendations about failures that it would not tolerate.
 
 ## When to use
-- When somebody asks what is wrong with an app, why, and what to do.
-- Before anything is restarted, deleted or scaled: it says what would be lost.`,
+- To find out what is wrong with an app, why, and what to do.
+- Before you restart, delete or scale anything: it reports what would be lost.`,
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z => z.object(appRefShape(z)),
@@ -29,8 +29,8 @@ function registerExplainApp(
           state: z
             .string()
             .describe('healthy, healing, unknown or needs-person'),
-          reason: z.string().describe('Machine reason'),
-          explanation: z.string().describe('Text of several paragraphs'),
+          reason: z.string().describe('Reason code'),
+          explanation: z.string().describe('Several paragraphs of text'),
         }),
     },
     examples: [

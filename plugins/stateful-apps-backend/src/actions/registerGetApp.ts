@@ -10,23 +10,23 @@ export function registerGetApp(
   registry.register({
     name: 'get-stateful-app',
     title: 'Get Stateful App',
-    description: `Gets one StatefulSet as data: its state, its quorum, and each of its identities with pod, node, volumes and member.
+    description: `Gets one StatefulSet as structured data: its state, its quorum, and each replica with its pod, node, volumes and Consul member.
 
 ## When to use
-- To read single facts of one app, for example which server leads or on which node a pod is.
-- For a person, or to find out what to do, \`explain-stateful-app\` says the same in words, with advice.`,
+- To read specific facts about one app, for example which server is the leader or which node runs a pod.
+- To answer a user or decide what to do, use \`explain-stateful-app\` instead. It returns the same as text, with recommendations.`,
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z => z.object(appRefShape(z)),
       output: z =>
         z.object({
           kind: z.string().describe('consul, web or other'),
-          asOf: z.string().describe('The instant of the data, ISO 8601'),
+          asOf: z.string().describe('Timestamp of the data, ISO 8601'),
           verdict: z.object({
             state: z
               .string()
               .describe('healthy, healing, unknown or needs-person'),
-            reason: z.string().describe('Machine reason'),
+            reason: z.string().describe('Reason code'),
             sentence: z.string(),
             next: z
               .object({
@@ -35,7 +35,7 @@ export function registerGetApp(
                 by: z.string().optional(),
               })
               .optional()
-              .describe('What is expected next, of the cluster or of a person'),
+              .describe('What happens next, or what an operator must do'),
           }),
           quorum: z
             .object({
@@ -46,7 +46,7 @@ export function registerGetApp(
               sentence: z.string(),
             })
             .optional()
-            .describe('Of Consul only'),
+            .describe('Consul only'),
           identities: z.array(
             z.object({
               ordinal: z.number(),
@@ -61,7 +61,7 @@ export function registerGetApp(
                   restarts: z.number(),
                 })
                 .optional()
-                .describe('Left out where it has no pod'),
+                .describe('Absent if the replica has no pod'),
               place: z
                 .object({ node: z.string(), zone: z.string().optional() })
                 .optional(),
@@ -69,7 +69,9 @@ export function registerGetApp(
                 z.object({
                   name: z.string(),
                   mountPath: z.string().optional(),
-                  survival: z.string().describe('What the volume outlives'),
+                  survival: z
+                    .string()
+                    .describe('Which failures the data on the volume survives'),
                   holdsData: z.boolean().optional(),
                 }),
               ),
@@ -81,7 +83,7 @@ export function registerGetApp(
                   lastIndex: z.number().optional(),
                 })
                 .optional()
-                .describe('Its Consul server'),
+                .describe("The replica's Consul server"),
             }),
           ),
           entityRefs: z.array(z.string()),

@@ -14,13 +14,13 @@ export function registerListApps(
   registry.register({
     name: 'list-stateful-apps',
     title: 'List Stateful Apps',
-    description: `Lists StatefulSets of all Kubernetes clusters with the state of each, the worst first.
+    description: `Lists the StatefulSets of all Kubernetes clusters with their states, worst first.
 
 ## When to use
-- To find out which Consul clusters, web servers or other stateful apps there are, or which of them need a person.
-- To find the cluster, namespace and name that \`get-stateful-app\` and \`explain-stateful-app\` ask for.
+- To find out which Consul clusters, web servers or other stateful apps exist, or which of them require action.
+- To find the cluster, namespace and name that \`get-stateful-app\` and \`explain-stateful-app\` require.
 
-Fields narrow each other. Only apps that the caller may read are listed.`,
+An app must match all filters. Only apps that the caller may read are listed.`,
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z =>
@@ -35,7 +35,7 @@ Fields narrow each other. Only apps that the caller may read are listed.`,
             .string()
             .max(100)
             .optional()
-            .describe('Part of a name, namespace, cluster or sentence'),
+            .describe('Part of a name, namespace, cluster or status message'),
           entityRef: z
             .string()
             .optional()
@@ -48,11 +48,11 @@ Fields narrow each other. Only apps that the caller may read are listed.`,
             .min(1)
             .max(200)
             .default(50)
-            .describe('At most so many apps'),
+            .describe('Maximum number of apps'),
           cursor: z
             .string()
             .optional()
-            .describe('The nextCursor of the page before'),
+            .describe('The nextCursor of the previous page'),
         }),
       output: z =>
         z.object({
@@ -66,26 +66,28 @@ Fields narrow each other. Only apps that the caller may read are listed.`,
               sentence: z
                 .string()
                 .optional()
-                .describe('How it is; left out where it is simply healthy'),
+                .describe(
+                  'Status message; absent if the app is healthy and there is nothing to add',
+                ),
               canLose: z
                 .number()
                 .optional()
                 .describe(
-                  'How many more servers may be lost before writes stop',
+                  'How many more servers can fail without stopping writes',
                 ),
               entityRefs: z.array(z.string()).optional(),
             }),
           ),
-          total: z.number().describe('How many apps match in all'),
+          total: z.number().describe('Total number of matching apps'),
           nextCursor: z.string().optional(),
           problems: z
             .array(z.string())
-            .describe('What keeps the list from being whole'),
+            .describe('Why the list may be incomplete'),
         }),
     },
     examples: [
       {
-        title: 'Apps that need a person',
+        title: 'Apps that require action',
         input: { state: 'needs-person', limit: 50 },
       },
     ],

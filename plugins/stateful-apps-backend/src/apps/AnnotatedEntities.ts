@@ -65,7 +65,7 @@ export class AnnotatedEntities {
         error => {
           if (this.#reading === next) this.#reading = undefined;
           this.#logger.warn(
-            'The entities that claim apps cannot be read from the catalog; those last known are told.',
+            'Cannot read annotated entities from the catalog. Using the last known entities.',
             { error: String(error) },
           );
         },

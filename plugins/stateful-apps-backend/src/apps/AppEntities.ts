@@ -67,7 +67,7 @@ export class AppEntities {
       );
     } catch (error) {
       this.#logger.warn(
-        'The catalog does not say which entities of apps it has; those that StatefulSets point back at are told.',
+        'Cannot look up the entities of apps in the catalog. Showing the entities that the StatefulSets link to.',
         { error: String(error) },
       );
       return records.map(({ view }) => view.entityRefs);

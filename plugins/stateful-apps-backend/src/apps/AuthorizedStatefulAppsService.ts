@@ -223,7 +223,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     const permission = statefulAppsDiagnosticsReadPermission;
     if (!this.#usesPolicy) {
       throw new NotAllowedError(
-        `Logs may hold secrets, and permission.enabled is not true: everybody who is signed in could read them. Switch the permission framework on, and grant ${permission.name}.`,
+        `Logs are disabled: they may contain secrets, and without the permission framework every signed-in user could read them. Set permission.enabled to true, and grant ${permission.name}.`,
       );
     }
     const { credentials } = options;
@@ -257,7 +257,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     );
     if (decision.result === AuthorizeResult.DENY) {
       throw new NotAllowedError(
-        `You may not read stateful apps: the permission ${statefulAppsAppReadPermission.name} is denied. Ask those who look after this Backstage for it.`,
+        `Permission denied: cannot read stateful apps. Ask your Backstage administrator for the permission ${statefulAppsAppReadPermission.name}.`,
       );
     }
     if (decision.result === AuthorizeResult.ALLOW) {

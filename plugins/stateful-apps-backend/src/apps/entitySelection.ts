@@ -61,7 +61,7 @@ export async function selectForEntity(
   const entity = await catalog.getEntityByRef(ref, { credentials });
   if (!entity) {
     throw new NotFoundError(
-      `There is no entity ${ref} in the catalog, or you may not read it.`,
+      `Entity ${ref} is not in the catalog, or you do not have permission to read it.`,
     );
   }
   const { refs, errors } = selectAppsForEntity(entity, all.map(candidateOf));
@@ -79,7 +79,7 @@ function describePods(refs: AppRef[]): string {
   const names = refs.slice(0, MAX_NAMES).map(stringifyAppRef).join(', ');
   const more =
     refs.length > MAX_NAMES ? ` and ${refs.length - MAX_NAMES} more` : '';
-  return `No StatefulSet, only Pods that nothing controls: ${names}${more}. They have no identity: nothing brings back one that is lost, nor its data. A StatefulSet in their place gives them one.`;
+  return `No StatefulSet found, only pods without a controller: ${names}${more}. They have no stable identity: a lost pod is not recreated, and its data is not recovered. Replace them with a StatefulSet.`;
 }
 
 function normalize(entityRef: string): string {

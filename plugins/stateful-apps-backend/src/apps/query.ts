@@ -29,7 +29,7 @@ export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
     return schema.parse(JSON.parse(text));
   } catch {
     throw new InputError(
-      'The cursor is not one that this list gave; ask for the first page again, without cursor.',
+      'The cursor is not valid for this list. Request the first page again, without a cursor.',
     );
   }
 }
@@ -136,7 +136,7 @@ export function visibleClusters(
   return {
     statuses,
     problems: [
-      'Clusters cannot be listed at the moment; those who look after this Backstage can see why.',
+      'Cannot list clusters at the moment. Your Backstage administrator can see the cause.',
     ],
   };
 }

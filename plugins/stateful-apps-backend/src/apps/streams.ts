@@ -35,7 +35,7 @@ export async function* streamApp(options: {
   const key = stringifyAppRef(ref);
   const wakeup = new Wakeup(clock, signal);
   let sent = options.after;
-  let goneReason = 'The StatefulSet is gone.';
+  let goneReason = 'The StatefulSet no longer exists.';
   const unsubscribe = store.subscribe(change => {
     if (stringifyAppRef(change.ref) !== key) return;
     if (change.type === 'removed') goneReason = change.reason;
@@ -111,7 +111,8 @@ export async function* streamFleet(options: {
       const changes = store.changesSince(sent);
       sent = revision;
       if (!changes) {
-        const reason = 'The changes since that revision are no longer known.';
+        const reason =
+          'The changes since that revision are no longer available.';
         yield { type: 'resync', revision, reason };
       } else {
         const mine = (record: AppRecord) => !readable || readable(record);
@@ -178,13 +179,14 @@ export async function* streamLogs(options: {
   let quiet = true;
   try {
     if (!log.hasSeen(position)) {
-      const reason = 'What was written since is no longer known.';
+      const reason =
+        'The log lines since that revision are no longer available.';
       yield { type: 'resync', revision: log.end, reason };
       position = log.end;
     }
     while (!signal.aborted) {
       if (log.isGone) {
-        const reason = 'The StatefulSet is gone.';
+        const reason = 'The StatefulSet no longer exists.';
         yield { type: 'gone', revision: position, reason };
         return;
       }

@@ -126,8 +126,8 @@ export class AppAuthorizer {
       VERBS[permission.name] ??
       (permission.attributes.action === 'read' ? 'read' : 'repair');
     const name = stringifyAppRef(ref);
-    const then = isEarlier ? ' as it was before it was created anew' : '';
-    return `You may not ${verb} ${name}${then}: the permission ${permission.name} does not cover it. Ask those who look after this Backstage for it.`;
+    const then = isEarlier ? ' as it was before it was recreated' : '';
+    return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${permission.name} on this app.`;
   }
 
   /**

@@ -107,7 +107,7 @@ export class EntityOwners {
         }
       } catch (error) {
         this.#logger.warn(
-          'Owners of entities cannot be read from the catalog; until they can, owning an entity gives no right to its apps.',
+          'Cannot read entity owners from the catalog. Until it responds, owning an entity gives no access to its apps.',
           { error: String(error) },
         );
         for (const ref of batch) this.#owners.delete(ref);

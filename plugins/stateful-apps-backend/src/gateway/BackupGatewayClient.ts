@@ -82,7 +82,7 @@ async function readLine(
       return { line, rest: read.subarray(end + 1) };
     }
   }
-  throw malformedResponseError('sends no snapshot header');
+  throw malformedResponseError('sent no snapshot header');
 }
 
 function parseHead(line: string): SnapshotHead {
@@ -90,12 +90,12 @@ function parseHead(line: string): SnapshotHead {
   try {
     head = { ...JSON.parse(line) };
   } catch {
-    throw malformedResponseError('sends no snapshot header');
+    throw malformedResponseError('sent no snapshot header');
   }
   if (head.error === undefined) return head;
   throw (
     gatewayErrorOf(head.error) ??
-    malformedResponseError('sends an unknown error')
+    malformedResponseError('sent an unknown error')
   );
 }
 

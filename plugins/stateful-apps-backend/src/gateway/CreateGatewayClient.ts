@@ -80,7 +80,7 @@ export class CreateGatewayClient implements CreateGateway {
       MAX_OBJECTS_BYTES,
     );
     if (!Array.isArray(objects))
-      throw malformedResponseError('lists no objects');
+      throw malformedResponseError('returned no list of objects');
     return objects;
   }
 
@@ -149,7 +149,7 @@ export class CreateGatewayClient implements CreateGateway {
       MAX_OBJECT_BYTES,
     );
     if (!Array.isArray(warnings))
-      throw malformedResponseError('lists no warnings');
+      throw malformedResponseError('returned no list of warnings');
     return { object, warnings: warnings.map(String) };
   }
 

@@ -64,7 +64,10 @@ export class GatewayClient implements Gateway {
     );
     const { clusters } = answer.value as { clusters?: GatewayCluster[] };
     if (!Array.isArray(clusters)) {
-      throw new GatewayError('malformed', 'The gateway lists no clusters.');
+      throw new GatewayError(
+        'malformed',
+        'The gateway returned no list of clusters.',
+      );
     }
     return clusters;
   }

@@ -68,7 +68,7 @@ export class GatewayConnection {
   ): Promise<Record<string, unknown>> {
     const { value } = await this.requestJson(call, maxBytes);
     if (typeof value !== 'object' || !value) {
-      throw malformedResponseError('answers with no object');
+      throw malformedResponseError('returned no JSON object');
     }
     return value as Record<string, unknown>;
   }
@@ -168,7 +168,7 @@ function parseJson(body: Buffer): unknown {
     // The parser's own words quote what it read, which may be a Secret.
     throw new GatewayError(
       'malformed',
-      'The answer is not JSON; something between the API server and this backend changes it.',
+      'The response is not JSON. Check for a proxy that alters responses between the API server and this backend.',
     );
   }
 }

@@ -8,7 +8,7 @@ import {
 /** The error of a request whose time was over; undefined for every other. */
 function asTimeoutError(error: unknown): GatewayError | undefined {
   return isError(error) && error.name === 'TimeoutError'
-    ? new GatewayError('timeout', 'The gateway did not answer in time.', {
+    ? new GatewayError('timeout', 'The gateway did not respond in time.', {
         cause: error,
       })
     : undefined;
@@ -21,7 +21,7 @@ export function truncatedResponseError(error: unknown): GatewayError {
     asTimeoutError(error) ??
     new GatewayError(
       'unreachable',
-      'The connection to the API server broke off.',
+      'The connection to the API server was interrupted.',
       { cause: error },
     )
   );
@@ -42,7 +42,7 @@ export function gatewayUnreachableError(
     asTimeoutError(error) ??
     new GatewayError(
       'gateway-missing',
-      `plugin-kubernetes cannot be reached (${detail}); check that its backend runs and that discovery knows its address${limit}.`,
+      `Cannot reach the Kubernetes plugin (${detail}). Check that its backend is running and that discovery has its address${limit}.`,
       { cause: error },
     )
   );
@@ -52,12 +52,12 @@ export function gatewayUnreachableError(
 export function malformedResponseError(what: string): GatewayError {
   return new GatewayError(
     'malformed',
-    `The gateway ${what}; check that it runs the same version as this backend.`,
+    `The gateway ${what}. Check that it runs the same version as this backend.`,
   );
 }
 
 const NEXT_STEP =
-  "Add @stateful-apps/backstage-plugin-kubernetes-backend-module to the backend that runs plugin-kubernetes, with a 'kubernetes' section in its configuration; where another module has plugin-kubernetes' router slot, mount createGatewayRouter from there.";
+  "Add @stateful-apps/backstage-plugin-kubernetes-backend-module to the backend that runs the Kubernetes plugin, with a 'kubernetes' section in its config. If another module replaces the Kubernetes plugin's router, mount createGatewayRouter in that module.";
 
 /** What an answer says that is not the gateway's success; `body` is its text, as far as it was read. */
 export function toGatewayError(response: Response, body: string): GatewayError {
@@ -69,7 +69,7 @@ export function toGatewayError(response: Response, body: string): GatewayError {
       gatewayErrorOf(parsed.error) ??
       new GatewayError(
         'gateway-missing',
-        `The gateway refuses this backend (${status}: ${message}); check that both run the same version and trust each other's plugin tokens.`,
+        `The gateway rejected this backend (${status}: ${message}). Check that both run the same version and trust each other's plugin tokens.`,
       )
     );
   }
@@ -77,25 +77,25 @@ export function toGatewayError(response: Response, body: string): GatewayError {
     const seconds = Number(headers.get('retry-after') ?? NaN);
     return new GatewayError(
       'throttled',
-      'Backstage limits the rate of requests to plugin-kubernetes; raise backend.rateLimit for it.',
+      'Backstage is rate-limiting requests to the Kubernetes plugin. Raise backend.rateLimit for that plugin.',
       { retryAfterMs: Number.isFinite(seconds) ? seconds * 1000 : undefined },
     );
   }
   if (status === 408) {
     return new GatewayError(
       'timeout',
-      'The backend that runs plugin-kubernetes ended a request that took too long to send (408); raise its backend.server.requestTimeout.',
+      'The backend that runs the Kubernetes plugin closed a request that took too long to send (408). Raise its backend.server.requestTimeout.',
     );
   }
   if (status >= 502 && status <= 504) {
     return new GatewayError(
       'gateway-missing',
-      `plugin-kubernetes is not ready (${status}); if this lasts, look at its log.`,
+      `The Kubernetes plugin is not ready (${status}). If this persists, check its log.`,
     );
   }
   return new GatewayError(
     'gateway-missing',
-    `plugin-kubernetes has no gateway for stateful apps (${status}). ${NEXT_STEP}`,
+    `The Kubernetes plugin has no gateway for stateful apps (${status}). ${NEXT_STEP}`,
   );
 }
 

@@ -16,7 +16,7 @@ export function parseContainerResult({
     typeof stdout !== 'string' ||
     typeof stderr !== 'string'
   ) {
-    throw malformedResponseError('does not say how the command ended');
+    throw malformedResponseError('returned no command result');
   }
   return { exitCode, stdout, stderr };
 }
@@ -43,6 +43,6 @@ export async function reviewAccess(
     MAX_BYTES,
   );
   if (typeof allowed !== 'boolean')
-    throw malformedResponseError('reviews no access');
+    throw malformedResponseError('returned no access review');
   return { allowed, ...(typeof reason === 'string' && reason && { reason }) };
 }

@@ -12,7 +12,7 @@ export async function readBytes(
     if (size > maxBytes) {
       throw new GatewayError(
         'too-large',
-        `The answer has more than ${maxBytes} bytes.`,
+        `The response exceeds ${maxBytes} bytes.`,
       );
     }
     chunks.push(chunk);

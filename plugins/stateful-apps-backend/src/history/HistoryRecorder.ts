@@ -44,7 +44,7 @@ export class HistoryRecorder {
 
   constructor(options: { store: HistoryStore; logger: LoggerService }) {
     this.#store = options.store;
-    this.#outage = new OutageLog('Histories of identities', options.logger);
+    this.#outage = new OutageLog('Replica histories', options.logger);
   }
 
   /** Begins to follow a StatefulSet; tells when its history is there. */

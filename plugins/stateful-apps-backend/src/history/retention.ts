@@ -36,7 +36,7 @@ export async function scheduleRetention(options: {
       const since = clock.now() - durationToMilliseconds(retention);
       const before = new Date(since).toISOString();
       for (const memory of memories) await memory.prune(before);
-      logger.debug(`Forgot what was before ${before}`);
+      logger.debug(`Deleted history older than ${before}`);
     },
   });
 }

@@ -61,7 +61,7 @@ export async function withDeadline<T>(
   let cancel = () => {};
   const limit = new Promise<never>((_, reject) => {
     cancel = clock.after(limitMs, () =>
-      reject(new Error(`There was no answer within ${limitMs / 1000} s`)),
+      reject(new Error(`No response within ${limitMs / 1000} s`)),
     );
   });
   try {

@@ -86,7 +86,7 @@ export class StreamSlots {
     const taken = this.#taken.get(key) ?? 0;
     if (taken >= MAX_STREAMS) {
       throw new TooManyOpenError(
-        `${MAX_STREAMS} event streams are open under your name, which is the most. Close some windows, or sign in as somebody of your own where many share one name.`,
+        `Your account has reached the limit of ${MAX_STREAMS} open event streams. Close some browser tabs or, if the account is shared, sign in with your own.`,
       );
     }
     this.#taken.set(key, taken + 1);

@@ -16,7 +16,7 @@ export function readQuery<T>(schema: z.ZodType<T>, input: unknown): T {
   const text = result.error.issues
     .map(({ path, message }) => `${path.join('.') || 'query'}: ${message}`)
     .join('; ');
-  throw new InputError(`The request cannot be read: ${text}`);
+  throw new InputError(`Invalid request: ${text}`);
 }
 
 /** The app that a path names. */

@@ -112,7 +112,7 @@ export class AppLog {
 
   sources(): LogSourceView[] {
     const left = this.#sources().slice(MAX_CONTAINERS);
-    const message = `Logs of ${MAX_CONTAINERS} containers are read at once; this one is beyond.`;
+    const message = `This log is not shown: an app's logs are limited to ${MAX_CONTAINERS} containers.`;
     return [
       ...[...this.#readings.values()].map(({ log }) => log.view),
       ...left.map(({ pod, container }) => ({

@@ -107,7 +107,7 @@ export class AppLogs {
     );
     if (others.length < MAX_OF_ONE) return;
     throw new TooManyOpenError(
-      `You are reading the logs of ${MAX_OF_ONE} other apps, which is the most for one person. Close those that you do not need, or sign in as somebody of your own where many share one name.`,
+      `You have the logs of ${MAX_OF_ONE} other apps open, which is the limit per user. Close some or, if the account is shared, sign in with your own.`,
     );
   }
 
@@ -119,7 +119,7 @@ export class AppLogs {
       }
     }
     throw new TooManyOpenError(
-      `The logs of ${MAX_OPEN} other apps are being read, which is the most at once. Close those that you do not need, or try again later; until then there is kubectl logs.`,
+      `The logs of ${MAX_OPEN} other apps are open, which is the limit for all users together. Close some, try again later, or use kubectl logs.`,
     );
   }
 

@@ -21,9 +21,9 @@ export function logErrorMessage(
   if (!(error instanceof GatewayError) || namesSetting(message)) return message;
   switch (error.reason) {
     case 'forbidden':
-      return `The credential for cluster ${cluster} may not get pods/log in namespace ${namespace}. Grant it the probe role there.`;
+      return `Permission denied: cannot get pods/log in namespace ${namespace} of cluster ${cluster}. Bind the role stateful-apps-probe to the cluster's credential there.`;
     case 'unauthorized':
-      return `Cluster ${cluster} rejects the credential (401). Renew the token of statefulApps.clusters[].probe for this cluster or, where it has none, the credential that plugin-kubernetes has for the cluster.`;
+      return `Cluster ${cluster} rejects the credential (401). Renew the cluster's token in statefulApps.clusters[].probe or, if it has none, its credential in the Kubernetes plugin.`;
     default:
       return message;
   }

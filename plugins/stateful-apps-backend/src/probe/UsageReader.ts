@@ -83,14 +83,14 @@ export class UsageReader {
   /** Why the disk use of an app is not known, where a node of it does not tell. */
   unknown(ref: AppRef): string | undefined {
     if (!this.#cluster.nodeStats) {
-      return 'It takes usage.kubeletStats and get on nodes/proxy.';
+      return 'Volume usage requires usage.kubeletStats and the RBAC permission to get nodes/proxy.';
     }
     for (const node of this.#apps.get(stringifyAppRef(ref))?.nodes ?? []) {
       const known = this.#nodes.get(node);
       if (!known?.answered) {
         return (
           known?.problem?.message ??
-          'Disk use is read while somebody looks at the app.'
+          'Volume usage is only read while someone is viewing the app.'
         );
       }
     }
@@ -168,12 +168,12 @@ function problemOf(node: string, error: unknown): NodeUsage['problem'] {
     return {
       forbidden: true,
       message:
-        'Disk use is not read: the credential of the cluster may not get nodes/proxy. Grant it, or switch usage.kubeletStats off for the cluster.',
+        "Permission denied: cannot get nodes/proxy to read volume usage. Grant it to the cluster's credential, or disable usage.kubeletStats for the cluster.",
     };
   }
   const why = error instanceof Error ? error.message : String(error);
   return {
     forbidden: false,
-    message: `Disk use of node ${node} cannot be read: ${why}`,
+    message: `Cannot read volume usage on node ${node}: ${why}`,
   };
 }

@@ -48,17 +48,17 @@ export function toProbeError(
     return {
       kind,
       endpoint,
-      message: `Members are not asked: the credential for cluster ${ref.cluster} may not ${verb} ${resource} in namespace ${ref.namespace}. Grant it the role ${role} there.`,
+      message: `Permission denied: cannot ${verb} ${resource} in namespace ${ref.namespace} of cluster ${ref.cluster}. Bind the role ${role} to the cluster's credential there.`,
     };
   }
   if (kind === 'unauthorized') {
     return {
       kind,
       endpoint,
-      message: `Members are not asked: cluster ${ref.cluster} rejects the credential for it (401). Renew the token of statefulApps.clusters[].probe for this cluster or, where it has none, the credential that plugin-kubernetes has for the cluster.`,
+      message: `Cluster ${ref.cluster} rejects the credential (401). Renew the cluster's token in statefulApps.clusters[].probe or, if it has none, its credential in the Kubernetes plugin.`,
     };
   }
-  return { kind, endpoint, message: `${pod} was not reached: ${said}` };
+  return { kind, endpoint, message: `Cannot reach ${pod}: ${said}` };
 }
 
 function kindOf(error: unknown, said: string): ProbeErrorKind {

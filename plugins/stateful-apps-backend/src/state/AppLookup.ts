@@ -29,7 +29,7 @@ export class AppLookup {
     const inputs = this.#inputs.inputsOf(ref);
     if (inputs) return inputs;
     throw new ServiceUnavailableError(
-      `${stringifyAppRef(ref)} is being read anew; ask again in a moment.`,
+      `${stringifyAppRef(ref)} is reloading. Try again in a moment.`,
     );
   }
 
@@ -42,31 +42,31 @@ export class AppLookup {
     if (!status) {
       const [problem] = this.#clusters.problems();
       if (problem) {
-        throw new ServiceUnavailableError(`${name} cannot be read: ${problem}`);
+        throw new ServiceUnavailableError(`Cannot read ${name}: ${problem}`);
       }
       if (this.#clusters.isLoading()) {
         throw new ServiceUnavailableError(
-          `${name} is not known yet: clusters are still being read; ask again in a moment.`,
+          `${name} is not known yet because clusters are still loading. Try again in a moment.`,
         );
       }
       throw new NotFoundError(
         `There is no cluster ${ref.cluster}. ${
           this.#clusters.statuses().length > 0
-            ? 'The fleet page names those that you may see.'
-            : 'No clusters are configured for plugin-kubernetes; see kubernetes.clusterLocatorMethods.'
+            ? 'The fleet page lists the clusters that you can access.'
+            : 'The Kubernetes plugin has no clusters. Check kubernetes.clusterLocatorMethods.'
         }`,
       );
     }
     if (status.state === 'loading' || status.state === 'failed') {
       throw new ServiceUnavailableError(
-        `${name} cannot be read: ${
+        `Cannot read ${name}: ${
           status.message ?? `cluster ${ref.cluster} is ${status.state}.`
         }`,
       );
     }
     if (this.#clusters.isPending(ref)) {
       throw new ServiceUnavailableError(
-        `${name} is just being read; ask again in a moment.`,
+        `${name} is still loading. Try again in a moment.`,
       );
     }
     throw new NotFoundError(

@@ -225,7 +225,7 @@ export class ClusterController {
           namespace === ref?.namespace && name === ref?.name,
       );
     return unreadable
-      ? `The StatefulSet cannot be read any more: ${unreadable.why}.`
+      ? `The StatefulSet can no longer be read: ${unreadable.why}.`
       : 'The StatefulSet was deleted.';
   }
 

@@ -167,7 +167,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     const watched = this.#fleet.clusters();
     for (const [name, controller] of this.#controllers) {
       if (watched.get(name)?.watcher === controller.watcher) continue;
-      controller.remove(`Cluster ${name} is no longer read.`);
+      controller.remove(`Cluster ${name} is no longer watched.`);
       this.#controllers.delete(name);
     }
     for (const [name, it] of watched) {

@@ -20,7 +20,7 @@ export function redactObjectNames({
   ...freshness
 }: WatchedFreshness): ResourceFreshness {
   if (freshness.state !== 'partial') return freshness;
-  const message = `Some ${freshness.resource} cannot be read and are left out; the backend's log names them.`;
+  const message = `Some ${freshness.resource} cannot be read and were skipped. The backend log names them.`;
   return { ...freshness, message };
 }
 
@@ -37,7 +37,7 @@ export function clusterStatus(
   };
   if (!watcher) {
     const message =
-      cluster.message ?? `Cluster ${cluster.name} is not being read.`;
+      cluster.message ?? `Cluster ${cluster.name} is not being watched.`;
     return { ...about, state: 'failed', message, notLive: [] };
   }
   const notLive = notLiveIn(watcher, namespace);

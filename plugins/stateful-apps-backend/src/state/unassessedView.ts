@@ -27,7 +27,7 @@ export function unassessedView(
       state: 'unknown',
       reason: 'AssessmentFailed',
       sentence:
-        "Not known how it is: the assessment fails on what was read. This is a fault of the plugin; the backend's log says which. It is tried again by itself.",
+        'Unknown: the health assessment failed because of a bug in this plugin. The backend log has the error. The assessment is retried automatically.',
       evidence: [],
     },
     set: {

@@ -109,7 +109,7 @@ export class TimelineRecorder {
       last = await this.#store.add(ref, entry);
     } catch (error) {
       this.#logger.warn(
-        `The timeline of ${name} misses what was done now: ${entry.sentence}`,
+        `Cannot save this action to the timeline of ${name}: ${entry.sentence}`,
         toError(error),
       );
       return;

@@ -178,7 +178,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
         // The first says all that is needed; a stream of garbage must not fill the log.
         const isFirst = counters.skippedObjects + counters.skippedLines === 1;
         logger[isFirst ? 'warn' : 'debug'](
-          `Left out of ${resource} of cluster ${cluster}: ${why}`,
+          `Skipped an item of ${resource} in cluster ${cluster}: ${why}`,
         );
       },
     }).run(signal);

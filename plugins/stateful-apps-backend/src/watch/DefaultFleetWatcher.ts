@@ -119,7 +119,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
             : new GatewayError('malformed', String(error), { cause: error });
         wait = retry.failed(WatchFailure.from(problem, 'list'));
         if (problem.message !== this.#problem?.message) {
-          logger.warn(`Clusters cannot be listed. ${problem.message}`);
+          logger.warn(`Cannot list clusters. ${problem.message}`);
           this.#problem = problem;
           this.#emit({ type: 'clusters' });
         }
@@ -169,7 +169,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
   #end(watcher: WatchedCluster['watcher']): void {
     watcher?.stop().catch(error => {
       this.#options.logger.error(
-        `Watching cluster ${watcher.cluster} did not end cleanly`,
+        `The watches of cluster ${watcher.cluster} did not stop cleanly`,
         error,
       );
     });
@@ -181,7 +181,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
         listener(change);
       } catch (error) {
         this.#options.logger.error(
-          `A change of ${change.type} could not be taken in`,
+          `Failed to process a change of ${change.type}`,
           toError(error),
         );
       }

@@ -71,7 +71,7 @@ function resourceOf(params: GatewayWatchParams): ResourceName {
   }
   throw new GatewayError(
     'not-found',
-    `The gateway serves no ${plural} of ${group || 'core'}/${apiVersion}.`,
+    `The gateway does not serve ${plural} of ${group || 'core'}/${apiVersion}.`,
   );
 }
 
@@ -95,7 +95,7 @@ function tooLong(bytes: number): WatchEvent {
     error: {
       errorType: 'FETCH_ERROR',
       reason: 'too-large',
-      message: `A line of ${bytes} bytes was passed over.`,
+      message: `A line of ${bytes} bytes was skipped because it is too long.`,
       ends: false,
     },
   };

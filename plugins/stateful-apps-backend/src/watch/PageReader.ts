@@ -85,7 +85,7 @@ function readPage(list: unknown): Page {
   ) {
     throw new GatewayError(
       'malformed',
-      'The API server answered with something that is not a list.',
+      "The API server's response is not a list.",
     );
   }
   return {

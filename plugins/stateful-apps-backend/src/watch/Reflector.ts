@@ -243,7 +243,7 @@ export class Reflector {
       throw new WatchFailure(
         'short',
         'watch',
-        'The API server ends the watch as soon as it is open.',
+        'The API server closes the watch as soon as it opens.',
       );
     }
   }
@@ -260,7 +260,7 @@ export class Reflector {
         {
           state: 'stale',
           message:
-            'Nothing comes from the API server any more, not even a bookmark. The last known data are shown.',
+            'The API server has stopped sending watch events, including bookmarks. Showing the last known data.',
         },
         since,
       ),
@@ -297,7 +297,7 @@ export class Reflector {
     if (resourceVersion) this.#version.advance(resourceVersion);
     if (type === 'BOOKMARK') return undefined;
     const uid = uidOf(object);
-    if (!uid) return this.#skipLine('An event has an object without a uid.');
+    if (!uid) return this.#skipLine('An event has an object without a UID.');
     const hadUnreadable = !this.#unreadable.isEmpty;
     if (type === 'DELETED') {
       this.#unreadable.remove(uid);
@@ -328,7 +328,7 @@ export class Reflector {
         this.#unreadable.remove(facts.uid);
         this.#options.apply({ type: 'upsert', resource, facts } as StoreEvent);
       } else {
-        this.#skipObject(raw, 'it lacks what each object has');
+        this.#skipObject(raw, 'required fields are missing');
       }
     } catch (error) {
       this.#skipObject(raw, String(error));

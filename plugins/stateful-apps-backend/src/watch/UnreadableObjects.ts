@@ -76,11 +76,11 @@ export function describeUnreadable(
   const more = objects.length - named.length;
   const [{ namespace, name }] = objects;
   const look = name
-    ? ` Look at it with kubectl get ${resource} ${name}${
+    ? ` Inspect it with kubectl get ${resource} ${name}${
         namespace ? ` -n ${namespace}` : ''
       } -o yaml.`
     : '';
-  return `Left out because it cannot be read: ${named.join(', ')}${
+  return `Unreadable and skipped: ${named.join(', ')}${
     more > 0 ? `, and ${more} more` : ''
   }.${look}`;
 }

@@ -58,9 +58,9 @@ export class VersionGuard {
     return new WatchFailure(
       'backwards',
       verb,
-      `The API server answers with an older state (version ${version}) than it gave before (${
+      `The API server returned an older resource version (${version}) than before (${
         this.#newest
-      }); an answer that is not older is waited for.`,
+      }). Waiting for it to catch up.`,
     );
   }
 }

@@ -60,7 +60,7 @@ export function describeFailure(
       message: `${failure.message}. Grant ${failure.verb} on ${resource} ${place} to the cluster's credential.`,
     };
   }
-  const shown = wasListed ? ' The last known data are shown.' : '';
+  const shown = wasListed ? ' Showing the last known data.' : '';
   return {
     state: wasListed ? 'stale' : 'failed',
     message: `${sentence(failure)}${shown}`,

@@ -53,7 +53,7 @@ export function parseWatchEvent(line: string): WatchEvent {
   const { object } = event;
   if (event.type === 'ERROR') return statusError(object);
   const type = TYPES.find(known => known === event.type);
-  if (!type) return lost('An event has a type that is not known.');
+  if (!type) return lost('An event has an unknown type.');
   const version = isObject(object.metadata) && object.metadata.resourceVersion;
   if (typeof version !== 'string' || !version) {
     return lost('An event has no resource version.');

@@ -14,14 +14,17 @@ export class OutageLog {
   }
 
   succeeded(): void {
-    if (this.#isFailing) this.#logger.info(`${this.#what} are kept again.`);
+    if (this.#isFailing)
+      this.#logger.info(`${this.#what} are being saved again.`);
     this.#isFailing = false;
   }
 
   failed(error: unknown): void {
     if (!this.#isFailing) {
       this.#logger.warn(
-        `${this.#what} cannot be read or kept; it is tried again by itself.`,
+        `${
+          this.#what
+        } cannot be read from or saved to the database. Retrying automatically.`,
         toError(error),
       );
     }
