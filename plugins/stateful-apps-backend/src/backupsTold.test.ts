@@ -7,8 +7,8 @@ const LOOK_EVERY_MS = 500;
 /** Empty servers form a cluster after 13 s. */
 const WITHIN_MS = 30_000;
 
-describe('data that are lost with all servers', () => {
-  it('are to be restored from what the StatefulSet names', async () => {
+describe('data loss on all servers', () => {
+  it('points to the snapshot job that the StatefulSet names', async () => {
     const stage = await PracticeDriver.start(1, 'container');
     try {
       stage.world.store.update(

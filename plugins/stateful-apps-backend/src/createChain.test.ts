@@ -16,7 +16,7 @@ const DELETION = '/apps/{cluster}/{namespace}/{name}/deletion';
 // Real HTTP all the way to the practice cluster, which runs in this process.
 jest.setTimeout(120_000);
 
-/** A request to the practice cluster, under another name. */
+/** A request for the practice cluster, with another app name. */
 function at(
   namespace: string,
   name: string,
@@ -48,7 +48,7 @@ describe('from the form to the cluster', () => {
     return body;
   }
 
-  /** Waits until the app looks as it should. */
+  /** Waits until the app's view meets the condition. */
   async function until(
     path: string,
     matches: (view: AppView) => boolean,
@@ -76,7 +76,7 @@ describe('from the form to the cluster', () => {
     await cluster.close();
   });
 
-  it('brings up a Consul cluster that encrypts, proves itself and asks for tokens', async () => {
+  it('creates a Consul cluster with gossip encryption, TLS and ACLs', async () => {
     const asked = at('course', 'safe', consulRequest());
     const tried = await create(asked, true);
     expect(tried.failure).toBeUndefined();
@@ -106,17 +106,18 @@ describe('from the form to the cluster', () => {
       return members;
     };
     let members = await alive();
-    // Servers that came up at once look for each other again after 30 s.
+    // Servers that started at the same time retry joining after 30 s.
     while (members.body.text?.match(/ alive /g)?.length !== 3) {
       members = await alive();
     }
-    // The first that answers: a server that has not yet heard of the tokens does not.
+    // Any pod can be the first to answer, because a server fails until it knows
+    // the tokens.
     expect(members.body.pod).toMatch(/^safe-[012]$/);
     const names = ['safe-0', 'safe-1', 'safe-2'];
     for (const name of names) expect(members.body.text).toContain(name);
 
     let voters: string[] = [];
-    // Nobody can tell before there is a leader.
+    // The voters are unknown until there is a leader.
     while (voters.length !== names.length) {
       const { status, body } = await request(chain.url).get(
         '/apps/practice/course/safe/consul-voters',
@@ -127,7 +128,7 @@ describe('from the form to the cluster', () => {
     expect(voters.sort()).toEqual(names);
   });
 
-  it('changes nothing when it is asked again', async () => {
+  it('changes nothing on a repeated request', async () => {
     const asked = at('course', 'safe', consulRequest());
     const versions = () =>
       ['secrets', 'services', 'statefulsets', 'roles'].map(resource =>
@@ -142,7 +143,7 @@ describe('from the form to the cluster', () => {
     expect(versions()).toEqual(before);
   });
 
-  it('lets no two requests at once make keys that differ', async () => {
+  it('generates one set of keys for two concurrent requests', async () => {
     const asked = at('course', 'twice', consulRequest());
     const other = await startChain(cluster);
     const [one, two] = await Promise.all([
@@ -166,7 +167,7 @@ describe('from the form to the cluster', () => {
     );
   });
 
-  it('creates the namespace that it may, after a dry run that could not', async () => {
+  it('creates an allowed namespace, after a dry run that could not', async () => {
     const asked = at('lab', 'web', nginxRequest());
     const tried = await create(asked, true);
     expect(tried.notes.join()).toMatch(/lab does not exist yet/);
@@ -182,7 +183,7 @@ describe('from the form to the cluster', () => {
     );
   });
 
-  it('does not touch what the course brought up itself', async () => {
+  it('does not touch an app that this plugin did not create', async () => {
     const before = cluster.store.get('statefulsets', 'course', 'consul');
     const asked = at('course', 'consul', consulRequest());
     const { outcome, preflight } = await create(asked);
@@ -198,7 +199,7 @@ describe('from the form to the cluster', () => {
     expect(cluster.store.get('statefulsets', 'course', 'consul')).toBe(before);
   });
 
-  it('refuses a Secret of somebody else before anything is written', async () => {
+  it('refuses a foreign Secret before anything is written', async () => {
     cluster.store.create('secrets', {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -215,7 +216,7 @@ describe('from the form to the cluster', () => {
     expect(namesOf('services', 'course')).not.toContain('late');
   });
 
-  it('lets pods end in their own time, and keeps what it is told to keep', async () => {
+  it('lets pods terminate gracefully, and keeps what the request does not delete', async () => {
     const ending = new Map<string, number | undefined>();
     const ended = new Set<string>();
     const unsubscribe = cluster.store.subscribe(

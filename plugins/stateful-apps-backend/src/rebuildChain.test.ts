@@ -1,6 +1,6 @@
 import { RepairDriver } from './__testUtils__/RepairDriver';
 
-// Real HTTP all the way to the practice cluster, and minutes of its time.
+// Uses real HTTP to the practice cluster, and minutes of simulated time.
 jest.setTimeout(600_000);
 
 const TOKEN = '00000000-0000-4000-8000-00000000c0de';

@@ -6,7 +6,7 @@ import {
 import { DataPlace } from 'practice-cluster';
 import { RepairDriver } from './__testUtils__/RepairDriver';
 
-// Real HTTP all the way to the practice cluster, and minutes of its time.
+// Uses real HTTP to the practice cluster, and minutes of simulated time.
 jest.setTimeout(600_000);
 
 const CANARY = 'what-nobody-else-may-read';
@@ -33,12 +33,12 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
 
     afterEach(() => stage.stop());
 
-    it('is repaired by the plugin, with all that was written before', async () => {
+    it('is repaired with all earlier writes', async () => {
       const [first, ...lost] = await stage.names();
       await stage.ask(first, KEY, CANARY);
       await stage.act({ kind: 'delete-pods', pods: lost, graceSeconds: 0 });
       const run = await stage.ended(await stage.repair());
-      // With all of it verified.
+      // Every step is verified.
       expect(told(run)).toMatch(/^done: All steps are done\./);
       const { text } = (await stage.ask(first, `${KEY}?raw`)) ?? {};
       expect(text).toBe(CANARY);
@@ -60,7 +60,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
       expect(actions).toEqual(['RepairDone', 'RepairStarted']);
     });
 
-    it('is repaired with the last write, which only the survivor has and nobody acknowledged', async () => {
+    it('is repaired with an unacknowledged last write that only the survivor has', async () => {
       const pods = await stage.pods();
       const led = await stage.ask(pods[0].metadata.name, '/v1/status/leader');
       const leader = pods.find(({ status }) =>
@@ -69,7 +69,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
       const survivor = leader!.metadata.name;
       const lost = (await stage.names()).filter(name => name !== survivor);
       await stage.act({ kind: 'delete-pods', pods: lost, graceSeconds: 0 });
-      // They have ended, and the survivor has not missed them yet.
+      // The other servers have exited, and the survivor has not noticed yet.
       await stage.pass(3_000);
       const answer = await stage.ask(survivor, '/v1/kv/late', CANARY);
       expect(answer?.status).not.toBe(200);
@@ -82,7 +82,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
       expect(text).toBe(CANARY);
     });
 
-    it('is repaired though the backend is killed before and after each thing that it does', async () => {
+    it('is repaired although the backend is killed before and after each call', async () => {
       const [first, ...lost] = await stage.names();
       await stage.ask(first, KEY, CANARY);
       await stage.act({ kind: 'delete-pods', pods: lost, graceSeconds: 0 });
@@ -103,7 +103,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
   },
 );
 
-it('is gone on with by the next backend after a restart, also wherever it waits', async () => {
+it('is resumed after a backend restart, including while it waits', async () => {
   const stage = await RepairDriver.start('emptyDir');
   try {
     const [first, ...lost] = await stage.names();
@@ -129,7 +129,7 @@ it('is gone on with by the next backend after a restart, also wherever it waits'
   }
 });
 
-it('makes a claim anew whose volume is gone, and the others give it the data', async () => {
+it('recreates a PVC whose volume is gone, and resyncs its data', async () => {
   const stage = await RepairDriver.start('claim');
   try {
     const { store } = stage.world;
@@ -149,7 +149,7 @@ it('makes a claim anew whose volume is gone, and the others give it the data', a
     expect(told(run)).toMatch(/^done/);
     expect(lost.metadata.uid).not.toBe(claimOf()!.metadata.uid);
     expect(claimOf()!.status.phase).toBe('Bound');
-    // By its own copy, whoever leads.
+    // A stale read uses the server's own data, whichever server is the leader.
     const { text } = (await stage.ask(second, `${KEY}?raw&stale`)) ?? {};
     expect(text).toBe(CANARY);
   } finally {
@@ -157,7 +157,7 @@ it('makes a claim anew whose volume is gone, and the others give it the data', a
   }
 });
 
-it('restarts, scales and rolls back another app than Consul, and keeps its claims', async () => {
+it('restarts, scales and rolls back a non-Consul app, and keeps its PVCs', async () => {
   const stage = await RepairDriver.start('claim', 'web');
   try {
     const { store } = stage.world;
@@ -192,7 +192,7 @@ it('restarts, scales and rolls back another app than Consul, and keeps its claim
   }
 });
 
-describe('an app that is well', () => {
+describe('a healthy app', () => {
   let stage: RepairDriver;
 
   beforeAll(async () => {
@@ -208,7 +208,7 @@ describe('an app that is well', () => {
   it.each<RepairRequest>([
     { repair: 'restart-pod', ordinal: 1 },
     { repair: 'restart' },
-  ])('is given new pods by $repair, and keeps its data', async request => {
+  ])('gets new pods with $repair, and keeps its data', async request => {
     const [first] = await stage.names();
     await stage.ask(first, KEY, CANARY);
     const before = await uids();
@@ -221,7 +221,7 @@ describe('an app that is well', () => {
     expect(text).toBe(CANARY);
   });
 
-  it('has its former template back by roll-back', async () => {
+  it('gets its previous pod template with roll-back', async () => {
     const templateOf = async () =>
       stage.world.store.get('statefulsets', 'course', stage.set)?.spec.template;
     const before = await templateOf();
@@ -235,7 +235,7 @@ describe('an app that is well', () => {
     expect(await templateOf()).toEqual(before);
   });
 
-  it('is rid of a broken pod that a roll-out waits for, by free-rollout', async () => {
+  it('loses a broken pod that blocks a rollout with free-rollout', async () => {
     const imagesOf = async () =>
       (await stage.pods()).map(({ spec }) => spec.containers[0].image);
     const before = await imagesOf();
@@ -263,7 +263,7 @@ describe('an app that is well', () => {
     expect(await imagesOf()).toEqual(before);
   });
 
-  it('is rid of a client that has failed, by force-leave', async () => {
+  it('loses a failed client with force-leave', async () => {
     const member = 'consul-client';
     const [{ metadata, status }] = await stage.pods();
     const gossip = async () => {
@@ -290,7 +290,7 @@ describe('an app that is well', () => {
     expect(await gossip()).toBe(left);
   });
 
-  it('is given another pod for one that a lost node holds, by release-pod', async () => {
+  it('replaces a pod on a lost node with release-pod', async () => {
     const find = async () => (await stage.pods())[2];
     const held = await find();
     const node = held.spec.nodeName;
@@ -302,7 +302,7 @@ describe('an app that is well', () => {
     const isAnother = async () =>
       (await find())?.metadata.uid !== held.metadata.uid || undefined;
     await stage.until(isAnother);
-    // Another machine takes the place of the lost one.
+    // Another host replaces the lost one.
     await stage.act({ kind: 'node', node, verb: 'start' });
     expect(told(await stage.ended(id))).toMatch(/^done/);
     expect((await find()).status.phase).toBe('Running');

@@ -13,7 +13,7 @@ const recorded = SCENARIOS.filter(
 );
 
 describe.each(recorded)('$title', scenario => {
-  it('goes by what our API says as it did on a real cluster', async () => {
+  it("follows the API's plan with the same result as on a real cluster", async () => {
     let last: PracticeDriver | undefined;
     const prepare: typeof PracticeDriver.start = async (seed, data) => {
       await last?.stop();

@@ -15,25 +15,28 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Request } from 'express';
 
-/** On whose behalf apps are created and deleted. */
+/** The caller of a creation or deletion. */
 export interface CreationCall {
   credentials: BackstageCredentials;
-  /** The HTTP request behind it, for the audit log. */
+  /** For the audit log. */
   request?: Request;
-  /** Stops before the next write; a write that is on its way is waited for. */
+  /** Stops before the next write. A write in flight is awaited. */
   signal?: AbortSignal;
 }
 
-/** A request to create an app, of which only the subject has been read so far. */
+/** A request to create an app, of which only the subject has been parsed. */
 export interface UnparsedAppRequest extends AppSubject {
   /**
-   * Reads all of it, for those who may ask for it.
+   * Parses the whole request. Call it only after authorization.
    *
-   * @throws InputError with all that is wrong, field by field.
+   * @throws InputError that lists every invalid field.
    */
   read: () => CreateAppRequest;
   readable?: OwnerFilter;
-  /** Decides what this caller may do with what exists; set by the authorizing decorator alone. */
+  /**
+   * Decides what the caller may do with existing objects. Only the authorizing
+   * decorator sets it.
+   */
   admit?: (
     facts: PreflightFacts,
     preflight: PreflightReport,
@@ -43,18 +46,24 @@ export interface UnparsedAppRequest extends AppSubject {
   }>;
 }
 
-/** Whether the caller may read the app once this owner has it; set by the authorizing decorator alone. */
+/**
+ * Whether the caller could read the app under this owner. Only the authorizing
+ * decorator sets it.
+ */
 export type OwnerFilter = (owner: string) => boolean;
 
-/** Whether the caller may create apps there; set by the authorizing decorator alone. */
+/**
+ * Whether the caller may create apps in a namespace. Only the authorizing
+ * decorator sets it.
+ */
 export type NamespaceFilter = (cluster: string, namespace: string) => boolean;
 
 /**
- * Creates and deletes apps. What keeps an app from being created, and a write
- * that fails, are results; all else are errors of `@backstage/errors`.
+ * Creates and deletes apps. Preflight refusals and failed writes are results.
+ * All other failures are errors of `@backstage/errors`.
  */
 export interface AppCreationService {
-  /** Where apps may be created, and of what the choices consist. */
+  /** The clusters, namespaces and StorageClasses that the form offers. */
   createOptions(
     request: {
       creatable?: NamespaceFilter;
@@ -64,27 +73,32 @@ export interface AppCreationService {
     call: CreationCall,
   ): Promise<CreateOptionsView>;
 
-  /** Everything that keeps the app from being created. Writes nothing. */
+  /** Finds everything that blocks the creation. Writes nothing. */
   preflight(
     asked: UnparsedAppRequest,
     call: CreationCall,
   ): Promise<PreflightReport>;
 
-  /** Brings the app to what is asked for. */
+  /** Creates the app, or updates it to match the request. */
   create(
     asked: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult>;
 
-  /** Deletes an app that was created here. */
+  /** Deletes an app that this plugin created. */
   delete(
     request: DeleteAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<DeleteAppResult>;
 
-  /** What `consul members` prints in a pod of an app that was created here. */
+  /**
+   * The output of `consul members` in a pod of an app that this plugin created.
+   */
   consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView>;
 
-  /** Who votes in a Consul cluster that was created here, as one of its pods has it. */
+  /**
+   * The voters of a Consul cluster that this plugin created, as one pod reports
+   * them.
+   */
   consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView>;
 }

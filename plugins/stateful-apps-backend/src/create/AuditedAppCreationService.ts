@@ -21,8 +21,8 @@ import {
 } from './AppCreationService';
 
 /**
- * Records who creates and deletes what, and who was refused. Objects are
- * recorded by name and namespace; nothing of what stands in them is.
+ * Audits creations and deletions, including refused ones. Objects are recorded
+ * by name and namespace, never by content.
  */
 export class AuditedAppCreationService implements AppCreationService {
   readonly #inner: AppCreationService;
@@ -51,27 +51,27 @@ export class AuditedAppCreationService implements AppCreationService {
   }
 
   preflight(
-    asked: UnparsedAppRequest,
+    appRequest: UnparsedAppRequest,
     call: CreationCall,
   ): Promise<PreflightReport> {
     return this.#calls.audit(
       { eventId: 'app-create', severityLevel: 'medium' },
-      { actionType: 'preflight', ...aboutCreation(asked) },
+      { actionType: 'preflight', ...aboutCreation(appRequest) },
       call,
-      () => this.#inner.preflight(asked, call),
+      () => this.#inner.preflight(appRequest, call),
       ({ allowed }) => ({ meta: { allowed } }),
     );
   }
 
   create(
-    asked: UnparsedAppRequest & { dryRun: boolean },
+    appRequest: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult> {
     return this.#calls.audit(
       { eventId: 'app-create', severityLevel: 'medium' },
-      { actionType: actionType(asked), ...aboutCreation(asked) },
+      { actionType: actionType(appRequest), ...aboutCreation(appRequest) },
       call,
-      () => this.#inner.create(asked, call),
+      () => this.#inner.create(appRequest, call),
       outcomeOfCreation,
     );
   }
@@ -111,13 +111,13 @@ export class AuditedAppCreationService implements AppCreationService {
     queryType: string,
     ref: AppRef,
     call: CreationCall,
-    ask: () => Promise<T>,
+    run: () => Promise<T>,
   ): Promise<T> {
     return this.#calls.audit(
       { eventId: 'app-read', severityLevel: 'medium' },
       { queryType, app: { ...ref } },
       call,
-      ask,
+      run,
       ({ pod }) => ({ meta: { pod } }),
     );
   }

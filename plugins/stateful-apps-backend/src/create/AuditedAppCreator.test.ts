@@ -5,7 +5,7 @@ import { startCreationService } from '../__testUtils__/startCreationService';
 const app = { cluster: 'one', namespace: 'course', name: 'web' };
 const by = { initiator: 'user:default/mock' };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
 describe('the audit log', () => {
@@ -23,7 +23,7 @@ describe('the audit log', () => {
 
   afterEach(() => creator.stop());
 
-  it('tells who created what, object by object', async () => {
+  it('records who created each object', async () => {
     const entityRef = 'component:default/web';
     await creator.create({ ...nginxRequest(), entityRef }, true);
     await creator.create({ ...nginxRequest(), entityRef });
@@ -48,7 +48,7 @@ describe('the audit log', () => {
     ]);
   });
 
-  it('tells who deleted what, the real thing louder than the trial', async () => {
+  it('records deletions, at a higher severity than dry runs', async () => {
     await creator.create(nginxRequest());
     creator.audited.length = 0;
     const choices = { deleteClaims: true, deleteSecrets: false };
@@ -73,7 +73,7 @@ describe('the audit log', () => {
     ]);
   });
 
-  it('tells of what was refused, by whom and why', async () => {
+  it('records refused requests with the user and the reason', async () => {
     denied = true;
     await creator.create(nginxRequest());
     denied = false;
@@ -93,7 +93,7 @@ describe('the audit log', () => {
     ]);
   });
 
-  it('tells where a creation ended half way', async () => {
+  it('records where a failed creation stopped', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'statefulsets') throw new Error('out of order');
     };

@@ -59,9 +59,9 @@ function namespacesIn(
 }
 
 /**
- * Lets users create and delete apps where they may, and nobody else. Where
- * creating is switched off, or the permission framework is, nobody may: that
- * framework would allow everything.
+ * Checks permissions for creating and deleting apps. Refuses everyone if
+ * creation is disabled, or if the permission framework is, because it would
+ * then allow everything.
  */
 export class AuthorizedAppCreationService implements AppCreationService {
   readonly #inner: AppCreationService;
@@ -83,7 +83,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     owners: AppOwners;
     store: AppStore;
     admission: CreateAdmission;
-    /** To whom what is left of an app belongs whose StatefulSet is gone. */
+    /** The ownership of the objects that a deleted StatefulSet left behind. */
     ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
   }) {
     this.#inner = options.inner;
@@ -124,30 +124,30 @@ export class AuthorizedAppCreationService implements AppCreationService {
   }
 
   async preflight(
-    asked: UnparsedAppRequest,
+    appRequest: UnparsedAppRequest,
     call: CreationCall,
   ): Promise<PreflightReport> {
-    await this.#requireCreate(asked.ref, call);
-    const readable = await this.#readable(asked.ref, call);
+    await this.#requireCreate(appRequest.ref, call);
+    const readable = await this.#readable(appRequest.ref, call);
     const admit = this.#admit(call);
-    return this.#inner.preflight({ ...asked, readable, admit }, call);
+    return this.#inner.preflight({ ...appRequest, readable, admit }, call);
   }
 
   async create(
-    asked: UnparsedAppRequest & { dryRun: boolean },
+    appRequest: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult> {
-    await this.#requireCreate(asked.ref, call);
-    const readable = await this.#readable(asked.ref, call);
+    await this.#requireCreate(appRequest.ref, call);
+    const readable = await this.#readable(appRequest.ref, call);
     const admit = this.#admit(call);
-    return this.#inner.create({ ...asked, readable, admit }, call);
+    return this.#inner.create({ ...appRequest, readable, admit }, call);
   }
 
   async delete(
     request: DeleteAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<DeleteAppResult> {
-    this.#requireOn(call);
+    this.#requireEnabled(call);
     const { ref } = request;
     await this.#require(statefulAppsAppDeletePermission, ref, call, () =>
       this.#ownersOf(ref),
@@ -171,7 +171,10 @@ export class AuthorizedAppCreationService implements AppCreationService {
     return this.#inner.consulVoters(ref, call);
   }
 
-  /** Pods are asked with the credential that creates, and answer what reading would. */
+  /**
+   * These queries use the create credential and reveal app data, so they
+   * require both permissions.
+   */
   async #requireQueryAccess(ref: AppRef, call: CreationCall): Promise<void> {
     await this.#requireCreate(ref, call);
     await this.#require(statefulAppsAppReadPermission, ref, call, () =>
@@ -180,7 +183,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
   }
 
   async #requireCreate(ref: AppRef, call: CreationCall): Promise<void> {
-    this.#requireOn(call);
+    this.#requireEnabled(call);
     // Decided by cluster and namespace. `CreateAdmission` protects apps that exist.
     await this.#require(statefulAppsAppCreatePermission, ref, call, () => []);
   }
@@ -201,13 +204,16 @@ export class AuthorizedAppCreationService implements AppCreationService {
     return owner => this.#matches(decision, { ref, owners: [owner] });
   }
 
-  #requireOn(call: CreationCall): void {
+  #requireEnabled(call: CreationCall): void {
     const { off } = this.#settings;
     if (off) throw new NotAllowedError(off);
     this.#requireUser(call);
   }
 
-  /** Returns the user's entity reference. Policies are never asked about services, which may do everything. */
+  /**
+   * Returns the user's entity reference. Services are refused because they
+   * bypass the permission policy.
+   */
   #requireUser({ credentials }: CreationCall): string {
     if (this.#auth.isPrincipal(credentials, 'user')) {
       return credentials.principal.userEntityRef;
@@ -218,7 +224,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
   }
 
   /**
-   * @param owners - asked only where the decision hangs on it.
+   * @param owners - called only for a conditional decision.
    * @throws NotAllowedError that names the permission.
    */
   async #require(
@@ -251,7 +257,8 @@ export class AuthorizedAppCreationService implements AppCreationService {
       return this.#owners.of(record);
     }
     const { namespaces = [] } = this.#settings.clusters.get(ref.cluster) ?? {};
-    // Elsewhere nothing was created, and nothing is asked.
+    // Apps cannot be created in other namespaces, so the cluster is not
+    // queried.
     if (!matchesNamespace(namespaces, ref.namespace)) return [];
     return this.#owners.ofLeft(ref, await this.#ownershipOfLeft(ref));
   }

@@ -35,10 +35,10 @@ function onlyHere(
   );
 }
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('who may create and delete apps', () => {
+describe('permissions to create and delete apps', () => {
   let decisions: Record<string, PolicyDecision>;
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
@@ -53,7 +53,7 @@ describe('who may create and delete apps', () => {
 
   afterEach(() => creator.stop());
 
-  /** What each request is answered with. */
+  /** The HTTP status of each request. */
   async function statuses(): Promise<Record<string, number>> {
     const { plugin, create, preflight, remove } = creator;
     return {
@@ -91,7 +91,7 @@ describe('who may create and delete apps', () => {
       /permission\.enabled is not true/,
     ],
   ])(
-    'refuses everybody where it is %s, and says why',
+    'refuses everyone if it is %s, and gives the reason',
     async (_, config, why) => {
       await start(config);
       expect(await statuses()).toEqual(ALL_REFUSED);
@@ -110,7 +110,7 @@ describe('who may create and delete apps', () => {
     },
   );
 
-  it('refuses those whom the policy denies, and names the permission', async () => {
+  it('refuses users whom the policy denies, and names the permission', async () => {
     await start();
     const denied: PolicyDecision = { result: AuthorizeResult.DENY };
     decisions['stateful-apps.app.create'] = denied;
@@ -126,7 +126,7 @@ describe('who may create and delete apps', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('decides by cluster and namespace, also on what the form offers', async () => {
+  it("decides by cluster and namespace, including for the form's choices", async () => {
     await start();
     const offered = async () => {
       const { body } = await creator.ask(
@@ -171,7 +171,7 @@ describe('who may create and delete apps', () => {
     });
   });
 
-  it('warns, before and with the creation, of an owner whose apps the caller may not see', async () => {
+  it("warns in the preflight and the creation if the caller cannot read the owner's apps", async () => {
     await start();
     decisions['stateful-apps.app.read'] = createStatefulAppsConditionalDecision(
       statefulAppsAppReadPermission,
@@ -201,7 +201,7 @@ describe('who may create and delete apps', () => {
     expect(await warningsFor('group:default/them')).toEqual([warned, warned]);
   });
 
-  it('does nothing outside of the namespaces that are named, whatever policies say', async () => {
+  it('does nothing outside the configured namespaces, regardless of the policy', async () => {
     await start();
     const outside = '/apps/one/kube-system/consul';
     for (const path of [`${outside}/deletion`, '/apps/two/course/x/deletion']) {
@@ -224,7 +224,7 @@ describe('who may create and delete apps', () => {
     expect(creator.cluster.commands).toEqual([]);
   });
 
-  it('lets no service create, whatever policies say', async () => {
+  it('refuses services, regardless of the policy', async () => {
     await start();
     const authorization = mockCredentials.service.header({
       onBehalfOf: mockCredentials.service('plugin:scaffolder'),
@@ -240,7 +240,7 @@ describe('who may create and delete apps', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('lets nobody in without credentials', async () => {
+  it('refuses requests without credentials', async () => {
     await start();
     const authorization = mockCredentials.none.header();
     const { status } = await request(creator.plugin.url)

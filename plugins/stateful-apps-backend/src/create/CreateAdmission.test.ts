@@ -31,7 +31,7 @@ const NAME_TAKEN = [
   },
 ];
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
 let creator: Awaited<ReturnType<typeof startCreationService>>;

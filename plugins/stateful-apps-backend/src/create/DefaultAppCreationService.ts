@@ -48,7 +48,10 @@ import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';
 import { CreateSettings } from './settings';
 import { writeApp } from './write/writeApp';
 
-/** Gathers, has pure functions decide, and writes; who may ask is decided around it. */
+/**
+ * Gathers facts, runs the preflight and writes. A decorator handles
+ * authorization.
+ */
 export class DefaultAppCreationService implements AppCreationService {
   readonly #gateway: CreateGateway;
   readonly #fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
@@ -65,7 +68,7 @@ export class DefaultAppCreationService implements AppCreationService {
     gateway: CreateGateway;
     fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
     settings: CreateSettings;
-    /** Where keys and tokens come from. */
+    /** The source of keys and tokens. */
     crypto: Crypto;
     clock: Pick<Clock, 'now'>;
     store: Pick<AppStore, 'get'>;
@@ -107,21 +110,21 @@ export class DefaultAppCreationService implements AppCreationService {
   }
 
   async preflight(
-    asked: UnparsedAppRequest,
+    appRequest: UnparsedAppRequest,
     { signal }: CreationCall,
   ): Promise<PreflightReport> {
-    const facts = await this.#gather(asked.read(), asked, signal);
-    return (await decide(asked, facts)).preflight;
+    const facts = await this.#gather(appRequest.read(), appRequest, signal);
+    return (await decide(appRequest, facts)).preflight;
   }
 
   async create(
-    { dryRun, ...asked }: UnparsedAppRequest & { dryRun: boolean },
+    { dryRun, ...appRequest }: UnparsedAppRequest & { dryRun: boolean },
     { signal }: CreationCall,
   ): Promise<CreateAppResult> {
-    const request = asked.read();
+    const request = appRequest.read();
     return this.#exclusively(request.ref, dryRun, async () => {
-      const facts = await this.#gather(request, asked, signal);
-      const { preflight, mark } = await decide(asked, facts);
+      const facts = await this.#gather(request, appRequest, signal);
+      const { preflight, mark } = await decide(appRequest, facts);
       if (!preflight.allowed) {
         return {
           dryRun,
@@ -151,11 +154,11 @@ export class DefaultAppCreationService implements AppCreationService {
     { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
     { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
-    this.#requireNamed(request.ref);
+    this.#requireEnabledNamespace(request.ref);
     const gateway = this.#gateway;
     return this.#exclusively(request.ref, dryRun, () =>
       deleteApp({ gateway, request, dryRun, signal }).catch(error => {
-        throw unread(error, request.ref);
+        throw toReadError(error, request.ref);
       }),
     );
   }
@@ -175,7 +178,7 @@ export class DefaultAppCreationService implements AppCreationService {
   }
 
   #serverRequest(ref: AppRef, { signal }: CreationCall): ServerCommandRequest {
-    this.#requireNamed(ref);
+    this.#requireEnabledNamespace(ref);
     return {
       gateway: this.#gateway,
       watched: this.#watched(ref.cluster),
@@ -184,8 +187,11 @@ export class DefaultAppCreationService implements AppCreationService {
     };
   }
 
-  /** Of a creation the preflight tells this along with all else. */
-  #requireNamed({ cluster, namespace }: AppRef): void {
+  /**
+   * A creation does not need this: its preflight reports a disabled namespace
+   * with the other findings.
+   */
+  #requireEnabledNamespace({ cluster, namespace }: AppRef): void {
     if (
       matchesNamespace(
         this.#settings.clusters.get(cluster)?.namespaces ?? [],
@@ -221,11 +227,10 @@ export class DefaultAppCreationService implements AppCreationService {
   }
 
   /**
-   * One writer per app in this process, for people who click twice. Between
-   * replicas the API server decides object by object: applying the same twice
-   * changes nothing, of two different requests each object is as one of them
-   * wants it and the next run brings all to one, and keys are never made twice
-   * (see SecretKeeper).
+   * Allows one writer per app in this process, which covers double clicks.
+   * Between replicas the API server decides per object: identical requests
+   * change nothing, different requests converge on the next run, and keys are
+   * never generated twice (see `SecretProvisioner`).
    */
   async #exclusively<T>(
     ref: AppRef,
@@ -255,15 +260,20 @@ async function decide({ admit }: UnparsedAppRequest, facts: PreflightFacts) {
   return admit ? admit(facts, preflight) : { preflight, mark };
 }
 
-/** Whether pods of the app may run; so they may where it could not be asked. */
+/**
+ * Whether pods of the app may be running. True if the StatefulSet could not be
+ * read.
+ */
 function mayRun({ objects }: PreflightFacts): boolean {
   return objects.some(
     ({ object, state }) => object.kind === 'StatefulSet' && state !== 'absent',
   );
 }
 
-/** What belongs to an app could not be read, so that nothing was begun. */
-function unread(error: unknown, ref: AppRef): unknown {
+/**
+ * Wraps a failure to read the app's objects, which happens before any deletion.
+ */
+function toReadError(error: unknown, ref: AppRef): unknown {
   if (!(error instanceof GatewayError)) return error;
   return new ServiceUnavailableError(
     `Cannot read the objects of ${stringifyAppRef(ref)}: ${error.message}`,

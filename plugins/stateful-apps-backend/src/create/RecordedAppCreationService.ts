@@ -19,7 +19,10 @@ import {
   UnparsedAppRequest,
 } from './AppCreationService';
 
-/** Puts what was created, changed and deleted into the timeline of the app, with who asked for it. */
+/**
+ * Adds creations, changes and deletions to the app's timeline, with the
+ * requesting user.
+ */
 export class RecordedAppCreationService implements AppCreationService {
   readonly #inner: AppCreationService;
   readonly #timeline: TimelineRecorder;
@@ -46,18 +49,18 @@ export class RecordedAppCreationService implements AppCreationService {
   }
 
   preflight(
-    asked: UnparsedAppRequest,
+    appRequest: UnparsedAppRequest,
     call: CreationCall,
   ): Promise<PreflightReport> {
-    return this.#inner.preflight(asked, call);
+    return this.#inner.preflight(appRequest, call);
   }
 
   async create(
-    asked: UnparsedAppRequest & { dryRun: boolean },
+    appRequest: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult> {
-    const result = await this.#inner.create(asked, call);
-    await this.#record(asked.ref, { type: 'create', result }, call);
+    const result = await this.#inner.create(appRequest, call);
+    await this.#record(appRequest.ref, { type: 'create', result }, call);
     return result;
   }
 

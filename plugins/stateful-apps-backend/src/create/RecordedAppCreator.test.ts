@@ -3,10 +3,10 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { nginxRequest } from '../__testUtils__/createRequests';
 import { startCreationService } from '../__testUtils__/startCreationService';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('what is done through the plugin', () => {
+describe('creations and deletions', () => {
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   async function timeline(): Promise<TimelineEntry[]> {
@@ -24,7 +24,7 @@ describe('what is done through the plugin', () => {
 
   afterEach(() => creator.stop());
 
-  it('stands in the timeline of the app, with who did it, also when the app is gone', async () => {
+  it('appear in the timeline with their user, even after the app is deleted', async () => {
     await creator.create(nginxRequest(), true);
     expect(await timeline()).toEqual([]);
 
@@ -53,7 +53,7 @@ describe('what is done through the plugin', () => {
     ]);
   });
 
-  it('says where it ended', async () => {
+  it('record where they failed', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'services') {
         throw new GatewayError('forbidden', 'A webhook refuses it.');

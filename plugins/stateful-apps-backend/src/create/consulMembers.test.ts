@@ -11,7 +11,7 @@ registry-2  4f6e2a3b-0c1d-2e3f-4a5b-6c7d8e9f0a1b  10.244.3.5:8300  follower  fal
 const ROW = 'one-more  id  10.244.1.9:8300  follower  false  3\n';
 
 describe('parseVoters', () => {
-  it('names who votes', () => {
+  it('lists the voters', () => {
     expect(parseVoters(TABLE)).toEqual([
       'registry-0',
       'registry-1',
@@ -19,7 +19,7 @@ describe('parseVoters', () => {
     ]);
   });
 
-  it('reads the table of versions that do not tell of the log', () => {
+  it('parses the table of versions without the log columns', () => {
     const older = TABLE.replace(
       / +(Commit Index.*|\d+ +(-|\d+ commits?))$/gm,
       '',
@@ -37,7 +37,7 @@ describe('parseVoters', () => {
     ['a name without an end', TABLE.replace('registry-0', 'x'.repeat(257))],
     ['a name that is none', TABLE.replace('registry-0', '\u001b[31m')],
     ['more servers than a cluster has', TABLE + ROW.repeat(1000)],
-  ])('makes nothing of %s', (_, table) => {
+  ])('returns undefined for %s', (_, table) => {
     expect(parseVoters(table)).toBeUndefined();
   });
 });

@@ -17,7 +17,7 @@ import {
 import { z } from 'zod';
 import { ClusterStore, WatchedCluster } from '../watch/types';
 
-/** What a command prints, line by line. Names of members are the members' own words. */
+/** Sanitizes each line of output, because members choose their own names. */
 function cleanLines(text: string): string {
   return text
     .trimEnd()
@@ -26,14 +26,14 @@ function cleanLines(text: string): string {
     .join('\n');
 }
 
-/** The container that apps created here run Consul in. */
+/** The Consul container in apps that this plugin creates. */
 const CONTAINER = 'consul';
 const TIMEOUT_MS = 10_000;
-/** Whoever waits for an answer does not wait for all of nine servers. */
+/** Bounds the caller's wait in a cluster of up to nine servers. */
 const MAX_PODS = 3;
 const MAX_BYTES = 64 * 1024;
 
-/** Whose servers are asked, and by which way. */
+/** The app in whose servers a command runs. */
 export interface ServerCommandRequest {
   gateway: CreateGateway;
   watched: WatchedCluster | undefined;
@@ -42,12 +42,12 @@ export interface ServerCommandRequest {
 }
 
 /**
- * Runs one of Consul's commands in the first ready pod of an app that was
- * created here; in the next one, where that pod does not answer. Where access
- * control is on, the container has the token that the command takes.
+ * Runs a Consul command in the first ready pod of an app that this plugin
+ * created, and tries the next pod on failure. With ACLs, the container already
+ * has the token.
  *
- * @param read - makes the answer of what is printed; `undefined` where that is none.
- * @throws NotFoundError, or ServiceUnavailableError where no pod answers.
+ * @param read - parses the output; returns `undefined` if it is invalid.
+ * @throws NotFoundError, or ServiceUnavailableError if no pod responds.
  */
 async function runOnServer<T>(
   { gateway, watched, ref, signal }: ServerCommandRequest,
@@ -125,7 +125,10 @@ function readyPodsOf(store: ClusterStore, set: StatefulSetFacts): PodFacts[] {
     .slice(0, MAX_PODS);
 }
 
-/** What every version prints; behind these, newer ones tell how far each log is. */
+/**
+ * The columns that every version prints. Newer versions append the log
+ * position.
+ */
 const HEADINGS = ['Node', 'ID', 'Address', 'State', 'Voter', 'RaftProtocol'];
 const MAX_SERVERS = 1000;
 
@@ -148,9 +151,9 @@ const tableSchema = z
   .max(MAX_SERVERS);
 
 /**
- * Names of the servers that vote, of the table that `consul operator raft
- * list-peers` prints. One line that cannot be read makes all of it unreadable:
- * a server must not count as none that votes because its line is damaged.
+ * Returns the voters' names from the output of
+ * `consul operator raft list-peers`. One invalid line invalidates the table, so
+ * that a damaged line never makes a server look like a non-voter.
  */
 export function parseVoters(table: string): string[] | undefined {
   const [headings, ...lines] = table
@@ -166,24 +169,27 @@ export function parseVoters(table: string): string[] | undefined {
   );
 }
 
-/** What `consul members` prints; see {@link runOnServer}. */
+/** Runs `consul members`; see {@link runOnServer}. */
 export async function fetchConsulMembers(
-  question: ServerCommandRequest,
+  request: ServerCommandRequest,
 ): Promise<ConsulMembersView> {
   const { answer: text, pod } = await runOnServer(
-    question,
+    request,
     'consul-members',
     cleanLines,
   );
   return { text, pod };
 }
 
-/** Who votes, by `consul operator raft list-peers`; see {@link runOnServer}. */
+/**
+ * Runs `consul operator raft list-peers` to list the voters; see
+ * {@link runOnServer}.
+ */
 export async function fetchConsulVoters(
-  question: ServerCommandRequest,
+  request: ServerCommandRequest,
 ): Promise<ConsulVotersView> {
   const { answer: voters, pod } = await runOnServer(
-    question,
+    request,
     'consul-raft-peers',
     parseVoters,
   );

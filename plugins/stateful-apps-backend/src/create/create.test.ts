@@ -3,7 +3,7 @@ import { X509Certificate } from 'crypto';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
 import { startCreationService } from '../__testUtils__/startCreationService';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
 describe('creating apps', () => {
@@ -15,7 +15,7 @@ describe('creating apps', () => {
 
   afterEach(() => creator.stop());
 
-  /** What stands in a Secret, in plain text. */
+  /** The decoded contents of a Secret. */
   function secret(name: string): Record<string, string> {
     const { data } = creator.cluster.find('secrets', name, 'course');
     return Object.fromEntries(
@@ -57,7 +57,7 @@ describe('creating apps', () => {
     ).toMatchObject({ replicas: 3, serviceName: 'consul' });
   });
 
-  it('changes nothing when it is asked again, and keeps every key', async () => {
+  it('changes nothing on a repeated request, and keeps every key', async () => {
     await creator.create(consulRequest());
     const before = JSON.stringify([...creator.cluster.objects]);
     const { body } = await creator.create(consulRequest());
@@ -89,7 +89,7 @@ describe('creating apps', () => {
     ]);
   });
 
-  it('makes keys that Consul takes', async () => {
+  it('generates keys in the format that Consul accepts', async () => {
     await creator.create(consulRequest());
     const { encrypt } = JSON.parse(secret('consul-gossip')['gossip.json']);
     expect(Buffer.from(encrypt, 'base64')).toHaveLength(32);
@@ -109,7 +109,7 @@ describe('creating apps', () => {
     ).toBe(true);
   });
 
-  it('tells no secret to anybody', async () => {
+  it('never reveals a secret', async () => {
     const answers = [
       await creator.create(consulRequest(), true),
       await creator.create(consulRequest()),
@@ -147,7 +147,7 @@ describe('creating apps', () => {
     expect(tried.body.changes.at(-1).diff).toContain('+  replicas: 2');
   });
 
-  it('makes a namespace that may be made, and says that a dry run cannot try what is in it', async () => {
+  it('creates an allowed namespace, and reports that its objects cannot be dry-run', async () => {
     const request = nginxRequest();
     const inLab = { ...request, ref: { ...request.ref, namespace: 'lab' } };
     const tried = await creator.create(inLab, true);
@@ -161,7 +161,7 @@ describe('creating apps', () => {
     expect(creator.cluster.find('statefulsets', 'web', 'lab')).toBeDefined();
   });
 
-  it('shows the same differences where the namespace does not exist yet, those of Secrets too', async () => {
+  it('shows the same differences, including Secrets, if the namespace does not exist yet', async () => {
     const request = consulRequest();
     const inLab = { ...request, ref: { ...request.ref, namespace: 'lab' } };
     const tried = await creator.create(inLab, true);
@@ -174,7 +174,7 @@ describe('creating apps', () => {
     });
   });
 
-  it('says what stands and how to go on after a write that is refused', async () => {
+  it('reports what remains and how to continue after a refused write', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'statefulsets') {
         throw new GatewayError(
@@ -198,7 +198,7 @@ describe('creating apps', () => {
     expect(changes(again.body).at(-1)).toBe('created StatefulSet web');
   });
 
-  it('has one writer for an app at a time', async () => {
+  it('allows one writer per app at a time', async () => {
     let go = () => {};
     const held = new Promise<void>(resolve => {
       creator.cluster.onWrite = () =>
@@ -219,7 +219,7 @@ describe('creating apps', () => {
     expect((await first).body.outcome).toBe('done');
   });
 
-  it('stops before the next write when whoever asked goes away', async () => {
+  it('stops before the next write when the caller disconnects', async () => {
     const asking = new AbortController();
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'services') {
@@ -257,7 +257,7 @@ describe('creating apps', () => {
     expect((await creator.create(nginxRequest())).body.outcome).toBe('done');
   });
 
-  it('tells all that is wrong at once, before anything is written', async () => {
+  it('reports all problems at once, before anything is written', async () => {
     creator.cluster.denied.add('patch statefulsets');
     const { body } = await creator.preflight(
       consulRequest({
@@ -281,7 +281,7 @@ describe('creating apps', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('refuses an ill-formed image together with all else, and writes nothing', async () => {
+  it('reports a malformed image with the other problems, and writes nothing', async () => {
     const { body } = await creator.create(
       consulRequest({
         image: 'Not An Image',
@@ -305,7 +305,7 @@ describe('creating apps', () => {
   });
 
   it.each(['unreachable', 'untrusted', 'unreadable'] as const)(
-    'refuses a cluster to which nothing goes, and says why (%s)',
+    'refuses an unreachable cluster and gives the reason (%s)',
     async reason => {
       creator.cluster.getObject = async () => {
         throw new GatewayError(reason, 'Set its caData.');
@@ -320,7 +320,7 @@ describe('creating apps', () => {
     },
   );
 
-  it('asks nothing of clusters and namespaces in which no apps are created', async () => {
+  it('sends no requests to clusters and namespaces in which creation is disabled', async () => {
     for (const ref of [
       { cluster: 'two', namespace: 'course', name: 'web' },
       { cluster: 'one', namespace: 'kube-system', name: 'web' },

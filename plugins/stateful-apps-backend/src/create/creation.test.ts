@@ -11,10 +11,10 @@ const OURS = {
   'app.kubernetes.io/instance': 'consul',
 };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('the API that creates', () => {
+describe('the creation API', () => {
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeAll(async () => {
@@ -97,7 +97,7 @@ describe('the API that creates', () => {
       }),
       /more than the limit/,
     ],
-  ])('refuses %s, with what is wrong', async (_, body, why) => {
+  ])('refuses %s and names the problem', async (_, body, why) => {
     for (const send of [creator.create, creator.preflight]) {
       const { status, body: answer } = await send(body as object);
       expect(status).toBe(400);
@@ -107,7 +107,7 @@ describe('the API that creates', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('takes no more than 1 MB, and nothing but JSON', async () => {
+  it('accepts only JSON of at most 1 MB', async () => {
     const { url } = creator.plugin;
     const pages = { '0': 'x'.repeat(1_100_000) };
     const large = await creator.create(
@@ -119,7 +119,7 @@ describe('the API that creates', () => {
       .set('Content-Type', 'application/json')
       .send('{"ref":');
     expect(broken.status).toBe(400);
-    // A form of another site can send this without asking first.
+    // A cross-site form can send this without a CORS preflight.
     const text = await request(url)
       .post('/create')
       .set('Content-Type', 'text/plain')
@@ -128,7 +128,7 @@ describe('the API that creates', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('does not take what it does not know for a dry run, or for the real thing', async () => {
+  it('refuses an unknown or invalid dry-run parameter', async () => {
     for (const query of ['dryRun=yes', 'dryRun=1', 'dryrun=true']) {
       const { status, body } = await request(creator.plugin.url)
         .post(`/create?${query}`)
@@ -151,7 +151,7 @@ describe('the API that creates', () => {
       'consul-1  id-1  10.0.0.2:8300  follower  false  3',
     ].join('\n');
 
-    it('are those of the first pod whose answer can be read', async () => {
+    it('come from the first pod with valid output', async () => {
       const { cluster } = creator;
       cluster.commands.length = 0;
       cluster.run = async ({ pod }) => ({
@@ -167,7 +167,7 @@ describe('the API that creates', () => {
       ]);
     });
 
-    it('are not known while raft has no leader', async () => {
+    it('are unknown while Raft has no leader', async () => {
       creator.cluster.run = async () => ({
         exitCode: 1,
         stdout: '',
@@ -183,7 +183,7 @@ describe('the API that creates', () => {
     const ask = (name: string) =>
       creator.ask('GET', `/apps/one/course/${name}/consul-members`, MEMBERS);
 
-    it('are asked for in a ready pod, and no other', async () => {
+    it('are queried only in a ready pod', async () => {
       const { cluster } = creator;
       cluster.commands.length = 0;
       cluster.run = async () => ({
@@ -207,7 +207,7 @@ describe('the API that creates', () => {
       ]);
     });
 
-    it('are asked for in the next pod where one does not answer', async () => {
+    it('are queried in the next pod if one does not respond', async () => {
       creator.cluster.run = async ({ pod }) => {
         if (pod === 'consul-1') throw new GatewayError('timeout', 'Too late.');
         return { exitCode: 0, stdout: 'Node', stderr: '' };
@@ -215,7 +215,7 @@ describe('the API that creates', () => {
       expect((await ask('consul')).body.pod).toBe('consul-2');
     });
 
-    it('come with the reason where no pod answers', async () => {
+    it('fail with the reason if no pod responds', async () => {
       creator.cluster.run = async () => ({
         exitCode: 1,
         stdout: '',
@@ -226,7 +226,7 @@ describe('the API that creates', () => {
       expect(body.error.message).toMatch(/consul-2.*ACL not found/);
     });
 
-    it('are not asked for in apps of others, nor in what is no Consul', async () => {
+    it('are not queried in foreign or non-Consul apps', async () => {
       creator.cluster.commands.length = 0;
       for (const name of ['theirs', 'nothing']) {
         const { status, body } = await ask(name);

@@ -15,16 +15,15 @@ import { findObjects, FoundObject } from './findObjects';
 import { explainFailure, WriteProblem } from './write/errors';
 import { requireManaged, requireWanted } from './write/preconditions';
 
-const GO_ON =
+const RETRY_HINT =
   'The remaining objects are unchanged. Repeat the request to continue.';
 
 /**
- * Deletes an app that was created here, and nothing else. The StatefulSet goes
- * first, so that it makes no new pods; its pods then end by themselves, each
- * with its hook and its time. What they mount stays with them until they have
- * ended.
+ * Deletes an app that this plugin created. The StatefulSet goes first, so that
+ * it creates no new pods. Its pods then terminate with their hooks and grace
+ * periods, and keep their mounts until they exit.
  *
- * @throws NotFoundError where there is nothing of the app.
+ * @throws NotFoundError if the app has no objects.
  */
 export async function deleteApp(options: {
   gateway: CreateGateway;
@@ -35,7 +34,7 @@ export async function deleteApp(options: {
   const { gateway, request, dryRun, signal } = options;
   const { ref } = request;
   const found = await findObjects(gateway, ref, signal);
-  if (found.length === 0) throw nothingOf(ref);
+  if (found.length === 0) throw appNotFound(ref);
 
   const changes: ObjectChange[] = [];
   for (const each of found) {
@@ -43,11 +42,11 @@ export async function deleteApp(options: {
     try {
       requireWanted(object, signal);
       requireDeletable(each, request);
-      const kept = isRelevant(each, request);
+      const kept = isKept(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
       changes.push({ object, change: kept ? 'kept' : 'deleted', diff: [] });
     } catch (error) {
-      const failure = explainFailure(error, object, GO_ON);
+      const failure = explainFailure(error, object, RETRY_HINT);
       return { dryRun, outcome: 'failed', changes, failure };
     }
   }
@@ -67,16 +66,13 @@ async function deleteObject(
       { uid: object.metadata.uid, dryRun },
     );
   } catch (error) {
-    // Somebody else was faster.
+    // The object is already deleted.
     if (error instanceof GatewayError && error.reason === 'not-found') return;
     throw error;
   }
 }
 
-function isRelevant(
-  { resource }: FoundObject,
-  request: DeleteAppRequest,
-): boolean {
+function isKept({ resource }: FoundObject, request: DeleteAppRequest): boolean {
   switch (resource) {
     case 'persistentvolumeclaims':
       return !request.deleteClaims;
@@ -106,7 +102,7 @@ function requireDeletable(
   );
 }
 
-function nothingOf(ref: AppRef): NotFoundError {
+function appNotFound(ref: AppRef): NotFoundError {
   return new NotFoundError(
     `${stringifyAppRef(
       ref,

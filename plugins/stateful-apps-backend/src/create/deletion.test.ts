@@ -9,7 +9,7 @@ const OURS = {
 const KEEP = { deleteClaims: false, deleteSecrets: false };
 const ALL = { deleteClaims: true, deleteSecrets: true };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
 describe('deleting apps', () => {
@@ -28,7 +28,7 @@ describe('deleting apps', () => {
         },
       });
     }
-    // Of another app, and of nobody's making here.
+    // Objects of another app, and objects that this plugin did not create.
     creator.cluster.put('secrets', {
       kind: 'Secret',
       metadata: { name: 'consul-other', namespace: 'course' },
@@ -48,7 +48,7 @@ describe('deleting apps', () => {
       .map(({ object }: any) => `${object.kind} ${object.name}`);
   }
 
-  it('takes the StatefulSet first, keeps claims and Secrets, and lists them', async () => {
+  it('deletes the StatefulSet first, keeps PVCs and Secrets, and lists them', async () => {
     const { body } = await creator.remove('consul', KEEP);
     expect(body).toMatchObject({ dryRun: false, outcome: 'done' });
     expect(changed(body, 'deleted')).toEqual([
@@ -84,7 +84,7 @@ describe('deleting apps', () => {
     ]);
   });
 
-  it('takes claims and Secrets where that is asked for, and only its own', async () => {
+  it('deletes only its own PVCs and Secrets on request', async () => {
     const { body } = await creator.remove('consul', ALL);
     expect(changed(body, 'kept')).toEqual([]);
     expect(standing()).toEqual([
@@ -93,7 +93,7 @@ describe('deleting apps', () => {
     ]);
   });
 
-  it('goes on with the same keys when it is created again', async () => {
+  it('reuses the same keys when the app is recreated', async () => {
     const key = creator.cluster.find('secrets', 'consul-gossip', 'course').data;
     await creator.remove('consul', KEEP);
     const { body } = await creator.create(consulRequest());
@@ -103,7 +103,7 @@ describe('deleting apps', () => {
     ).toEqual(key);
   });
 
-  it('deletes nothing in a dry run, and says the same', async () => {
+  it('deletes nothing in a dry run, and reports the same changes', async () => {
     const before = standing();
     const tried = await creator.remove('consul', KEEP, true);
     expect(standing()).toEqual(before);
@@ -111,7 +111,7 @@ describe('deleting apps', () => {
     expect(tried.body).toEqual({ ...done.body, dryRun: true });
   });
 
-  it('leaves a StatefulSet alone that was not created here', async () => {
+  it('keeps a StatefulSet that this plugin did not create', async () => {
     creator.cluster.put('statefulsets', {
       kind: 'StatefulSet',
       metadata: { name: 'theirs', namespace: 'course' },
@@ -129,7 +129,7 @@ describe('deleting apps', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('does not delete a set that would take its claims with it', async () => {
+  it('keeps a StatefulSet whose deletion would delete its PVCs', async () => {
     const set = creator.cluster.find('statefulsets', 'consul', 'course');
     set.spec.persistentVolumeClaimRetentionPolicy = { whenDeleted: 'Delete' };
     const { body } = await creator.remove('consul', KEEP);
@@ -139,7 +139,7 @@ describe('deleting apps', () => {
     expect(all.body.outcome).toBe('done');
   });
 
-  it('stops where the API server refuses, and goes on from there', async () => {
+  it('stops when the API server refuses, and continues on the next request', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'roles') {
         throw new GatewayError('forbidden', 'roles is forbidden');
@@ -162,7 +162,7 @@ describe('deleting apps', () => {
     ]);
   });
 
-  it('means the object that it found, and none that took its name', async () => {
+  it('does not delete an object that has taken the name of the one it found', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource !== 'services') return;
       creator.cluster.find('services', 'consul', 'course').metadata.uid = 'new';
@@ -175,13 +175,13 @@ describe('deleting apps', () => {
     expect(creator.cluster.find('services', 'consul', 'course')).toBeDefined();
   });
 
-  it('says so where there is nothing', async () => {
+  it('reports an app that does not exist', async () => {
     const { status, body } = await creator.remove('nothing', KEEP);
     expect(status).toBe(404);
     expect(body.error.message).toMatch(/nothing of one\/course\/nothing/);
   });
 
-  it('begins nothing while it cannot see what there is', async () => {
+  it('deletes nothing if it cannot list the objects', async () => {
     creator.cluster.listObjects = async () => {
       throw new GatewayError('unreachable', 'Nobody answers.');
     };

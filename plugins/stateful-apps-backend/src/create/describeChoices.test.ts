@@ -13,7 +13,7 @@ async function namespacesOffered(createNamespaces: boolean) {
 }
 
 describe('describeChoices', () => {
-  it('offers a namespace that does not exist only where it is made along with an app', async () => {
+  it('offers a missing namespace only if it would be created with the app', async () => {
     expect(await namespacesOffered(true)).toEqual([
       { name: 'course', exists: true },
       { name: 'lab', exists: false },

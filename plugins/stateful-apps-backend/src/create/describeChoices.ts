@@ -9,28 +9,34 @@ import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { WatchedCluster } from '../watch/types';
 import { knownObjects, readNamespace } from './preflight/clusterReads';
 
-/** A cluster that does not answer holds up no form; whether its namespaces exist is then not known. */
+/**
+ * An unresponsive cluster must not block the form. The existence of its
+ * namespaces then stays unknown.
+ */
 const TIMEOUT_MS = 5_000;
 
-/** One cluster as a choice, with what is known of it. */
+/** Describes one cluster for the creation form. */
 export async function describeChoices(options: {
   gateway: CreateGateway;
   watched: WatchedCluster | undefined;
   cluster: string;
-  /** Those that the caller may choose. */
+  /** The namespaces that the caller may choose. */
   namespaces: string[];
   /** Further choices, which are known to exist. */
   existing: string[];
   patterns: string[];
-  /** Whether those that do not exist are made along with an app; else they are no choice. */
+  /**
+   * Whether missing namespaces are created with the app. Otherwise they are not
+   * offered.
+   */
   createNamespaces: boolean;
   signal?: AbortSignal;
 }): Promise<ClusterChoice> {
   const { gateway, watched, cluster, createNamespaces } = options;
-  const patience = AbortSignal.timeout(TIMEOUT_MS);
+  const timeout = AbortSignal.timeout(TIMEOUT_MS);
   const signal = options.signal
-    ? AbortSignal.any([options.signal, patience])
-    : patience;
+    ? AbortSignal.any([options.signal, timeout])
+    : timeout;
   const title = watched?.cluster.title;
   const nodes = knownObjects(watched, 'nodes');
   const classes = knownObjects(watched, 'storageclasses');
@@ -71,7 +77,7 @@ function storageClassChoice(facts: StorageClassFacts): StorageClassChoice {
     name,
     isDefault,
     provisioner,
-    // Kubernetes knows these two, and takes the first where none is given.
+    // Kubernetes has only these two modes, and defaults to Immediate.
     bindingMode:
       bindingMode === 'WaitForFirstConsumer'
         ? 'WaitForFirstConsumer'

@@ -24,7 +24,7 @@ export interface FoundObject {
   object: KubeObject;
 }
 
-/** In the order of deletion, which is that of writing backwards. */
+/** In the order of deletion, which is the reverse of creation. */
 const RESOURCES: readonly WritableResource[] = [
   'statefulsets',
   'poddisruptionbudgets',
@@ -37,7 +37,10 @@ const RESOURCES: readonly WritableResource[] = [
   'persistentvolumeclaims',
 ];
 
-/** Every object that was made for the app, by its marks; of StatefulSets also one that only has its name. */
+/**
+ * Finds the app's objects by their labels. The StatefulSet is found by name,
+ * even if this plugin did not create it.
+ */
 export async function findObjects(
   gateway: CreateGateway,
   { cluster, namespace, name }: AppRef,
@@ -74,9 +77,10 @@ function toFound(resource: WritableResource, object: KubeObject): FoundObject {
 }
 
 /**
- * To whom what is left of an app belongs; to nobody where a StatefulSet stands.
+ * The ownership of the objects that a deleted app left behind; `undefined` if a
+ * StatefulSet exists.
  *
- * @throws ServiceUnavailableError where the cluster does not answer.
+ * @throws ServiceUnavailableError if the cluster does not respond.
  */
 export async function findLeftoverOwnership(
   gateway: CreateGateway,
@@ -84,8 +88,10 @@ export async function findLeftoverOwnership(
 ): Promise<Ownership | undefined> {
   try {
     const left = await findObjects(gateway, ref, undefined);
-    const stands = left.some(({ resource }) => resource === 'statefulsets');
-    return stands
+    const hasStatefulSet = left.some(
+      ({ resource }) => resource === 'statefulsets',
+    );
+    return hasStatefulSet
       ? undefined
       : commonOwnership(left.map(({ object }) => object));
   } catch (error) {

@@ -14,7 +14,7 @@ import { DefaultAppCreationService } from './DefaultAppCreationService';
 
 const NEWER = { image: 'hashicorp/consul:1.23' };
 
-describe('changing a Consul cluster that stands', () => {
+describe('changing an existing Consul cluster', () => {
   let cluster: FakeCreateGateway;
   let state: HealthState;
   let creator: DefaultAppCreationService;
@@ -49,13 +49,13 @@ describe('changing a Consul cluster that stands', () => {
     );
   }
 
-  function standingSet() {
+  function existingSet() {
     return cluster.find('statefulsets', 'consul', 'course');
   }
 
-  /** As the controller of StatefulSets writes it. */
+  /** Sets the status as the StatefulSet controller does. */
   function setReady(readyReplicas: number): void {
-    const { metadata, ...set } = standingSet();
+    const { metadata, ...set } = existingSet();
     const { resourceVersion, ...kept } = metadata;
     cluster.put('statefulsets', {
       ...set,
@@ -64,16 +64,16 @@ describe('changing a Consul cluster that stands', () => {
     });
   }
 
-  it('replaces its servers while all are there', async () => {
+  it('replaces its servers while all are ready', async () => {
     await create({});
     setReady(3);
     const { outcome, changes } = await create(NEWER);
     expect(outcome).toBe('done');
     expect(changes.at(-1)).toMatchObject({ change: 'changed' });
-    expect(standingSet().spec.template.spec.containers[0]).toMatchObject(NEWER);
+    expect(existingSet().spec.template.spec.containers[0]).toMatchObject(NEWER);
   });
 
-  it('writes nothing while one is missing, unless nothing changes', async () => {
+  it('refuses changes unless it is known to be healthy', async () => {
     await create({});
     setReady(2);
     expect((await create(NEWER)).outcome).toBe('refused');
@@ -95,7 +95,7 @@ describe('changing a Consul cluster that stands', () => {
       object: { kind: 'StatefulSet' },
       message: expect.stringMatching(/not as it was .* may have gone down/),
     });
-    expect(standingSet().spec.template.spec.containers[0].image).toBe(
+    expect(existingSet().spec.template.spec.containers[0].image).toBe(
       'hashicorp/consul:1.22',
     );
   });

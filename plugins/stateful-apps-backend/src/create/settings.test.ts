@@ -13,7 +13,7 @@ function read(create: object | undefined, permission?: object) {
 }
 
 describe('readCreateSettings', () => {
-  it('is off unless somebody switched it on, and says what to do', () => {
+  it('is disabled by default, and names the setting', () => {
     for (const create of [undefined, {}, { enabled: false, clusters }]) {
       const settings = read(create, { enabled: true });
       expect(settings.off).toMatch(/statefulApps\.create\.enabled/);
@@ -21,7 +21,7 @@ describe('readCreateSettings', () => {
     }
   });
 
-  it('is off where the permission framework is, whatever else is set', () => {
+  it('is disabled without the permission framework', () => {
     for (const permission of [undefined, {}, { enabled: false }]) {
       const settings = read({ enabled: true, clusters }, permission);
       expect(settings.off).toMatch(/permission\.enabled is not true/);
@@ -29,12 +29,12 @@ describe('readCreateSettings', () => {
     }
   });
 
-  it('is off where no cluster is named', () => {
+  it('is disabled without a cluster', () => {
     const settings = read({ enabled: true }, { enabled: true });
     expect(settings.off).toMatch(/statefulApps\.create\.clusters/);
   });
 
-  it('knows the namespaces of each cluster, and makes none unless told to', () => {
+  it("reads each cluster's namespaces, and creates none by default", () => {
     const settings = read({ enabled: true, clusters }, { enabled: true });
     expect(settings.off).toBeUndefined();
     expect([...settings.clusters]).toEqual([

@@ -9,7 +9,7 @@ import { withConfigProblems } from '../lib/config';
 interface CreateClusterSettings {
   /** Names and patterns; test with `matchesNamespace`. */
   namespaces: string[];
-  /** Whether those of the namespaces that do not exist are made along with an app. */
+  /** Whether missing namespaces are created with an app. */
   createNamespaces: boolean;
   /** Whether the gateway may read the Secrets of Consul clusters created here. */
   useAppSecrets?: boolean;
@@ -17,9 +17,9 @@ interface CreateClusterSettings {
 
 /** `statefulApps.create`, without its tokens. */
 export interface CreateSettings {
-  /** Why nothing is created, and what to change; left out where something may be. */
+  /** Why creation is disabled, and the fix. Absent if it is enabled. */
   off?: string;
-  /** By the name that plugin-kubernetes has for the cluster. */
+  /** By the cluster's name in the Kubernetes plugin. */
   clusters: ReadonlyMap<string, CreateClusterSettings>;
   /** Image references and patterns. If absent, any image is allowed. */
   allowedImages?: string[];
@@ -28,9 +28,8 @@ export interface CreateSettings {
 const PATH = 'statefulApps.create';
 
 /**
- * Reads `statefulApps.create`. It is off unless it is switched on and the
- * permission framework is, too, as that would otherwise allow everything to
- * everybody.
+ * Reads `statefulApps.create`. Creation also requires the permission framework,
+ * because without it every user is allowed everything.
  */
 export function readCreateSettings(config: Config): CreateSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {

@@ -2,10 +2,10 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
 import { startCreationService } from '../__testUtils__/startCreationService';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('creating apps among objects that stand', () => {
+describe('creating apps among existing objects', () => {
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   beforeEach(async () => {
@@ -14,7 +14,7 @@ describe('creating apps among objects that stand', () => {
 
   afterEach(() => creator.stop());
 
-  it('takes over nothing: whoever has the name keeps it, and nothing is written', async () => {
+  it('writes nothing if a foreign object has the name', async () => {
     creator.cluster.put('services', {
       apiVersion: 'v1',
       kind: 'Service',
@@ -35,8 +35,8 @@ describe('creating apps among objects that stand', () => {
     expect(creator.cluster.writes).toEqual([]);
   });
 
-  it('takes in no pods of somebody else that carry its label', async () => {
-    // As a Deployment makes it.
+  it('does not adopt foreign pods that have its label', async () => {
+    // A pod of a Deployment.
     creator.cluster.put('pods', {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -67,7 +67,7 @@ describe('creating apps among objects that stand', () => {
     expect((await creator.preflight(consulRequest())).body.allowed).toBe(true);
   });
 
-  it('looks again right before each write', async () => {
+  it('checks ownership again just before each write', async () => {
     creator.cluster.onWrite = async ({ resource, name }) => {
       if (resource !== 'services' || name !== 'web') return;
       creator.cluster.put('services', {
@@ -85,7 +85,7 @@ describe('creating apps among objects that stand', () => {
     ).toBeUndefined();
   });
 
-  it('makes objects, and takes over none that somebody else makes at that moment', async () => {
+  it('does not adopt an object that is created concurrently', async () => {
     creator.cluster.onWrite = async ({ resource, name }) => {
       if (resource !== 'services' || name !== 'web-client') return;
       creator.cluster.put('services', {
@@ -102,7 +102,7 @@ describe('creating apps among objects that stand', () => {
     ).toBeUndefined();
   });
 
-  it('goes on with what the same request to another replica has made', async () => {
+  it('continues with objects that the same request created in another replica', async () => {
     let other: Promise<any> | undefined;
     creator.cluster.onWrite = async ({ resource, name }) => {
       if (resource !== 'services' || name !== 'web-client' || other) return;
@@ -128,7 +128,7 @@ describe('creating apps among objects that stand', () => {
     );
   });
 
-  it('refuses to replace servers that are not known to be whole, and writes nothing', async () => {
+  it('refuses to replace servers that are not known to be healthy, and writes nothing', async () => {
     await creator.create(consulRequest());
     creator.cluster.writes.length = 0;
     const newer = consulRequest({ image: 'hashicorp/consul:1.23' });
@@ -140,7 +140,7 @@ describe('creating apps among objects that stand', () => {
     expect(creator.cluster.writes.every(({ dryRun }) => dryRun)).toBe(true);
   });
 
-  it('finds before it writes what somebody else owns', async () => {
+  it('detects field ownership conflicts before it writes', async () => {
     await creator.create(nginxRequest());
     creator.cluster.writes.length = 0;
     creator.cluster.onWrite = async ({ name }) => {
@@ -161,7 +161,7 @@ describe('creating apps among objects that stand', () => {
     expect(creator.cluster.writes.every(({ dryRun }) => dryRun)).toBe(true);
   });
 
-  it('means the object that it looked at, and none that took its name', async () => {
+  it('does not update an object that has taken the name of the one it read', async () => {
     await creator.create(nginxRequest());
     creator.cluster.onWrite = async ({ resource, dryRun }) => {
       if (resource !== 'statefulsets' || dryRun) return;

@@ -6,7 +6,7 @@ import { RepairService } from './RepairService';
 const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
 const quorum = { repair: 'quorum' } as const;
 
-type Told = Pick<RepairPlanView, 'id' | 'refusedBy'>;
+type SeenPlan = Pick<RepairPlanView, 'id' | 'refusedBy'>;
 
 describe('the audit log of plans', () => {
   let plan: RepairService['plan'];
@@ -37,8 +37,8 @@ describe('the audit log of plans', () => {
     return repairer.plan(ref, quorum, { credentials });
   }
 
-  /** How loud it is when one plan after the other is read. */
-  async function severitiesOf(...plans: Told[]): Promise<unknown[]> {
+  /** The audit severities when these plans are read in turn. */
+  async function severitiesOf(...plans: SeenPlan[]): Promise<unknown[]> {
     for (const told of plans) {
       plan = async () => told as RepairPlanView;
       await read();
@@ -46,7 +46,7 @@ describe('the audit log of plans', () => {
     return audited.map(({ severityLevel }) => severityLevel);
   }
 
-  it('is louder for a plan that its reader was not told yet', async () => {
+  it('has a higher severity for a plan that is new to its reader', async () => {
     expect(
       await severitiesOf({ id: 'a' }, { id: 'a' }, { id: 'b' }, { id: 'b' }),
     ).toEqual(['medium', 'low', 'medium', 'low']);
@@ -54,7 +54,7 @@ describe('the audit log of plans', () => {
     expect(audited.at(-1)).toEqual({ severityLevel: 'medium', planId: 'b' });
   });
 
-  it('names the guard that refuses it, and is louder once for each', async () => {
+  it('names the blocking precheck, at a higher severity the first time', async () => {
     expect(
       await severitiesOf(
         { id: 'a', refusedBy: 'QuorumLost' },
@@ -65,7 +65,7 @@ describe('the audit log of plans', () => {
     expect(audited.at(-1)).toMatchObject({ refusedBy: 'NoWayBack' });
   });
 
-  it('tells of one that could not be made', async () => {
+  it('records a plan that failed', async () => {
     const message = 'It is no Consul cluster.';
     plan = async () => {
       throw new Error(message);

@@ -12,37 +12,43 @@ import { CallAuditor } from '../auth/CallAuditor';
 import { principalKey } from '../lib/http';
 import { RepairCall, RepairService } from './RepairService';
 
-/** Who has not asked for longer than so many others is told everything as news. */
+/** A reader who is evicted from the cache has the next plan audited as new. */
 const MAX_KEPT = 1_000;
 
-/** Knows what each reader was told last: a dialog reads its plan again every ten seconds. */
+/**
+ * Remembers the last plan that each reader saw, because the dialog polls its
+ * plan every ten seconds.
+ */
 class PlanAuditCache {
   readonly #last = new Map<string, string>();
 
   /**
-   * @param reader - who asks, and for what.
-   * @returns whether it is another plan than the last time, or refused by another guard.
+   * @param reader - identifies the caller and the request.
+   * @returns whether the plan, or the precheck that blocks it, has changed.
    */
   isNews(
     reader: string,
     { id, refusedBy }: Pick<RepairPlanView, 'id' | 'refusedBy'>,
   ): boolean {
-    // Who is refused while clients write is refused another plan each time.
-    const told = refusedBy ?? id;
-    const isNews = this.#last.get(reader) !== told;
+    // While clients write, the ID of a blocked plan changes on every read.
+    const fingerprint = refusedBy ?? id;
+    const isNews = this.#last.get(reader) !== fingerprint;
     this.#last.delete(reader);
-    this.#last.set(reader, told);
+    this.#last.set(reader, fingerprint);
     const [oldest] = this.#last.keys();
     if (this.#last.size > MAX_KEPT) this.#last.delete(oldest);
     return isNews;
   }
 }
 
-/** Records who reads, approves and cancels repairs, and who was refused. What a repair then does is recorded step by step. */
+/**
+ * Audits plan reads, approvals and cancellations, including refused ones.
+ * `RepairRunner` audits the steps.
+ */
 export class AuditedRepairService implements RepairService {
   readonly #inner: RepairService;
   readonly #calls: CallAuditor;
-  readonly #told = new PlanAuditCache();
+  readonly #seenPlans = new PlanAuditCache();
 
   constructor(options: {
     inner: RepairService;
@@ -53,23 +59,26 @@ export class AuditedRepairService implements RepairService {
     this.#calls = new CallAuditor(options);
   }
 
-  /** What somebody is told for the first time is more than a reading. */
+  /**
+   * A plan that the reader sees for the first time is audited at a higher
+   * severity.
+   */
   async plan(
     ref: AppRef,
     request: RepairRequest,
     call: RepairCall,
   ): Promise<RepairPlanView> {
-    const making = this.#inner.plan(ref, request, call);
+    const planning = this.#inner.plan(ref, request, call);
     const reader = [principalKey(call.credentials), ref, request];
-    const isNews = await making.then(
-      plan => this.#told.isNews(JSON.stringify(reader), plan),
+    const isNews = await planning.then(
+      plan => this.#seenPlans.isNews(JSON.stringify(reader), plan),
       () => false,
     );
     return this.#calls.audit(
       { eventId: 'app-read', severityLevel: isNews ? 'medium' : 'low' },
       { queryType: 'repair-plan', app: { ...ref }, repair: request.repair },
       call,
-      () => making,
+      () => planning,
       ({ id, refusedBy }) => ({
         meta: { planId: id, ...(refusedBy && { refusedBy }) },
       }),

@@ -21,11 +21,11 @@ const EXECUTE = statefulAppsRepairExecutePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
 
 /**
- * Lets users see plans and repairs of the apps that they may read, and repair
- * those that they may repair. What was saved takes a permission of its own: it
- * holds all that the app knows, and who owns a later one of its name has no
- * right to that. Where repairs are switched off, or the permission framework is,
- * nobody may: that framework would allow everything.
+ * Checks permissions for plans and repairs. Saved data requires a separate
+ * permission: it contains all of the app's data, and the owner of a later app
+ * with the same name has no right to it. Nobody can repair if repairs are
+ * disabled, or if the permission framework is, because it would then allow
+ * everything.
  */
 export class AuthorizedRepairService implements RepairService {
   readonly #inner: RepairService;
@@ -118,7 +118,8 @@ export class AuthorizedRepairService implements RepairService {
     name: string,
     call: RepairCall,
   ): Promise<AsyncIterable<Uint8Array>> {
-    // Who may download nothing is not told which repairs there are.
+    // Checked first, so that a caller without the permission cannot learn which
+    // repairs exist.
     await this.#requirePermission(DOWNLOAD, ref, call);
     const { setUid } = await this.#inner.get(ref, id, call);
     await this.#requirePermission(DOWNLOAD, ref, call, setUid);
@@ -151,7 +152,7 @@ export class AuthorizedRepairService implements RepairService {
     if (why !== undefined) throw new NotAllowedError(why);
   }
 
-  /** Policies are never asked about services, which may do everything. */
+  /** Refuses services, because they bypass the permission policy. */
   async #denialReason(
     permission: AppPermission,
     ref: AppRef,

@@ -42,7 +42,7 @@ import { RepairJournal } from './journal/RepairJournal';
 import { NodeLeases } from './NodeLeases';
 import { RepairCall, RepairService } from './RepairService';
 
-/** What keeps a plan back, in the words of the guard. */
+/** The precheck that blocks a plan, as a sentence to append. */
 function refusalOf({ refusedBy, guards }: RepairPlan): string {
   const refusal = guards.find(({ guard }) => guard === refusedBy);
   return refusal
@@ -50,7 +50,10 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
     : '';
 }
 
-/** Plans from what is known at this moment, and writes into the journal what was approved; who may is decided around it. */
+/**
+ * Plans from the current state and records approved repairs in the journal. A
+ * decorator handles authorization.
+ */
 export class DefaultRepairService implements RepairService {
   readonly #apps: AppLookup;
   readonly #clusters: ClusterDirectory;
@@ -114,7 +117,8 @@ export class DefaultRepairService implements RepairService {
     const { id = randomUUID(), planId, request, reason } = approval;
     const approvedBy = this.#userOf(call);
     const approved = { ref, planId, approvedBy };
-    // Its plan is another one as soon as it has changed something itself.
+    // Check for a repeated request first: a started repair changes the app, and
+    // with it the plan.
     const before = await this.#journal.find(ref, id);
     if (before) return requireSameApproval(before, approved);
     const plan = await this.#approvedPlan(ref, approval, call);
@@ -180,7 +184,7 @@ export class DefaultRepairService implements RepairService {
     );
   }
 
-  /** The plan of now, if it is the one that was approved and can be carried out. */
+  /** The current plan, if it matches the approved one and can run. */
   async #approvedPlan(
     ref: AppRef,
     approval: RepairApproval,
@@ -216,7 +220,7 @@ export class DefaultRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairPlan> {
     const inputs = this.#apps.inputsOf(ref);
-    // Servers that somebody looks at are asked more often.
+    // Apps with a viewer are probed more often.
     this.#viewers.touch(ref);
     const plan =
       request.repair === 'restore'

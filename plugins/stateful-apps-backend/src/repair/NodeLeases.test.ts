@@ -11,7 +11,7 @@ const { nodeLeases: _, ...inputs } = onEmptyDir(quorumLostInputs());
 const CUT = '2026-11-22T14:35:00Z';
 const quorum = { repair: 'quorum' } as const;
 
-/** As the API server has it after a renewal by a node whose clock is wrong. */
+/** A Lease that was renewed by a node whose clock is wrong. */
 const leaseOf = (time: string) => ({
   metadata: {
     managedFields: [
@@ -46,7 +46,7 @@ describe('NodeLeases', () => {
     return guards.find(({ guard }) => guard === 'LostServersFenced')!;
   };
 
-  it('are read of the nodes that ran lost servers, where a quorum is repaired', async () => {
+  it('are read for the nodes of lost servers in a quorum repair', async () => {
     answer = () => leaseOf(inputs.now);
     expect((await fence()).outcome).toBe('pass');
     expect(asked.sort()).toEqual(['node-1', 'node-2']);
@@ -55,7 +55,7 @@ describe('NodeLeases', () => {
     expect(asked).toHaveLength(2);
   });
 
-  it('are told by the clock of the API server, whatever the node says', async () => {
+  it("use the API server's clock, not the node's", async () => {
     answer = () => leaseOf(CUT);
     expect((await fence()).outcome).toBe('fail');
   });
@@ -68,7 +68,7 @@ describe('NodeLeases', () => {
     [new GatewayError('timeout', 'No answer.'), /cannot be read: No answer\.$/],
     [undefined, /no Lease in kube-node-lease tells/],
     [{ metadata: {}, spec: {} }, /no Lease in kube-node-lease tells/],
-  ])('prove nothing where they do not tell: %s', async (found, words) => {
+  ])('prove nothing if they cannot be read: %s', async (found, words) => {
     answer = () => {
       if (found instanceof Error) throw found;
       return found;
@@ -79,7 +79,7 @@ describe('NodeLeases', () => {
     });
   });
 
-  it('are renewed for a while before a kubelet that was silent has heard all', async () => {
+  it('record when a silent kubelet resumed its renewals', async () => {
     answer = () => leaseOf(CUT);
     await fence();
     await clock.advance(41_000);

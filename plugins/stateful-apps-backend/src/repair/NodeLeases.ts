@@ -9,13 +9,13 @@ import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { Clock } from '../lib/clock';
 
-/** What a kubelet's Lease tells. */
+/** The last renewal of a kubelet's Lease. */
 interface Renewal {
-  /** When the API server took the last renewal, ISO 8601. */
+  /** When the API server accepted it, ISO 8601. */
   renewedAt: string;
-  /** For how long a renewal is good. */
+  /** How long a renewal is valid. */
   durationMs: number;
-  /** How far the clock of the node is ahead of the API server's. */
+  /** How far the node's clock is ahead of the API server's. */
   aheadMs: number;
 }
 
@@ -37,9 +37,8 @@ const leaseSchema = z.object({
 });
 
 /**
- * Reads when a Lease was renewed. Its `renewTime` is by the clock of the node,
- * which may be minutes off; the API server notes by its own when that field was
- * last changed.
+ * `renewTime` comes from the node's clock, which can be minutes off.
+ * `managedFields` has the time at which the API server saw that field change.
  */
 function parseRenewal(lease: unknown): Renewal | undefined {
   const { data } = leaseSchema.safeParse(lease);
@@ -59,16 +58,15 @@ const MAX_MESSAGE_LENGTH = 300;
 
 interface Seen {
   renewedAt: string;
-  /** When it was read for the first and for the last time, by our own clock. */
+  /** When this renewal was first and last read, by the backend's clock. */
   first: number;
   last: number;
   resumedAt?: string;
 }
 
 /**
- * Reads the Leases of the few nodes that a plan for a lost quorum rests on, each
- * time that one is made: to watch those of a whole cluster would be one event a
- * node and ten seconds.
+ * Reads the Leases of the nodes that a quorum repair depends on, for each plan.
+ * Watching all Leases would cost one event per node every ten seconds.
  */
 export class NodeLeases {
   readonly #gateway: Pick<Gateway, 'nodeLease'>;
@@ -83,7 +81,7 @@ export class NodeLeases {
     this.#clock = options.clock;
   }
 
-  /** The same inputs, with the Leases that a plan for this request has to know. */
+  /** Adds the Leases that a plan for this request needs. */
   async addTo(inputs: AppInputs, request: RepairRequest): Promise<AppInputs> {
     if (request.repair !== 'quorum') return inputs;
     const { cluster } = inputs.ref;
@@ -115,7 +113,10 @@ export class NodeLeases {
     }
   }
 
-  /** A kubelet that was silent for longer than its Lease lasts was cut off, and has yet to hear what it missed. */
+  /**
+   * A kubelet that was silent for longer than its Lease was cut off, and needs
+   * time to catch up.
+   */
   #remember(key: string, { renewedAt, durationMs }: Renewal): Seen {
     const now = this.#clock.elapsed();
     const before = this.#seen.get(key);
@@ -136,6 +137,6 @@ function whyUnread(node: string, error: unknown): string {
     return `permission to read the Lease of ${node} is denied (missing verb get on leases in namespace kube-node-lease: apply docs/rbac/read.yaml)`;
   }
   const why = error instanceof Error ? error.message : String(error);
-  const told = cleanText(why, MAX_MESSAGE_LENGTH).replace(/\.$/, '');
-  return `the Lease of ${node} cannot be read: ${told}`;
+  const detail = cleanText(why, MAX_MESSAGE_LENGTH).replace(/\.$/, '');
+  return `the Lease of ${node} cannot be read: ${detail}`;
 }

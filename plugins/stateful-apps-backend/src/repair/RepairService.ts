@@ -10,19 +10,19 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Request } from 'express';
 
-/** On whose behalf apps are repaired. */
+/** The caller of the repair API. */
 export interface RepairCall {
   credentials: BackstageCredentials;
-  /** The HTTP request behind it, for the audit log. */
+  /** For the audit log. */
   request?: Request;
 }
 
 /**
- * Plans repairs, and has them carried out. Failures are errors of
- * `@backstage/errors`, whose messages name the object and the next step.
+ * Plans and starts repairs. Failures are errors of `@backstage/errors`, whose
+ * messages name the object and the next step.
  */
 export interface RepairService {
-  /** How it would be done. Changes nothing. */
+  /** Changes nothing. */
   plan(
     ref: AppRef,
     request: RepairRequest,
@@ -30,10 +30,11 @@ export interface RepairService {
   ): Promise<RepairPlanView>;
 
   /**
-   * Begins the repair that somebody has read the plan of, and does not wait for
-   * it. An approval that has begun one before, by its id, gives that one.
+   * Starts an approved repair without waiting for it. Repeating an approval
+   * with the same ID returns the repair that it started.
    *
-   * @throws ConflictError where the plan is another one by now, and while another repair of the same StatefulSet runs.
+   * @throws ConflictError if the plan has changed, or if another repair of the
+   * same StatefulSet is running.
    */
   start(
     ref: AppRef,
@@ -45,10 +46,10 @@ export interface RepairService {
 
   get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun>;
 
-  /** Asks it to end before its next step. */
+  /** Requests that the repair stop before its next step. */
   cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun>;
 
-  /** What there is to read by `readBackup`. */
+  /** The files that `readBackup` can return. */
   listBackups(
     ref: AppRef,
     id: string,
@@ -56,9 +57,9 @@ export interface RepairService {
   ): Promise<RepairBackupsView>;
 
   /**
-   * What a repair saved of a server, as it was: it holds all keys, and the tokens of Consul's own access control.
+   * A file that a repair saved, decrypted. It contains all keys and ACL tokens.
    *
-   * @param name - as `listBackups` has it.
+   * @param name - a name from `listBackups`.
    */
   readBackup(
     ref: AppRef,

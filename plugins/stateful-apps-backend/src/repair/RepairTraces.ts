@@ -8,12 +8,15 @@ import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 
-/** Any replica may have repaired something since. */
+/** Another replica may have run a repair since the last read. */
 const READ_AGAIN_MS = 15_000;
 
 type Trace = Pick<AppInputs, 'savedAt' | 'leftOut'>;
 
-/** Knows what repairs have saved and left out, and of which apps, without having anybody wait for the database. */
+/**
+ * Caches each app's newest repair backup and excluded servers, so that callers
+ * never wait for the database.
+ */
 export class RepairTraces {
   readonly #knex: Knex;
   readonly #clock: Pick<Clock, 'elapsed'>;
@@ -22,7 +25,7 @@ export class RepairTraces {
   #readAt = -Infinity;
 
   constructor(options: {
-    /** As `openDatabase` gives it. */
+    /** From `openDatabase`. */
     knex: Knex;
     clock: Pick<Clock, 'elapsed'>;
     logger: LoggerService;
@@ -32,7 +35,10 @@ export class RepairTraces {
     this.#logger = options.logger;
   }
 
-  /** Of the newest data that are kept, and of all servers, as last read; nothing before that. */
+  /**
+   * The last values read, or nothing before the first read. Refreshes them in
+   * the background.
+   */
   of(ref: AppRef): Trace {
     const now = this.#clock.elapsed();
     if (now - this.#readAt >= READ_AGAIN_MS) {

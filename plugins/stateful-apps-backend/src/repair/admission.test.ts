@@ -16,7 +16,7 @@ const SERVERS = [
   { nodeId: LOST_IDS[2], node: 'consul-2', address: '10.244.1.10:8300' },
 ].map(server => ({ ...server, voter: true }));
 
-/** Of the plan that a replica makes by what it has seen of the lost servers. */
+/** The plan ID of a replica with this knowledge of the lost servers. */
 function idOf(
   mark: Partial<RaftMark> = {},
   changes: Partial<AppInputs> = {},
@@ -34,14 +34,14 @@ function idOf(
   return planIdOf(planRepair({ ...inputs, raft, ...changes })!);
 }
 
-describe('the id of a plan', () => {
-  it('is the same on each replica, whatever that was the last to see', () => {
+describe('the ID of a plan', () => {
+  it('is the same on every replica, whatever each saw last', () => {
     const later = { lastIndex: 47, at: '2026-11-22T14:35:20.001Z' };
     expect(idOf(later)).toBe(idOf());
     expect(idOf(later, {}, [...SERVERS].reverse())).toBe(idOf());
   });
 
-  it('is another one where more has to be accepted as lost', () => {
+  it('changes if a greater loss must be accepted', () => {
     expect(idOf({ lastTerm: 3 })).not.toBe(idOf());
     const open = { ...inputs.service!, name: 'consul-dns', headless: true };
     expect(idOf({}, { services: [open] })).not.toBe(idOf());

@@ -11,7 +11,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { createHash } from 'node:crypto';
 
-/** Another repair of the app runs. The answer has what leads to it; who may begin a repair may see those that there are. */
+/**
+ * Another repair of the app is running. The response links to it, because a
+ * user who may start repairs may also see them.
+ */
 export class BeingRepairedError extends ConflictError {
   readonly repair: {
     id: string;
@@ -32,7 +35,10 @@ export class BeingRepairedError extends ConflictError {
   }
 }
 
-/** @throws InputError unless somebody knows which app it is, and what it costs. */
+/**
+ * @throws InputError unless the approval names the app and accepts the plan's
+ * data loss.
+ */
 export function requireConsent(
   { name }: AppRef,
   plan: Pick<RepairPlan, 'loss'>,
@@ -42,13 +48,13 @@ export function requireConsent(
   if (why) throw new InputError(why);
 }
 
-/** The replica that made the plan has a clock of its own. */
-const APART_MS = 5 * 60_000;
+/** Allowed clock skew to the replica that made the plan. */
+const CLOCK_SKEW_MS = 5 * 60_000;
 
 /**
- * @param plan - as it is made now: it tells for how long one is valid.
- * @throws ConflictError where the plan that was approved has expired, or is said
- * to expire later than any does.
+ * @param plan - the current plan, which shows how long a plan is valid.
+ * @throws ConflictError if the approved plan has expired, or claims a later
+ * expiry than any plan can have.
  */
 export function requireFresh(
   ref: AppRef,
@@ -64,7 +70,7 @@ export function requireFresh(
     );
   }
   const validMs = Date.parse(plan.expiresAt) - Date.parse(plan.madeAt);
-  if (leftMs > validMs + APART_MS) {
+  if (leftMs > validMs + CLOCK_SKEW_MS) {
     throw new ConflictError(
       `No plan for ${name} is valid until ${approval.expiresAt}. Request the plan again and send its expiresAt. Nothing was changed.`,
     );
@@ -121,11 +127,11 @@ function normalize(action: RepairAction): unknown {
 }
 
 /**
- * The repair that an approval has begun before: whoever sends it again has not
- * got the answer.
+ * Returns the repair that this approval already started. A client repeats an
+ * approval if it missed the response.
  *
- * @param before - the repair with the id that was sent.
- * @throws ConflictError where that is the repair of another approval.
+ * @param before - the repair with the ID that was sent.
+ * @throws ConflictError if another approval started that repair.
  */
 export function requireSameApproval(
   before: RepairRun,

@@ -21,7 +21,7 @@ const TYPES = [
   'verify',
 ] as const;
 
-it('takes all that the role for repairs gives, and no more', async () => {
+it('requires exactly the permissions that the repair role grants', async () => {
   const rules = await rulesOf('repair.yaml', 'stateful-apps-repair', []);
   const given = rules.flatMap(({ verbs, resources }) =>
     verbs.flatMap(verb =>
@@ -32,7 +32,7 @@ it('takes all that the role for repairs gives, and no more', async () => {
   expect(requiredClusterAccess({ steps }).sort()).toEqual(given.sort());
 });
 
-it('is what a plan needs, and no more', () => {
+it('requires only what a plan needs', () => {
   const steps = [{ action: { type: 'change-set' } as const }, {}];
   expect(requiredClusterAccess({ steps })).not.toContain('delete pods');
 });

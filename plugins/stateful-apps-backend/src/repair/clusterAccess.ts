@@ -20,10 +20,17 @@ import {
 import { currentServers } from './actions/servers';
 import { checkRebuildPath } from './actions/verifyCopy';
 
-/** Commands in a server: the WebSocket is a get, and newer API servers want create besides. */
+/**
+ * Exec over WebSocket is a `get`, and newer API servers also require `create`.
+ */
 const EXEC = ['get pods/exec', 'create pods/exec'];
 
-const OF_ALL = ['get pods', 'get leases', 'create leases', 'patch leases'];
+const ALWAYS_REQUIRED = [
+  'get pods',
+  'get leases',
+  'create leases',
+  'patch leases',
+];
 
 const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
   'save-data': EXEC,
@@ -57,7 +64,10 @@ const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
   verify: [...EXEC, 'get pods/proxy'],
 };
 
-/** What the steps of a plan take of the API server, each as a verb and a resource; `docs/rbac/repair.yaml` gives all of it. */
+/**
+ * The RBAC permissions that a plan needs, each as a verb and a resource.
+ * `docs/rbac/repair.yaml` grants all of them.
+ */
 export function requiredClusterAccess({
   steps,
 }: {
@@ -66,7 +76,7 @@ export function requiredClusterAccess({
   const rights = steps.flatMap(({ action }) =>
     action ? RIGHTS[action.type] : [],
   );
-  return [...new Set([...OF_ALL, ...rights])];
+  return [...new Set([...ALWAYS_REQUIRED, ...rights])];
 }
 
 const MAX_MESSAGE_LENGTH = 300;
@@ -74,11 +84,10 @@ const MAX_MESSAGE_LENGTH = 300;
 type AccessReviewGateway = Pick<RepairGateway, 'run' | 'reviewAccess'>;
 
 /**
- * Sees, before anything of a plan is done, that the repairing account may do all
- * of it in the namespace, and, where Consul controls access, that its token
- * allows all that the steps do.
+ * Checks, before a repair starts, that the repair ServiceAccount has every RBAC
+ * permission for the plan. With ACLs, also checks the Consul token.
  *
- * @throws ConflictError that names the right which is missing.
+ * @throws ConflictError that names the missing permission.
  */
 export async function assertClusterAccess(
   gateway: AccessReviewGateway,
@@ -89,7 +98,7 @@ export async function assertClusterAccess(
   try {
     const missing =
       (await findForbidden(gateway, ref, inputs, plan)) ??
-      (await findMissing(gateway, ref, inputs, plan));
+      (await findMissingAclPermission(gateway, ref, inputs, plan));
     if (!missing) return;
     throw new ConflictError(`${missing}. Nothing was changed.`);
   } catch (error) {
@@ -112,14 +121,14 @@ async function findForbidden(
       const [verb, path] = right.split(' ');
       const [resource, subresource] = path.split('/');
       const { group } = REPAIR_RESOURCES[resource as RepairResource];
-      const ask = (name?: string) =>
+      const review = (name?: string) =>
         gateway.reviewAccess(ref, { verb, group, resource, subresource, name });
-      const { allowed, reason } = await ask();
+      const { allowed, reason } = await review();
       if (allowed) return [];
-      // The role may name the pods whose subresources it is for.
+      // The role may limit subresources to named pods.
       const names = subresource ? namesOf(subresource, ref, inputs, plan) : [];
-      const ofEach = await Promise.all(names.map(ask));
-      const isEnough = names.length > 0 && ofEach.every(it => it.allowed);
+      const perPod = await Promise.all(names.map(review));
+      const isEnough = names.length > 0 && perPod.every(it => it.allowed);
       return isEnough ? [] : [{ right, reason }];
     }),
   );
@@ -134,7 +143,7 @@ async function findForbidden(
   }. Bind the role in docs/rbac/repair.yaml to it in that namespace`;
 }
 
-/** What a role that is for the pods of this app alone has for `resourceNames`. */
+/** The `resourceNames` of a role that is limited to this app's pods. */
 function namesOf(
   subresource: string,
   ref: AppRef,
@@ -153,7 +162,7 @@ function namesOf(
   return [...servers.map(({ pod }) => pod), ...rescue];
 }
 
-async function findMissing(
+async function findMissingAclPermission(
   gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,
@@ -170,7 +179,7 @@ async function findMissing(
     );
   }
   const servers = currentServers(context);
-  // One without data knows no token.
+  // Prefer a survivor, because an empty server knows no tokens.
   const best = plan.survivors[0]?.name;
   const server = servers.find(({ pod }) => pod === best) ?? servers[0];
   if (!server) throw new ConflictError(`No server of ${ref.name} is running.`);
@@ -178,7 +187,8 @@ async function findMissing(
   const { exitCode, stderr } = await gateway.run(server, command);
   if (exitCode === 0) return undefined;
   if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
-  // What Consul says itself of one that it does not know.
+  // The gateway's own messages continue the sentence. Any other text is
+  // Consul's, such as for an unknown token.
   const isOurs = /^(lacks|is missing)/.test(stderr);
   const detail = cleanText(stderr, MAX_MESSAGE_LENGTH);
   return `The ACL token for repairs of ${stringifyAppRef(ref)} ${

@@ -7,14 +7,14 @@ import { RepairDependencies } from './execute/RepairRunner';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairSettings } from './settings';
 
-type Given = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
+type Options = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
   knex: Knex;
   settings: RepairSettings;
   decide?: RepairDependencies['decide'];
 };
 
-/** What keeps repairs, and what carries them out. */
-export function createRepairs(options: Given) {
+/** Creates the repair journal, the backup storage and the executor. */
+export function createRepairs(options: Options) {
   const { knex, clock, settings, leases, decide = nextMove } = options;
   const journal = new DatabaseRepairJournal(knex);
   const backups = new DatabaseRepairBackups({

@@ -68,10 +68,10 @@ function ownedBy(...claims: string[]): PolicyDecision {
   );
 }
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('who may repair apps', () => {
+describe('repair permissions', () => {
   let database: Awaited<ReturnType<typeof openFileDatabase>>;
   let plugin: Awaited<ReturnType<typeof startPlugin>>;
   let audited: any[];
@@ -79,7 +79,7 @@ describe('who may repair apps', () => {
   async function start(options: {
     config?: JsonObject;
     decision?: PolicyDecision;
-    /** The permission that it is about, if not the one to repair. */
+    /** The permission under test. Default: the repair permission. */
     decided?: string;
     /** Names of permissions. */
     denied?: string[];
@@ -196,30 +196,33 @@ describe('who may repair apps', () => {
       /stateful-apps\.repair\.execute does not cover it/,
       false,
     ],
-  ])('is nobody %s, and the page says why', async (_, options, why, forAll) => {
-    await start(options);
-    expect(await listRepairs()).toMatchObject({
-      off: expect.stringMatching(why),
-      isOffForAll: forAll,
-    });
-    expect(await approve()).toEqual({
-      status: 403,
-      message: expect.stringMatching(why),
-    });
-    expect(audited).toMatchObject([
-      {
-        eventId: 'app-repair',
-        severityLevel: 'high',
-        meta: { initiator: 'user:default/mock', reason: 'It has to be.' },
-        error: expect.stringMatching(why),
-      },
-    ]);
-  });
+  ])(
+    'allow nobody %s, and give the reason',
+    async (_, options, why, forAll) => {
+      await start(options);
+      expect(await listRepairs()).toMatchObject({
+        off: expect.stringMatching(why),
+        isOffForAll: forAll,
+      });
+      expect(await approve()).toEqual({
+        status: 403,
+        message: expect.stringMatching(why),
+      });
+      expect(audited).toMatchObject([
+        {
+          eventId: 'app-repair',
+          severityLevel: 'high',
+          meta: { initiator: 'user:default/mock', reason: 'It has to be.' },
+          error: expect.stringMatching(why),
+        },
+      ]);
+    },
+  );
 
-  it('is an owner, and never a service', async () => {
+  it('allow an owner, and never a service', async () => {
     await start({ decision: ownedBy(TEAM) });
     expect(await listRepairs()).toEqual({ repairs: [] });
-    // Past all permissions, it is the plan that is not this one.
+    // The permissions pass, and the request fails on the plan ID.
     expect(await approve()).toMatchObject({ status: 409 });
     const authorization = mockCredentials.service.header();
     expect(await approve({ authorization })).toMatchObject({ status: 403 });
@@ -233,7 +236,7 @@ describe('who may repair apps', () => {
     ],
     ['stateful-apps.repair.execute', 404, /There is no repair/],
   ])(
-    'is asked about saved data on their own: without %s the answer is %d',
+    'check saved data separately: without %s the status is %d',
     async (name, status, message) => {
       await start({ denied: [name] });
       const path = `${REPAIRS}/{id}/backups/{file}`;
@@ -263,7 +266,7 @@ describe('who may repair apps', () => {
       404,
       undefined,
     ],
-  ])('gives saved data %s', async (_, setUid, decision, status, off) => {
+  ])('give saved data %s', async (_, setUid, decision, status, off) => {
     const decided = statefulAppsSnapshotDownloadPermission.name;
     await start({ decision, decided });
     const ref = { cluster: 'one', namespace: 'course', name: 'web' };
@@ -273,7 +276,7 @@ describe('who may repair apps', () => {
     const list = await request(repairUrl).get('/backups');
     expect(list.body.backups).toEqual([]);
     expect(list.body.off ?? '').toMatch(off ?? /^$/);
-    // Past all permissions, nothing was saved.
+    // The permissions pass, and the file does not exist.
     const file = await request(repairUrl).get('/backups/web-0.snap');
     expect(file.status).toBe(status);
     expect(file.body.error.message).toMatch(off ?? /Nothing is kept/);

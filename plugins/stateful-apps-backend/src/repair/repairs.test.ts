@@ -20,7 +20,7 @@ const LATER = '2026-11-22T14:45:00.000Z';
 
 jest.setTimeout(60_000);
 
-describe('the API of repairs', () => {
+describe('the repair API', () => {
   let database: Awaited<ReturnType<typeof openFileDatabase>>;
   let app: Awaited<ReturnType<typeof startRepairs>>;
 
@@ -57,7 +57,7 @@ describe('the API of repairs', () => {
     return answer;
   }
 
-  it('begins what was read and approved, and tells how far it is', async () => {
+  it('starts an approved plan and reports its progress', async () => {
     const { status, body } = await approve();
     expect(status).toBe(202);
     expect(body).toMatchObject({
@@ -75,7 +75,7 @@ describe('the API of repairs', () => {
     expect(all.body).toEqual({ repairs: [body] });
   });
 
-  it('notes the wish that it ends', async () => {
+  it('records a cancellation', async () => {
     const { body } = await approve();
     const path = `/repairs/${body.id}/cancel`;
     const cancelled = await request(app.url).post(path);
@@ -84,7 +84,7 @@ describe('the API of repairs', () => {
     expect(cancelled.body).toEqual({ ...body, isCancelled: true });
   });
 
-  it('begins one repair with an approval that is sent again', async () => {
+  it('starts one repair for a repeated approval', async () => {
     const body = await approval({ id: randomUUID() });
     const send = () => request(app.url).post('/repairs').send(body);
     const answers = await Promise.all(Array.from({ length: 20 }, send));
@@ -95,7 +95,7 @@ describe('the API of repairs', () => {
     const hold = (await app.journal.take(seen, 'one'))!;
     const end = { state: 'done', why: 'Done.', endedAt: LATER } as const;
     await app.journal.end(hold, end);
-    // By now the plan is another one.
+    // The plan has changed since.
     app.see(onEmptyDir(quorumLostInputs()));
     const late = await send();
     expect(late.status).toBe(202);
@@ -111,17 +111,22 @@ describe('the API of repairs', () => {
       'of another plan',
       ({ plan }) => ({ plan: { ...plan, steps: plan.steps.slice(1) } }),
     ],
-  ])('gives nothing of a repair %s to who sends its id', async (_, change) => {
-    const approvedBy = 'user:default/mock';
-    const run = approvedRun(quorumLostInputs(), { approvedBy });
-    await app.journal.add({ ...run, ...change(run) });
-    const { status, body } = await approve({ id: run.id });
-    expect(status).toBe(409);
-    expect(body.error).toEqual({
-      name: 'ConflictError',
-      message: expect.stringMatching(/^Another approval has the id .* new one/),
-    });
-  });
+  ])(
+    'does not return a repair %s to a caller who sends its ID',
+    async (_, change) => {
+      const approvedBy = 'user:default/mock';
+      const run = approvedRun(quorumLostInputs(), { approvedBy });
+      await app.journal.add({ ...run, ...change(run) });
+      const { status, body } = await approve({ id: run.id });
+      expect(status).toBe(409);
+      expect(body.error).toEqual({
+        name: 'ConflictError',
+        message: expect.stringMatching(
+          /^Another approval has the id .* new one/,
+        ),
+      });
+    },
+  );
 
   it.each<[string, Partial<RepairApproval>, RegExp]>([
     ['an id that is no UUID', { id: 'one' }, /id: must be a UUID/],
@@ -131,7 +136,7 @@ describe('the API of repairs', () => {
     ['a reason of two lines', { reason: 'one\ntwo' }, /reason: must be one/],
     ['a reason without end', { reason: 'x'.repeat(501) }, /reason/],
     ['no plan', { planId: 'latest' }, /planId/],
-  ])('takes no approval with %s', async (_, changes, message) => {
+  ])('refuses an approval with %s', async (_, changes, message) => {
     const { status, body } = await approve(changes);
     expect(status).toBe(400);
     expect(body.error.message).toMatch(message);
@@ -139,7 +144,7 @@ describe('the API of repairs', () => {
     expect(repairs).toEqual([]);
   });
 
-  it('takes no approval with old data that nobody accepts', async () => {
+  it('refuses an approval that does not accept a stale survivor', async () => {
     const highest = { lastTerm: 3, lastIndex: 50, nodeId: 'lost', ordinal: 1 };
     const inputs = quorumLostInputs();
     const raft = { highest: { ...highest, at: inputs.now }, servers: [] };
@@ -152,7 +157,7 @@ describe('the API of repairs', () => {
     expect((await approve({ acceptsStaleSurvivor: true })).status).toBe(202);
   });
 
-  it('does not carry out a plan that has become another one', async () => {
+  it('refuses a plan that has changed', async () => {
     const read = await approval();
     app.see(onEmptyDir(quorumLostInputs()));
     const answer = await request(app.url).post('/repairs').send(read);
@@ -160,7 +165,7 @@ describe('the API of repairs', () => {
     expect(answer.body.error.message).toMatch(/read it again/);
   });
 
-  it('says what keeps a plan back that was still good when it was read', async () => {
+  it('names the precheck that has blocked a plan since it was read', async () => {
     const read = await approval();
     app.see({ ...quorumLostInputs(), previous: undefined });
     const answer = await request(app.url).post('/repairs').send(read);
@@ -170,24 +175,24 @@ describe('the API of repairs', () => {
     );
   });
 
-  it('does not carry out a plan that was read too long ago', async () => {
+  it('refuses an expired plan', async () => {
     const answer = await approve({ expiresAt: '2026-01-01T00:00:00Z' });
     expect(answer.status).toBe(409);
     expect(answer.body.error.message).toMatch(/has expired: read it again/);
   });
 
-  it('does not believe that a plan is valid for longer than any is', async () => {
+  it('refuses an expiry later than any plan can have', async () => {
     const answer = await approve({ expiresAt: '2026-11-22T14:54:00Z' });
     expect(answer.status).toBe(409);
     expect(answer.body.error.message).toMatch(/until .* read it again/);
   });
 
-  it('takes a plan of a replica whose clock is some minutes ahead', async () => {
+  it('accepts a plan from a replica whose clock is a few minutes ahead', async () => {
     const { status } = await approve({ expiresAt: '2026-11-22T14:52:00Z' });
     expect(status).toBe(202);
   });
 
-  it('begins nothing that it may not bring to its end', async () => {
+  it('starts nothing without the RBAC permissions to finish it', async () => {
     app.forbidden.add('create leases');
     const answer = await approve();
     expect(answer.status).toBe(409);
@@ -198,12 +203,12 @@ describe('the API of repairs', () => {
     expect(repairs).toEqual([]);
   });
 
-  it('takes a role that is for the pods of the app alone', async () => {
+  it("accepts a role that is limited to the app's pods", async () => {
     app.forbidden.add('create pods/exec *');
     expect((await approve()).status).toBe(202);
   });
 
-  it('begins one of fifty that are asked for at once, and names it to the others', async () => {
+  it('starts one of fifty concurrent requests, and names that repair to the others', async () => {
     const body = await approval();
     const answers = await Promise.all(
       Array.from({ length: 50 }, () =>
@@ -224,7 +229,7 @@ describe('the API of repairs', () => {
     }
   });
 
-  it('says so where what was saved cannot be read any more', async () => {
+  it('reports saved data that can no longer be read', async () => {
     const { body } = await approve();
     const [seen] = await app.journal.open();
     const hold = (await app.journal.take(seen, 'one'))!;
@@ -241,7 +246,7 @@ describe('the API of repairs', () => {
     expect(said.error.message).toMatch(/backupKey/);
   });
 
-  it('gives back what was saved, and says what there is', async () => {
+  it('returns saved files and lists them', async () => {
     const { body } = await approve();
     const saved = `/repairs/${body.id}/backups`;
     const nothing = await request(app.url).get(`${saved}/consul-0.snap`);
@@ -265,7 +270,7 @@ describe('the API of repairs', () => {
     expect(other.body.error.message).toMatch(/there are consul-0\.snap/);
   });
 
-  it('knows no repair of another name', async () => {
+  it('does not find a repair under another name', async () => {
     const { body } = await approve();
     const otherDigit = body.id.startsWith('0') ? '1' : '0';
     for (const [path, status] of [

@@ -4,7 +4,7 @@ import { repairQuerySchema, repairRequestSchema } from './schemas';
 
 const nodeId = 'bf6f273b-d69b-895d-c96f-ec0f7e4a9369';
 
-describe('what is to be repaired', () => {
+describe('a repair request', () => {
   it.each<[Record<string, string>, RepairRequest]>([
     [{}, { repair: 'quorum' }],
     [
@@ -47,7 +47,7 @@ describe('what is to be repaired', () => {
     );
   });
 
-  it('takes no text for a number in a body', () => {
+  it('refuses a string for a number in a body', () => {
     expect(() =>
       readQuery(repairRequestSchema, { repair: 'scale', replicas: '5' }),
     ).toThrow('replicas');

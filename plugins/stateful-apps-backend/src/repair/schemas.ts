@@ -1,10 +1,10 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
 
-/** As for a forecast: more are not followed one by one. */
+/** The same limit as for a forecast, which simulates each pod. */
 const MAX_PODS = 100;
 
-/** Consul's node ids are UUIDs. */
+/** Consul node IDs are UUIDs. */
 const nodeId = z
   .string()
   .regex(
@@ -12,7 +12,7 @@ const nodeId = z
     'must be a Consul node ID, as listed by "consul operator raft list-peers"',
   );
 
-/** It becomes a word of a command, and so must not look like an option. */
+/** Becomes a command argument, so it must not look like an option. */
 const member = z
   .string()
   .max(253)
@@ -53,7 +53,7 @@ const restore = z
     message: 'cannot be combined with keys',
   });
 
-/** @param count - how a number is written. */
+/** @param count - parses a number, which is a string in a query. */
 function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
   const ordinal = count.refine(
     it => it <= 2_147_483_647,
@@ -86,12 +86,12 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
   ]);
 }
 
-/** What is to be repaired, in a body. */
+/** A repair request in a JSON body. */
 export const repairRequestSchema = requestSchema(
   z.number().int().nonnegative(),
 );
 
-/** The same as the query of `GET …/repair-plan`; the quorum where it names nothing. */
+/** A repair request in the query of `GET …/repair-plan`. Default: `quorum`. */
 export const repairQuerySchema = z.preprocess(
   query => ({ repair: 'quorum', ...(query as object) }),
   requestSchema(

@@ -11,15 +11,18 @@ import {
 
 /** `statefulApps.repair`, without the tokens of clusters. */
 export interface RepairSettings {
-  /** Why nothing is repaired, and what to change; left out where something may be. */
+  /** Why repairs are disabled, and the fix. Absent if they are enabled. */
   off?: string;
-  /** The namespaces of each cluster in which apps may be repaired, by the name that plugin-kubernetes has for it. */
+  /**
+   * The namespaces in which repairs are enabled, by the cluster's name in the
+   * Kubernetes plugin.
+   */
   clusters: ReadonlyMap<string, readonly string[]>;
   /** Encrypts what repairs save in the database. */
   backupKey: string;
   /** Earlier values of `backupKey`; they only decrypt. */
   previousBackupKeys?: readonly string[];
-  /** Of each thing that is saved. */
+  /** The limit for each saved file. */
   maxBackupBytes?: number;
   /** Quota for all repair backups together. */
   maxTotalBackupBytes?: number;
@@ -29,13 +32,12 @@ export interface RepairSettings {
 
 const PATH = 'statefulApps.repair';
 
-/** As many characters as 24 random bytes have in base64. */
+/** The length of 24 random bytes in base64. */
 const MIN_KEY_LENGTH = 32;
 
 /**
- * Reads `statefulApps.repair`. It is off unless it is switched on and the
- * permission framework is, too, and unless the journal of a repair and the data
- * that it saves outlive the backend.
+ * Reads `statefulApps.repair`. Repairs also require the permission framework,
+ * and a database in which the journal and saved data survive a restart.
  */
 export function readRepairSettings(
   config: Config,
@@ -106,7 +108,10 @@ function disabledSettings(reason: string): RepairSettings {
   return { off: reason, clusters: new Map(), backupKey: '' };
 }
 
-/** Why an app cannot be repaired from here, whoever asks; `undefined` where it can. */
+/**
+ * Why repairs are disabled for an app, for every user; `undefined` if they are
+ * enabled.
+ */
 export function repairDisabledReason(
   { off, clusters }: RepairSettings,
   ref: AppRef,

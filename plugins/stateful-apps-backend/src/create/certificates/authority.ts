@@ -16,13 +16,13 @@ import {
   writeKey,
 } from './keys';
 
-/** An authority outlives its servers' certificates many times over, as a new one has to reach every server and client at once. */
+/**
+ * The CA far outlives server certificates, because a new CA must reach every
+ * server and client at once.
+ */
 const DAYS = 3650;
 
-/**
- * The certificate authority of one cluster. It signs servers only, never
- * another authority.
- */
+/** The CA of one cluster. It can sign leaf certificates only. */
 export async function createAuthority(options: {
   commonName: string;
   namespace: string;
@@ -59,12 +59,14 @@ export async function createAuthority(options: {
   };
 }
 
-/** The time of a server's certificate: nearer to its end, an authority cuts it short. */
+/**
+ * The lifetime of a server certificate. A CA that expires sooner shortens it.
+ */
 const EXPIRY_WARNING_DAYS = 365;
 
 /**
- * What is to be said of an authority that stands: why it cannot be used, or
- * that it soon cannot.
+ * Checks an existing CA: returns why it is unusable, or a warning that it
+ * expires soon.
  */
 export function checkAuthority(
   certificate: string,

@@ -14,7 +14,10 @@ const names = {
 };
 const app = { namespace: 'course', commonName: 'consul CA', crypto };
 
-/** A server that takes nobody without a certificate of the authority, and a client that dials it by a name: what each of the two sees. */
+/**
+ * Connects a client to a server that requires mTLS, and returns what each side
+ * sees.
+ */
 async function dial(
   server: CertificatePair,
   authority: string,
@@ -66,14 +69,14 @@ describe('certificates', () => {
 
   const servername = 'server.dc1.consul';
 
-  it('let servers and clients of one authority speak to each other', async () => {
+  it('connect servers and clients of the same CA', async () => {
     const { certificate } = authority;
     expect(
       await dial(server, certificate, { servername, client: server }),
     ).toEqual({ client: 'welcome', server: 'taken' });
   });
 
-  it('keep clients from servers of another name or authority', async () => {
+  it('make clients reject a server with another name or CA', async () => {
     const { certificate } = authority;
     const other = await createAuthority({ ...app, now: NOW });
     const misnamed = await dial(server, certificate, {
@@ -89,7 +92,7 @@ describe('certificates', () => {
     expect(stranger.client).toBe('SELF_SIGNED_CERT_IN_CHAIN');
   });
 
-  it('keep servers from clients of another authority, and from those who show none', async () => {
+  it('make servers reject clients with another CA or no certificate', async () => {
     const { certificate } = authority;
     const other = await createAuthority({ ...app, now: NOW });
     const client = await issueServerCertificate({
@@ -106,7 +109,7 @@ describe('certificates', () => {
     expect(nobody.client).not.toBe('welcome');
   });
 
-  it('say of themselves what Go asks for', async () => {
+  it('have the extensions that Go requires', async () => {
     const ca = new X509Certificate(authority.certificate);
     const leaf = new X509Certificate(server.certificate);
     expect(ca.ca).toBe(true);
@@ -128,7 +131,7 @@ describe('certificates', () => {
     expect(ca.subject).toBe('O=stateful-apps\nOU=course\nCN=consul CA');
   });
 
-  it('never outlive their authority', async () => {
+  it('never outlive their CA', async () => {
     const late = NOW + 3600 * DAY_MS;
     const last = await issueServerCertificate({
       ...app,
@@ -141,7 +144,7 @@ describe('certificates', () => {
     );
   });
 
-  it('are renewed for their end, their names or their authority, and for nothing else', async () => {
+  it('are renewed only for expiry, changed names or another CA', async () => {
     const asked = {
       certificate: server.certificate,
       authority: authority.certificate,

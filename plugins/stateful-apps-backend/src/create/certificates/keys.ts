@@ -1,6 +1,6 @@
 import { JsonName, PemConverter } from '@peculiar/x509';
 
-/** A certificate and its key, both PEM; the key as PKCS #8. */
+/** A certificate and its PKCS #8 key, both in PEM. */
 export interface CertificatePair {
   certificate: string;
   privateKey: string;
@@ -8,15 +8,14 @@ export interface CertificatePair {
 
 const KEY = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 
-/** How certificates are signed here. */
 export const SIGNATURE = { name: 'ECDSA', hash: 'SHA-256' } as const;
 
-/** A new pair of keys on the curve P-256, which every TLS library in use takes. */
+/** Uses the curve P-256, which all common TLS libraries support. */
 export function generateKeyPair(crypto: Crypto): Promise<CryptoKeyPair> {
   return crypto.subtle.generateKey(KEY, true, ['sign', 'verify']);
 }
 
-/** A private key as PEM of PKCS #8. */
+/** Encodes a private key as PKCS #8 in PEM. */
 export async function writeKey(
   crypto: Crypto,
   key: CryptoKey,
@@ -25,23 +24,26 @@ export async function writeKey(
   return `${PemConverter.encode(bytes, 'PRIVATE KEY')}\n`;
 }
 
-/** A private key, for signing. */
+/** Imports a private key for signing. */
 export function readKey(crypto: Crypto, pem: string): Promise<CryptoKey> {
   const bytes = PemConverter.decodeFirst(pem);
   return crypto.subtle.importKey('pkcs8', bytes, KEY, false, ['sign']);
 }
 
-/** Subjects tell people what a certificate is of; programs go by the alternative names. */
+/** The subject is informational: TLS clients check the alternative names. */
 export function subjectOf(commonName: string, namespace: string): JsonName {
   return [{ O: ['stateful-apps'] }, { OU: [namespace] }, { CN: [commonName] }];
 }
 
 const DAY_MS = 86_400_000;
 
-/** What a node's clock may be behind ours. */
+/** Allows for a node clock that is behind the backend's. */
 const SKEW_MS = 5 * 60_000;
 
-/** From which instant, in milliseconds since the epoch, a new certificate is valid for some days. */
+/**
+ * The validity period of a new certificate. `now` is in milliseconds since the
+ * epoch.
+ */
 export function validity(
   now: number,
   days: number,
@@ -52,7 +54,7 @@ export function validity(
   };
 }
 
-/** Whether an instant is less than some days away, or past. */
+/** Also true for a time in the past. */
 export function isWithinDays(instant: Date, now: number, days: number) {
   return instant.getTime() - now < days * DAY_MS;
 }

@@ -21,19 +21,19 @@ import {
   writeKey,
 } from './keys';
 
-/** The names by which clients and servers may call a server. */
+/** The subject alternative names of the servers. */
 export interface ServerNames {
   dnsNames: string[];
   ipAddresses: string[];
 }
 
-/** As long as those that Consul's own command makes. */
+/** The default of `consul tls cert create`. */
 const DAYS = 365;
 
 /**
- * A certificate that all servers of one cluster share. They show it to
- * clients and to each other, hence it is one of a server and of a client. It
- * never outlives its authority.
+ * Issues the certificate that all servers of a cluster share. Servers also
+ * connect to each other, so it allows server and client authentication. It
+ * never outlives its CA.
  */
 export async function issueServerCertificate(options: {
   authority: CertificatePair;
@@ -92,15 +92,15 @@ export async function issueServerCertificate(options: {
 const RENEW_DAYS = 30;
 
 /**
- * Why a server's certificate has to be made anew by the authority that there
- * is; `undefined` while it serves.
+ * Why the existing CA must reissue the server certificate; `undefined` if it is
+ * still good.
  *
- * @throws where one of the two is no certificate.
+ * @throws if either certificate cannot be parsed.
  */
 export async function renewalReason(options: {
   /** PEM. */
   certificate: string;
-  /** PEM of the authority's certificate. */
+  /** The CA certificate in PEM. */
   authority: string;
   names: ServerNames;
   crypto: Crypto;
@@ -123,7 +123,7 @@ export async function renewalReason(options: {
 }
 
 function hasNames(certificate: X509Certificate, names: ServerNames): boolean {
-  const there = certificate
+  const actual = certificate
     .getExtension(SubjectAlternativeNameExtension)
     ?.names.toJSON()
     .map(({ type, value }) => `${type} ${value}`);
@@ -131,5 +131,5 @@ function hasNames(certificate: X509Certificate, names: ServerNames): boolean {
     ...names.dnsNames.map(value => `dns ${value}`),
     ...names.ipAddresses.map(value => `ip ${value}`),
   ];
-  return there?.sort().join() === wanted.sort().join();
+  return actual?.sort().join() === wanted.sort().join();
 }

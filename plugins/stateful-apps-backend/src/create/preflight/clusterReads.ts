@@ -13,16 +13,19 @@ import { WatchedCluster } from '../../watch/types';
 import { KubeObject, readKubeObject } from '../write/objects';
 
 /**
- * Why the cluster did not answer.
+ * The message of a failed cluster request.
  *
- * @throws what did not come from the cluster.
+ * @throws any error that did not come from the cluster.
  */
 export function clusterErrorMessage(error: unknown): string {
   if (error instanceof GatewayError) return error.message;
   throw error;
 }
 
-/** What the watches know of a resource; nothing where it was never read, and then why. With `namespace`, in that one only. */
+/**
+ * The watched objects of a resource, optionally in one namespace, or the reason
+ * why they were never read.
+ */
 export function knownObjects<R extends ResourceName>(
   watched: WatchedCluster | undefined,
   resource: R,
@@ -55,7 +58,7 @@ export function knownObjects<R extends ResourceName>(
   }
 }
 
-/** With these nothing else will be answered either. */
+/** After one of these errors, other requests would fail too. */
 const UNREACHABLE: ReadonlySet<GatewayErrorReason> = new Set([
   'unreachable',
   'gateway-missing',
@@ -65,7 +68,7 @@ const UNREACHABLE: ReadonlySet<GatewayErrorReason> = new Set([
   'untrusted',
 ]);
 
-/** Whether the namespace stands, or why that is not known. */
+/** Whether the namespace exists, or why that is unknown. */
 export async function readNamespace(
   gateway: CreateGateway,
   options: { cluster: string; namespace: string; signal?: AbortSignal },

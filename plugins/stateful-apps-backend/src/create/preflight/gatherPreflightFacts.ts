@@ -47,8 +47,8 @@ import {
 import { tryAdmission } from './tryAdmission';
 
 /**
- * What the catalog has by this name. It is asked in the backend's own name: an
- * entity that the user may not see holds the name as well.
+ * Looks up the entity with the backend's credentials, because an entity that
+ * the user cannot see also occupies the name.
  */
 async function readComponent(
   { catalog, auth }: { catalog: CatalogService; auth: AuthService },
@@ -72,8 +72,8 @@ async function readComponent(
 }
 
 /**
- * The pods that carry the label by which the app will find its own. They are
- * asked for, as the watches keep none of Deployments and DaemonSets.
+ * The pods that the app's selector would match. They are listed from the API
+ * server, because the watches drop pods of Deployments and DaemonSets.
  */
 async function readPods(
   gateway: CreateGateway,
@@ -94,7 +94,10 @@ async function readPods(
   }
 }
 
-/** Asks the API server what it would make of an object of ours that stands; `undefined` for others. */
+/**
+ * Dry-runs the change to an existing object of this app; `undefined` for other
+ * objects.
+ */
 async function dryRunChange(
   gateway: CreateGateway,
   { cluster, name: app }: { cluster: string; name: string },
@@ -103,10 +106,10 @@ async function dryRunChange(
 ): Promise<TriedChange | undefined> {
   if (!object || !isOurs(found, app)) return undefined;
   try {
-    const standing = readKubeObject(found);
+    const existing = readKubeObject(found);
     const after = await gateway.applyObject(
       gatewayRef(cluster, objectRef(object)),
-      desiredObject(object, standing),
+      desiredObject(object, existing),
       { dryRun: true },
     );
     return { after };
@@ -119,11 +122,9 @@ async function dryRunChange(
   }
 }
 
-/** What a preflight draws on. */
 export interface PreflightSources {
   settings: CreateSettings;
   gateway: CreateGateway;
-  /** What the watches know of the cluster. */
   watched: WatchedCluster | undefined;
   store: Pick<AppStore, 'get'>;
   catalog: CatalogService;
@@ -133,10 +134,10 @@ export interface PreflightSources {
 }
 
 /**
- * The one place that reads settings, watches and cluster for a preflight.
- * Decides nothing. Nodes, storage classes and claims come from the watches; all
- * else is asked with the credential that will write. A cluster or namespace in
- * which no apps may be created is not asked at all.
+ * Collects the facts for a preflight, and decides nothing. Nodes,
+ * StorageClasses and PVCs come from the watches. Everything else is read with
+ * the credential that will write. A cluster or namespace in which creation is
+ * disabled is never queried.
  */
 export async function gatherPreflightFacts(
   request: CreateAppRequest,
@@ -145,23 +146,23 @@ export async function gatherPreflightFacts(
 ): Promise<PreflightFacts> {
   const { settings, gateway, watched, store, readable, signal } = sources;
   const { cluster, namespace } = request.ref;
-  const there = settings.clusters.get(cluster);
-  const mayCreate = there?.createNamespaces ?? false;
-  const choices = there?.namespaces ?? [];
+  const clusterSettings = settings.clusters.get(cluster);
+  const mayCreate = clusterSettings?.createNamespaces ?? false;
+  const choices = clusterSettings?.namespaces ?? [];
   const enabled = matchesNamespace(choices, namespace);
 
   const { state, message, unreachable, metadata } = enabled
     ? await readNamespace(gateway, { cluster, namespace, signal })
     : { state: 'unknown' as const, message: 'It was not checked.' };
-  const askable = enabled && unreachable === undefined;
-  const holdsObjects = askable && state !== 'missing';
+  const isQueryable = enabled && unreachable === undefined;
+  const holdsObjects = isQueryable && state !== 'missing';
   const rights = listNeededRights(manifests, mayCreate && state === 'missing');
   const objects = listNeededObjects(manifests);
   const verdict = store.get(request.ref)?.view.verdict;
   const facts: PreflightFacts = {
     request,
     cluster: {
-      enabled: there !== undefined,
+      enabled: clusterSettings !== undefined,
       choices: [...settings.clusters.keys()],
       ...(unreachable !== undefined && { unreachable }),
     },
@@ -172,7 +173,7 @@ export async function gatherPreflightFacts(
       ...(message !== undefined && { message }),
       mayCreate,
     },
-    rights: askable
+    rights: isQueryable
       ? await Promise.all(
           rights.map(right => review(gateway, cluster, right, signal)),
         )
@@ -209,7 +210,7 @@ export async function gatherPreflightFacts(
           signal,
         })
       : undefined,
-    askable ? checkBackups(gateway, request, signal) : undefined,
+    isQueryable ? checkBackups(gateway, request, signal) : undefined,
   ]);
   return {
     ...facts,

@@ -56,8 +56,8 @@ export async function tryAdmission(
   );
   if (!set || !gateway.dryRunAdmission) return undefined;
   const existing = (kind: string) => {
-    const standing = objects.find(({ object }) => object.kind === kind);
-    return standing?.state === 'present' ? standing.found : undefined;
+    const match = objects.find(({ object }) => object.kind === kind);
+    return match?.state === 'present' ? match.found : undefined;
   };
   const dryRun = async (build: () => object): Promise<AdmissionResult> => {
     try {

@@ -37,7 +37,7 @@ describe('SecretProvisioner', () => {
     });
   }
 
-  /** Sees to all Secrets, and tells what was done and said. */
+  /** Ensures all Secrets, and returns the changes and notes. */
   async function keepAll(options: { now?: number; running?: boolean } = {}) {
     const each = provisioner(options);
     const changes: string[] = [];
@@ -55,7 +55,7 @@ describe('SecretProvisioner', () => {
     return Buffer.from(data[key], 'base64').toString();
   }
 
-  it('renews the certificate of the servers before its end, by the authority that stands', async () => {
+  it('renews the server certificate before it expires, with the existing CA', async () => {
     await keepAll();
     const before = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
     expect((await keepAll({ now: NOW + 330 * DAY_MS })).notes).toEqual([
@@ -82,7 +82,7 @@ describe('SecretProvisioner', () => {
     );
   });
 
-  it('never makes an authority anew: it tells of its end, and then refuses', async () => {
+  it('never regenerates a CA: it warns of its expiry, then refuses', async () => {
     await keepAll();
     const { changes, notes } = await keepAll({ now: NOW + 3300 * DAY_MS });
     expect(changes).toContain('unchanged consul-ca');
@@ -96,7 +96,10 @@ describe('SecretProvisioner', () => {
     });
   });
 
-  /** Has another replica see to a Secret right before the first write of this one. */
+  /**
+   * Lets another replica create a Secret just before this replica's first
+   * write.
+   */
   function overtake(...purposes: Array<SecretNeed['purpose']>) {
     cluster.onWrite = async () => {
       cluster.onWrite = async () => {};
@@ -106,7 +109,7 @@ describe('SecretProvisioner', () => {
   }
 
   it.each(['gossip-key', 'certificate-authority', 'bootstrap-token'] as const)(
-    'goes on with the %s of another replica that was faster',
+    'uses the %s that another replica created first',
     async purpose => {
       const seen: unknown[] = [];
       const { applyObject } = FakeCreateGateway.prototype;
@@ -123,7 +126,7 @@ describe('SecretProvisioner', () => {
     },
   );
 
-  it('signs by the authority that stands, also where another replica made it', async () => {
+  it('signs with the existing CA, even if another replica created it', async () => {
     const slow = provisioner();
     overtake('certificate-authority', 'server-certificate');
     await slow.ensure(needOf('certificate-authority'));
@@ -155,7 +158,7 @@ describe('SecretProvisioner', () => {
     },
   );
 
-  it('uses no Secret that is somebody else’s, or that lacks a key', async () => {
+  it('refuses a Secret that is foreign or lacks a key', async () => {
     const need = needOf('gossip-key');
     const metadata = { name: need.name, namespace: 'course' };
     cluster.put('secrets', { kind: 'Secret', metadata });
@@ -176,7 +179,7 @@ describe('SecretProvisioner', () => {
   it.each([
     ['tls.key', /consul-ca cannot be used: it cannot sign/],
     ['tls.crt', /consul-ca cannot be used: its certificate cannot be read/],
-  ])('says so where %s of the authority was spoilt', async (key, why) => {
+  ])('reports a corrupt %s of the CA', async (key, why) => {
     await keepAll();
     cluster.objects.delete('secrets course/consul-tls');
     const { data } = cluster.find('secrets', 'consul-ca', 'course');

@@ -30,29 +30,27 @@ import {
   SecretValues,
 } from './values';
 
-interface Kept {
+interface SecretResult {
   change: ObjectChange;
   notes: string[];
 }
 
-interface Standing {
+interface ExistingSecret {
   object: KubeObject;
   values: SecretValues;
 }
 
 /**
- * Sees to it that the Secrets of one app stand, in their order. One that stands
- * is kept as it is; only the servers' certificate is renewed, by the authority
- * that there is.
+ * Ensures that the Secrets of one app exist. An existing Secret is kept; only
+ * the server certificate is renewed, by the existing CA.
  *
- * Two requests, perhaps in two replicas of this backend, may find that a
- * Secret is missing and both make one. Both apply it as the same field
- * manager, hence the later one would silently win, and pods that have started
- * meanwhile would hold other keys than those that start later. So keys, tokens
- * and authorities are written as immutable Secrets: the API server takes the
- * first and refuses the second, and whoever came second goes on with what
- * stands. The servers' certificate is not immutable, as it is renewed; of it
- * any will do, as all are signed by the one authority that stands.
+ * Two requests, possibly in different backend replicas, can both find a Secret
+ * missing. Both apply it as the same field manager, so the later one would win
+ * silently, and pods that started in between would hold other keys. Keys,
+ * tokens and CAs are therefore immutable Secrets: the API server refuses the
+ * second write, and that request continues with the existing Secret. The server
+ * certificate is mutable so that it can be renewed. Either version works,
+ * because the same CA signed both.
  */
 export class SecretProvisioner {
   readonly #gateway: CreateGateway;
@@ -71,7 +69,7 @@ export class SecretProvisioner {
     cluster: string;
     app: string;
     dryRun: boolean;
-    /** Whether pods of the app may run, and use its Secrets. */
+    /** Whether pods of the app may be running and using its Secrets. */
     running: boolean;
   }) {
     this.#gateway = options.gateway;
@@ -84,44 +82,46 @@ export class SecretProvisioner {
   }
 
   /**
-   * Sees to one Secret. That of an authority comes before those of its
-   * certificates.
+   * Call it for a CA before the certificates that the CA signs.
    *
-   * @throws WriteProblem, or GatewayError without any value in its words.
+   * @throws WriteProblem, or GatewayError with all secret values redacted.
    */
-  async ensure(need: SecretNeed): Promise<Kept> {
-    const standing = await this.#read(need);
-    return standing ? this.#renew(need, standing) : this.#create(need);
+  async ensure(need: SecretNeed): Promise<SecretResult> {
+    const existing = await this.#read(need);
+    return existing ? this.#renew(need, existing) : this.#create(need);
   }
 
-  async #create(need: SecretNeed): Promise<Kept> {
+  async #create(need: SecretNeed): Promise<SecretResult> {
     this.#requireUnused(need);
     const values = await this.#newValues(need);
     try {
       return await this.#apply(need, values, undefined);
     } catch (error) {
-      const standing = isRefused(error) && (await this.#read(need));
-      if (!standing) throw error;
-      return this.#renew(need, standing);
+      const existing = isRefused(error) && (await this.#read(need));
+      if (!existing) throw error;
+      return this.#renew(need, existing);
     }
   }
 
-  async #renew(need: SecretNeed, standing: Standing): Promise<Kept> {
+  async #renew(
+    need: SecretNeed,
+    existing: ExistingSecret,
+  ): Promise<SecretResult> {
     if (need.purpose === 'certificate-authority') {
-      return this.#useAuthority(need, standing);
+      return this.#useAuthority(need, existing);
     }
     const reason =
       need.purpose === 'server-certificate'
-        ? await this.#renewalReason(need, standing)
+        ? await this.#renewalReason(need, existing)
         : undefined;
     if (!reason) {
       return {
         ...unchanged(need),
-        notes: describeExpiry(need, standing.values),
+        notes: describeExpiry(need, existing.values),
       };
     }
     const values = await this.#newValues(need);
-    const { change, notes } = await this.#apply(need, values, standing.object);
+    const { change, notes } = await this.#apply(need, values, existing.object);
     const reload = reloadCommand({
       namespace: need.namespace,
       name: this.#app,
@@ -132,7 +132,7 @@ export class SecretProvisioner {
 
   #renewalReason(
     need: SecretNeed & { purpose: 'server-certificate' },
-    { values }: Standing,
+    { values }: ExistingSecret,
   ): Promise<string | undefined> {
     const authority = this.#authorities.get(need.authority)!.certificate;
     return renewalReason({
@@ -146,7 +146,7 @@ export class SecretProvisioner {
     });
   }
 
-  #useAuthority(need: SecretNeed, { values }: Standing): Kept {
+  #useAuthority(need: SecretNeed, { values }: ExistingSecret): SecretResult {
     const now = this.#clock.now();
     const { problem, warning } = checkAuthority(values['tls.crt'], now);
     if (problem) throw this.#unusable(need, problem);
@@ -159,15 +159,15 @@ export class SecretProvisioner {
   }
 
   #newValues(need: SecretNeed): Promise<SecretValues> {
-    const made = (authority?: CertificatePair) =>
+    const generate = (authority?: CertificatePair) =>
       generateSecretValues({
         need,
         authority,
         crypto: this.#crypto,
         now: this.#clock.now(),
       });
-    if (need.purpose !== 'server-certificate') return made();
-    return made(this.#authorities.get(need.authority)).catch(cause => {
+    if (need.purpose !== 'server-certificate') return generate();
+    return generate(this.#authorities.get(need.authority)).catch(cause => {
       const authority = { ...need, name: need.authority };
       throw this.#unusable(authority, `it cannot sign: ${cause.message}`);
     });
@@ -177,7 +177,7 @@ export class SecretProvisioner {
     need: SecretNeed,
     values: SecretValues,
     before: KubeObject | undefined,
-  ): Promise<Kept> {
+  ): Promise<SecretResult> {
     const built = secretObject(need, values);
     const secret = before
       ? { ...built, metadata: { ...built.metadata, uid: before.metadata.uid } }
@@ -197,7 +197,7 @@ export class SecretProvisioner {
     };
   }
 
-  async #read(need: SecretNeed): Promise<Standing | undefined> {
+  async #read(need: SecretNeed): Promise<ExistingSecret | undefined> {
     const ref = secretRef(need);
     const raw = await this.#gateway.getObject(gatewayRef(this.#cluster, ref));
     if (raw === undefined) return undefined;
@@ -210,7 +210,10 @@ export class SecretProvisioner {
     return { object, values: read.values };
   }
 
-  /** A certificate may be made anew at any time by the authority that stands; all else that is in use may not. */
+  /**
+   * Only the server certificate can be regenerated safely while pods may be
+   * using the old value.
+   */
   #requireUnused(need: SecretNeed): void {
     if (!this.#running || need.purpose === 'server-certificate') return;
     throw new WriteProblem(
@@ -218,7 +221,9 @@ export class SecretProvisioner {
       `${nameObject(
         secretRef(need),
       )} is missing, but running pods may still use its contents. With a new Secret, they could not communicate with pods that start later.`,
-      `Restore the Secret from a copy. If you have none, ${beginAnew(need)}.`,
+      `Restore the Secret from a copy. If you have none, ${recreateHint(
+        need,
+      )}.`,
     );
   }
 
@@ -233,19 +238,19 @@ export class SecretProvisioner {
     return new WriteProblem(
       secretRef(need),
       `${nameObject(secretRef(need))} cannot be used: ${what}.`,
-      `Restore its contents. If they are lost, ${beginAnew(need)}.`,
+      `Restore its contents. If they are lost, ${recreateHint(need)}.`,
     );
   }
 }
 
-function unchanged(need: SecretNeed): Kept {
+function unchanged(need: SecretNeed): SecretResult {
   return {
     change: { object: secretRef(need), change: 'unchanged', diff: [] },
     notes: [],
   };
 }
 
-/** What the API server answers whoever comes second. */
+/** How the API server refuses the second of two concurrent creations. */
 function isRefused(error: unknown): boolean {
   return (
     error instanceof GatewayError &&
@@ -255,7 +260,7 @@ function isRefused(error: unknown): boolean {
 
 function hideValues(error: unknown, values: SecretValues): unknown {
   if (!(error instanceof GatewayError)) return error;
-  // Without its cause, whose words may have them, too.
+  // The cause is dropped, because its message can contain the values too.
   return new GatewayError(
     error.reason,
     redactSecretValues(error.message, values),
@@ -266,7 +271,9 @@ function hideValues(error: unknown, values: SecretValues): unknown {
   );
 }
 
-/** Nobody else is told before servers refuse each other. */
+/**
+ * This note is the only warning before the servers start rejecting each other.
+ */
 function describeExpiry(
   { purpose }: SecretNeed,
   values: SecretValues,
@@ -278,8 +285,8 @@ function describeExpiry(
   ];
 }
 
-/** How to go on where nobody has what was in a Secret. */
-function beginAnew({ purpose }: SecretNeed): string {
+/** How to recover if the contents of a Secret are lost. */
+function recreateHint({ purpose }: SecretNeed): string {
   return purpose === 'gossip-key'
     ? 'save a snapshot, delete the app with its Secrets and PVCs (the volumes store the old key), and create it again'
     : 'delete the app and this Secret, keep its PVCs, and create the app again';

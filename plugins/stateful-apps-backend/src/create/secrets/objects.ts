@@ -6,12 +6,13 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { SECRET_KEYS, SecretValues } from './values';
 
-/** A Secret as answers name it. */
 export function secretRef({ namespace, name }: SecretNeed): ObjectRef {
   return { apiVersion: 'v1', kind: 'Secret', namespace, name };
 }
 
-/** A Secret as it is written: immutable, but for the certificate that is renewed. */
+/**
+ * Secrets are immutable, except for the server certificate, which is renewed.
+ */
 export function secretObject(
   need: SecretNeed,
   values: SecretValues,
@@ -22,7 +23,7 @@ export function secretObject(
   };
 }
 
-/** A Secret that is only shown: no key is made for it. */
+/** A Secret for display in a dry run. No key is generated. */
 export function placeholderSecret(need: SecretNeed): SecretObject {
   const values = SECRET_KEYS[need.purpose].map(key => [
     key,

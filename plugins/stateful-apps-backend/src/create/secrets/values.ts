@@ -8,13 +8,14 @@ import {
 } from '../certificates/serverCertificate';
 import { KubeObject } from '../write/objects';
 
-/** What a Secret holds: texts by key, not encoded. Never logged, never part of an answer. */
+/**
+ * The decoded contents of a Secret. Never log them or return them from the API.
+ */
 export type SecretValues = Record<string, string>;
 
 /**
- * A new token that may do everything in a Consul cluster with ACLs: as a file
- * of Consul's configuration, which every server begins with, and by itself for
- * the `consul` command.
+ * Generates the ACL management token, both as a Consul config file for the
+ * servers and as a plain value for the `consul` CLI.
  */
 function generateBootstrapToken(crypto: Crypto): SecretValues {
   const token = crypto.randomUUID();
@@ -22,20 +23,19 @@ function generateBootstrapToken(crypto: Crypto): SecretValues {
   return { 'acl.json': JSON.stringify({ acl: { tokens } }), token };
 }
 
-/** AES-256, the strongest that Consul's gossip takes. */
+/** AES-256, the strongest cipher that Consul's gossip supports. */
 const BYTES = 32;
 
-/** A new key with which servers encrypt their gossip, as a file of Consul's configuration. */
+/** Generates the gossip encryption key, as a Consul config file. */
 function generateGossipKey(crypto: Crypto): SecretValues {
   const key = crypto.getRandomValues(new Uint8Array(BYTES));
   const encrypt = Buffer.from(key).toString('base64');
   return { 'gossip.json': JSON.stringify({ encrypt }) };
 }
 
-/** New values for a Secret; those of a server's certificate are made by the authority. */
 export async function generateSecretValues(options: {
   need: SecretNeed;
-  /** Only for a server's certificate. */
+  /** The signing CA. Required only for a server certificate. */
   authority: CertificatePair | undefined;
   crypto: Crypto;
   /** Milliseconds since the epoch. */
@@ -73,7 +73,7 @@ export async function generateSecretValues(options: {
   }
 }
 
-/** What each of our Secrets has to hold. */
+/** The keys that each kind of Secret must have. */
 export const SECRET_KEYS: Record<SecretNeed['purpose'], string[]> = {
   'gossip-key': ['gossip.json'],
   'certificate-authority': ['tls.crt', 'tls.key'],
@@ -83,7 +83,7 @@ export const SECRET_KEYS: Record<SecretNeed['purpose'], string[]> = {
 
 const dataSchema = z.record(z.string(), z.base64());
 
-/** What a Secret holds, or which of its keys is not there. */
+/** Decodes a Secret, or names its first missing key. */
 export function readSecretValues(
   purpose: SecretNeed['purpose'],
   secret: KubeObject,
@@ -97,10 +97,13 @@ export function readSecretValues(
   return { values };
 }
 
-/** Keys, tokens and lines of PEM; short enough words are none of them. */
+/** Matches keys, tokens and PEM lines. Shorter words are none of these. */
 const PIECES = /[A-Za-z0-9+/=-]{16,}/g;
 
-/** Admission webhooks may quote what they refuse; keys and tokens are never part of what we tell. */
+/**
+ * Admission webhooks can quote the object that they reject, so messages must be
+ * redacted.
+ */
 export function redactSecretValues(text: string, values: SecretValues): string {
   return Object.values(values)
     .flatMap(value => [

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 
-/** Why an object is not written or deleted, and what to do about it. */
+/** Why an object cannot be written or deleted, and the fix. */
 export class WriteProblem extends Error {
   readonly object: ObjectRef;
   readonly next: string;
@@ -17,7 +17,9 @@ export class WriteProblem extends Error {
   }
 }
 
-/** Where a creation or deletion ended, why, and what to do. */
+/**
+ * The object at which a creation or deletion stopped, the cause and the fix.
+ */
 export interface WriteFailure {
   object: ObjectRef;
   message: string;
@@ -25,26 +27,26 @@ export interface WriteFailure {
 }
 
 /**
- * A failed write as a result tells it.
+ * Converts a failed write into the `failure` of a result.
  *
- * @throws what is no failure of a write.
+ * @throws any error that is not a write failure.
  */
 export function explainFailure(
   error: unknown,
   object: ObjectRef,
-  /** What holds whatever failed: how to go on or remove what exists. */
-  goOn: string,
+  /** Appended to every fix: how to continue, or how to remove what exists. */
+  retryHint: string,
 ): WriteFailure {
   if (error instanceof WriteProblem) {
     return {
       object: error.object,
       message: error.message,
-      next: `${error.next} ${goOn}`,
+      next: `${error.next} ${retryHint}`,
     };
   }
   if (error instanceof GatewayError) {
     const next = nextOf(error, object);
-    return { object, message: error.message, next: `${next} ${goOn}` };
+    return { object, message: error.message, next: `${next} ${retryHint}` };
   }
   throw error;
 }

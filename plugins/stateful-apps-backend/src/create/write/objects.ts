@@ -20,10 +20,13 @@ const schema = z.looseObject({
   }),
 });
 
-/** An object as the API server has it, of which only what is looked at is known. */
+/**
+ * An object from the API server. Only the fields that this code reads are
+ * typed.
+ */
 export type KubeObject = z.infer<typeof schema>;
 
-/** @throws GatewayError where this is no object. */
+/** @throws GatewayError if `raw` is not a Kubernetes object. */
 export function readKubeObject(raw: unknown): KubeObject {
   const result = schema.safeParse(raw);
   if (result.success) return result.data;
@@ -34,14 +37,13 @@ export function readKubeObject(raw: unknown): KubeObject {
   );
 }
 
-/** What every object says of itself. */
 interface NamedObject {
   apiVersion: string;
   kind: string;
   metadata: { namespace?: string; name: string };
 }
 
-/** An object as answers name it. */
+/** The reference to an object in API responses. */
 export function objectRef({
   apiVersion,
   kind,
@@ -51,7 +53,7 @@ export function objectRef({
   return { apiVersion, kind, ...(namespace && { namespace }), name };
 }
 
-/** An object as the gateway names it. */
+/** The reference to an object in gateway requests. */
 export function gatewayRef(
   cluster: string,
   { kind, namespace, name }: Pick<ObjectRef, 'kind' | 'namespace' | 'name'>,
@@ -64,26 +66,26 @@ export function gatewayRef(
 }
 
 /**
- * No object has this version: Kubernetes starts to count above it. With it an
- * API server makes an object, and refuses to change one.
+ * No object has this resourceVersion, because Kubernetes starts counting above
+ * it. With it, the API server creates an object but refuses to update one.
  */
-const OF_NONE = '1';
+const UNUSED_RESOURCE_VERSION = '1';
 
 /**
- * An object as it is applied. Where one stands it is meant by its uid, so that
- * another one that has taken its name since is refused. Where none does, one
- * that somebody else has made since is refused as well.
+ * The object to apply. An existing object is pinned by its UID, so the write
+ * fails if another object has taken the name. For a new object, the write fails
+ * if one was created in the meantime.
  *
- * @param resourceVersion - the only version that may be changed; left out: any.
+ * @param resourceVersion - the only version that may be changed. Default: any.
  */
 export function desiredObject(
   object: KubernetesObject,
-  standing: KubeObject | undefined,
+  existing: KubeObject | undefined,
   resourceVersion?: string,
 ): object {
-  if (!standing) return createOnly(object);
-  const { uid } = standing.metadata;
-  const fitting = keepClaimTemplates(object, standing);
+  if (!existing) return createOnly(object);
+  const { uid } = existing.metadata;
+  const fitting = keepClaimTemplates(object, existing);
   return {
     ...fitting,
     metadata: {
@@ -94,10 +96,10 @@ export function desiredObject(
   };
 }
 
-/** An object that is made, and never changes one that stands. */
+/** Makes an apply fail if the object already exists. */
 export function createOnly<T extends { metadata: object }>(object: T): T {
   return {
     ...object,
-    metadata: { ...object.metadata, resourceVersion: OF_NONE },
+    metadata: { ...object.metadata, resourceVersion: UNUSED_RESOURCE_VERSION },
   };
 }

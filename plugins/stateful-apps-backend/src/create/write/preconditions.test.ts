@@ -22,15 +22,15 @@ function check(object: KubernetesObject | SecretObject) {
   requireValid(object, objectRef(object));
 }
 
-describe('Kubernetes’ schema', () => {
-  it('fits every object that is made here', () => {
+describe('Kubernetes schema validation', () => {
+  it('accepts every generated object', () => {
     expect(secrets).toHaveLength(4);
     for (const object of [...secrets, ...objects]) {
       expect(() => check(object)).not.toThrow();
     }
   });
 
-  it('tells each field that does not fit', () => {
+  it('reports each invalid field', () => {
     const set: any = structuredClone(
       objects.find(({ kind }) => kind === 'StatefulSet'),
     );

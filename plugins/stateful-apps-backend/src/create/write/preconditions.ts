@@ -20,13 +20,16 @@ import {
 import { WriteProblem } from './errors';
 import { KubeObject } from './objects';
 
-/** Looked at again right before each write: between the preflight and now somebody else may have come. */
+/**
+ * Checked again before each write, because an object can appear after the
+ * preflight.
+ */
 export function requireManaged(
   object: ObjectRef,
-  standing: KubeObject,
+  existing: KubeObject,
   app: string,
 ): void {
-  if (isOurs(standing, app)) return;
+  if (isOurs(existing, app)) return;
   throw new WriteProblem(
     object,
     `${nameObject(
@@ -51,9 +54,10 @@ const MODELS: Record<
 };
 
 /**
- * Holds an object that the API server cannot try against Kubernetes' own schema.
+ * Validates an object that the API server cannot dry-run against the Kubernetes
+ * schema.
  *
- * @throws WriteProblem with all fields that do not fit.
+ * @throws WriteProblem that lists every invalid field.
  */
 export function requireValid(
   object: KubernetesObject | SecretObject,
@@ -72,7 +76,10 @@ export function requireValid(
   }
 }
 
-/** Looked at before each write, and never during one: what a write that is broken off has done is not known. */
+/**
+ * Checked only between writes, because the outcome of an aborted write is
+ * unknown.
+ */
 export function requireWanted(
   object: ObjectRef,
   signal: AbortSignal | undefined,

@@ -20,7 +20,7 @@ import { createOnly, gatewayRef, objectRef } from './objects';
 import { requireValid, requireWanted } from './preconditions';
 import { writeObject } from './writeObject';
 
-/** Makes a namespace that does not exist; one that does is never written. */
+/** Creates a missing namespace. An existing one is never modified. */
 async function writeNamespace(options: {
   gateway: CreateGateway;
   cluster: string;
@@ -42,9 +42,9 @@ async function writeNamespace(options: {
   return { object, change: 'created', diff: diffObject(undefined, after) };
 }
 
-const GO_ON =
+const RETRY_HINT =
   'Objects written before it remain. Repeat the request to continue, or delete the app to remove them.';
-const GO_ON_DRY = 'Nothing was written.';
+const DRY_RUN_HINT = 'Nothing was written.';
 
 interface WriteAppOptions {
   gateway: CreateGateway;
@@ -52,11 +52,14 @@ interface WriteAppOptions {
   clock: Pick<Clock, 'now'>;
   ref: AppRef;
   manifests: AppManifests;
-  /** Whether the namespace has to be made first. */
+  /** Whether the namespace must be created first. */
   namespaceMissing: boolean;
-  /** Whether pods of the app may run. */
+  /** Whether pods of the app may be running. */
   running: boolean;
-  /** The version of the StatefulSet that the preflight judged, where the change puts its pods at stake. */
+  /**
+   * The StatefulSet's resourceVersion at the preflight. Set if the change
+   * replaces or removes pods.
+   */
   judgedVersion?: string;
   dryRun: boolean;
   signal?: AbortSignal;
@@ -64,16 +67,15 @@ interface WriteAppOptions {
 
 interface Step {
   object: ObjectRef;
-  /** Told what was done before it. */
+  /** Receives the changes of the earlier steps. */
   write: (
     before: readonly ObjectChange[],
   ) => Promise<{ change: ObjectChange; notes: string[] }>;
 }
 
 /**
- * Writes an app object by object, the StatefulSet last, so that no pod starts
- * before all that it needs is there. Stops at the first object that cannot be
- * written.
+ * Writes an app's objects in order. The StatefulSet is last, so that no pod
+ * starts before its dependencies exist. Stops at the first failure.
  */
 export async function writeApp(
   options: WriteAppOptions,
@@ -88,8 +90,8 @@ export async function writeApp(
       changes.push(written.change);
       notes.push(...written.notes);
     } catch (error) {
-      const goOn = dryRun ? GO_ON_DRY : GO_ON;
-      const failure = explainFailure(error, object, goOn);
+      const retryHint = dryRun ? DRY_RUN_HINT : RETRY_HINT;
+      const failure = explainFailure(error, object, retryHint);
       return { dryRun, outcome: 'failed', changes, notes, failure };
     }
   }
@@ -101,7 +103,7 @@ function stepsOf(options: WriteAppOptions): Step[] {
   if (!namespaceMissing) return objectSteps(options);
   const namespace = namespaceStep(options);
   if (!dryRun) return [namespace, ...objectSteps(options)];
-  // The API server refuses objects of a namespace that does not exist, also to try.
+  // The API server refuses even a dry run in a namespace that does not exist.
   const note = `Namespace ${ref.namespace} does not exist yet, so the API server cannot dry-run objects in it. They were only validated against the Kubernetes schema.`;
   const objects = [
     ...manifests.secrets.map(placeholderSecret),
@@ -112,7 +114,7 @@ function stepsOf(options: WriteAppOptions): Step[] {
     ...objects.map((object, index) => ({
       object: objectRef(object),
       write: async () => ({
-        change: imagine(object),
+        change: predictChange(object),
         notes: index === 0 ? [note] : [],
       }),
     })),
@@ -147,7 +149,7 @@ function objectSteps(options: WriteAppOptions): Step[] {
         const note = `The API server cannot dry-run ${nameObject(
           ref,
         )} until its Role exists. It was only validated against the Kubernetes schema.`;
-        return { change: imagine(object), notes: [note] };
+        return { change: predictChange(object), notes: [note] };
       }
       const change = await writeObject({
         gateway,
@@ -165,15 +167,18 @@ function objectSteps(options: WriteAppOptions): Step[] {
   return [...secrets, ...objects];
 }
 
-/** What an object would be that the API server cannot try. */
-function imagine(object: KubernetesObject | SecretObject): ObjectChange {
+/** Predicts the change for an object that the API server cannot dry-run. */
+function predictChange(object: KubernetesObject | SecretObject): ObjectChange {
   const ref = objectRef(object);
   requireValid(object, ref);
   const diff = diffObject(undefined, object);
   return { object: ref, change: 'created', diff };
 }
 
-/** Whoever binds a Role has to have its rights, for which the API server reads it; a Role of a dry run is not there. */
+/**
+ * The API server reads the Role to check for privilege escalation, and a
+ * dry-run Role does not exist.
+ */
 function bindsNewRole(
   object: KubernetesObject,
   before: readonly ObjectChange[],

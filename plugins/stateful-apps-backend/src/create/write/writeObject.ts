@@ -21,17 +21,17 @@ import { requireManaged } from './preconditions';
 interface WriteObjectOptions {
   gateway: CreateGateway;
   cluster: string;
-  /** Name of the app that the object is of. */
+  /** The name of the app that owns the object. */
   app: string;
   object: KubernetesObject;
-  /** The only version that may be changed; left out: any. */
+  /** The only version that may be changed. Default: any. */
   resourceVersion?: string;
   dryRun: boolean;
 }
 
 /**
- * Brings one object to what is asked for. Never forces, never takes over: the
- * object is looked at right before.
+ * Creates or updates one object. Never forces conflicts, and never adopts
+ * another app's object: ownership is checked just before the write.
  *
  * @throws WriteProblem or GatewayError.
  */
@@ -44,10 +44,11 @@ export async function writeObject(
   } catch (error) {
     if (!isConflict(error)) throw error;
     if (before) throw changedSince(options, error);
-    // Somebody was faster, perhaps the same request to another replica.
-    const made = await read(options);
-    if (!made) throw error;
-    return apply(options, made);
+    // The object was just created, perhaps by the same request in another
+    // replica.
+    const created = await read(options);
+    if (!created) throw error;
+    return apply(options, created);
   }
 }
 
@@ -60,9 +61,9 @@ async function read({
   const ref = objectRef(object);
   const raw = await gateway.getObject(gatewayRef(cluster, ref));
   if (raw === undefined) return undefined;
-  const standing = readKubeObject(raw);
-  requireManaged(ref, standing, app);
-  return standing;
+  const existing = readKubeObject(raw);
+  requireManaged(ref, existing, app);
+  return existing;
 }
 
 async function apply(
@@ -76,8 +77,8 @@ async function apply(
     { dryRun },
   );
   if (!before) {
-    // What was asked for, not the defaults that the API server adds: of a
-    // StatefulSet these are half of all lines.
+    // Show the requested object without the API server's defaults, which make
+    // up half of a StatefulSet.
     return {
       object: ref,
       change: 'created',
@@ -92,7 +93,10 @@ function isConflict(error: unknown): error is GatewayError {
   return error instanceof GatewayError && error.reason === 'conflict';
 }
 
-/** A version that is not the judged one is a conflict as well, of which the API server knows no reason. */
+/**
+ * Explains a resourceVersion conflict: the API server does not know why the
+ * version matters.
+ */
 function changedSince(
   { object, resourceVersion }: WriteObjectOptions,
   error: GatewayError,

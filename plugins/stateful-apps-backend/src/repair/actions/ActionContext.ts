@@ -10,25 +10,30 @@ import { Clock } from '../../lib/clock';
 import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
 
-/** What carries out a repair; whether its credential may was seen before it began. */
+/**
+ * The gateway for actions. RBAC permissions were checked before the repair
+ * started.
+ */
 export type ActingGateway = Omit<RepairGateway, 'reviewAccess'>;
 
-/** What an action works with. */
 export interface ActionContext {
   run: RepairRun;
-  /** Whether it was begun before: nobody knows how much of it was done then. */
+  /**
+   * Whether an earlier attempt started this step. It is unknown how far that
+   * attempt got.
+   */
   isRepeated: boolean;
   hold: RepairHold;
   gateway: ActingGateway;
   backups: RepairBackups;
   /** The stored backups that a restore reads. Absent if backups are disabled. */
   restoreSource?: RestoreSource;
-  /** The app as it is seen at this moment. */
+  /** The app's current state. */
   inputs: () => AppInputs | undefined;
   clock: Clock;
-  /** Aborted once somebody else has the repair. */
+  /** Aborted when the lock is lost or the backend stops. */
   signal: AbortSignal;
-  /** Tells what was done or seen in between. */
+  /** Adds a note to the step's journal entry. */
   note: (
     text: string,
     about?: Omit<RepairNote, 'at' | 'text'>,
@@ -36,11 +41,11 @@ export interface ActionContext {
 }
 
 /**
- * Does one thing, and decides nothing. Done again, it first looks at what was
- * done before.
+ * Performs one action and decides nothing. On a retry, it first checks what the
+ * earlier attempt did.
  *
  * @returns what was done, in one sentence.
- * @throws TakenBackError where all is as it was before.
+ * @throws ActionUndoneError if it failed and left nothing changed.
  */
 export type ActionHandler<T extends RepairAction['type']> = (
   action: RepairAction & { type: T },

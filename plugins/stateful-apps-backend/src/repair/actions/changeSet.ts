@@ -6,7 +6,10 @@ import { retryFor } from './retryFor';
 
 type Json = Record<string, unknown>;
 
-/** The JSON merge patch that makes one object of another: lists are replaced as a whole, and what is gone is `null`. */
+/**
+ * The JSON merge patch from one object to another. Arrays are replaced whole,
+ * and removed fields become `null`.
+ */
 function mergePatchOf(from: Json, to: Json): Json {
   const patch: Json = {};
   for (const key of new Set([...Object.keys(from), ...Object.keys(to)])) {
@@ -25,11 +28,11 @@ function isObject(value: unknown): value is Json {
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
-const AGAIN_MS = 15_000;
+const RETRY_MS = 15_000;
 
 type Template = Record<string, unknown>;
 
-/** What kubectl does for `scale`, `rollout restart` and `rollout undo`. */
+/** The equivalent of `kubectl scale`, `rollout restart` and `rollout undo`. */
 export const changeSet: ActionHandler<'change-set'> = async (
   { setUid: uid, change },
   context,
@@ -58,8 +61,9 @@ export const changeSet: ActionHandler<'change-set'> = async (
   const { $patch, ...wanted } = templateOf(
     (await read(context, 'controllerrevisions', revision)).data,
   );
-  // What changes all the time is its status; what is patched has to be what was read.
-  await retryFor(context, AGAIN_MS, async () => {
+  // The patch is pinned to the version that was read. Status updates change
+  // that version often, so retry.
+  await retryFor(context, RETRY_MS, async () => {
     const set = await read(context, 'statefulsets', name);
     const template = mergePatchOf(templateOf(set), wanted);
     await patch({ template }, set.metadata.resourceVersion);

@@ -5,15 +5,18 @@ import { currentServer, lacksToken, runInServer } from './servers';
 
 const DELETE_MS = 60_000;
 
-/** By id: a server that runs has the name of the one before it. */
+/**
+ * Deregisters by node ID, because each new server has the name of its
+ * predecessor.
+ */
 export const cleanCatalog: ActionHandler<'mend-catalog'> = async (
   { pod, nodeIds },
   context,
 ) => {
-  const isLeft = await retryFor(context, DELETE_MS, () =>
+  const isManual = await retryFor(context, DELETE_MS, () =>
     lacksToken(context, currentServer(context, pod)),
   );
-  if (isLeft) {
+  if (isManual) {
     throw new UnfinishedError(
       `No repairToken is set. Deregister these nodes manually if they are still in the Consul catalog: ${nodeIds.join(
         ', ',

@@ -11,7 +11,10 @@ export const deleteClaim: ActionHandler<'delete-claim'> = async (
   return `PVC ${claim} is marked for deletion. Kubernetes deletes it once its pod is gone.`;
 };
 
-/** In the order of the plan; where the first one is refused, all stand. */
+/**
+ * Deletes in the plan's order. If the first deletion is refused, no pod was
+ * deleted.
+ */
 export const deletePods: ActionHandler<'delete-pods'> = async (
   { pods, gracePeriodSeconds },
   context,

@@ -14,7 +14,7 @@ const PROVE_COPY: RepairAction = {
   image: 'consul:1.22',
 };
 
-/** As Consul's image prints them, in KiB. */
+/** Disk usage as Consul's image prints it, in KiB. */
 const disk = (free: number, used: number) =>
   `overlay 41943040 ${41943040 - free} ${free} 9% /\n${used}\t/consul/data\n`;
 
@@ -32,7 +32,7 @@ describe('a repair', () => {
     await rig.close();
   });
 
-  /** Saves the data and takes the next step, with these disks under each pod. */
+  /** Saves the data and runs the next step, with these disks for the pods. */
   async function ended(
     disks: Record<string, string>,
     servers = [server],
@@ -48,7 +48,7 @@ describe('a repair', () => {
     return { state, why, changes: rig.gateway.changes };
   }
 
-  it('saves nothing where there is no room for it', async () => {
+  it('saves nothing if there is no space for it', async () => {
     jest
       .spyOn(DatabaseRepairBackups.prototype, 'freeBytes')
       .mockResolvedValue(35.9 * 1024 ** 2);
@@ -60,7 +60,7 @@ describe('a repair', () => {
     expect(save).not.toHaveBeenCalled();
   });
 
-  it('counts what all servers have together, as all of it is saved at once', async () => {
+  it('adds up the data of all servers, because it is saved at once', async () => {
     jest
       .spyOn(DatabaseRepairBackups.prototype, 'freeBytes')
       .mockResolvedValue(100 * 1024 ** 2);
@@ -74,14 +74,14 @@ describe('a repair', () => {
     expect(save).not.toHaveBeenCalled();
   });
 
-  it('ends before it changes anything where the disk of the last server is full', async () => {
+  it('stops before any change if the disk of the last server is full', async () => {
     expect(await ended({ 'consul-0': disk(0, 65_540) })).toMatchObject({
       why: 'A snapshot of consul-0 may take 1 MiB, and 0 MiB are free where its data lie: make room there first.',
       changes: [],
     });
   });
 
-  it('restarts no server that has room for its data only where they are compressed', async () => {
+  it('restarts no server that has space only for a compressed snapshot', async () => {
     const disks = { 'consul-0': disk(102_400, 307_200) };
     const servers = [server];
     expect(
@@ -107,7 +107,7 @@ describe('a repair', () => {
     });
   });
 
-  it('is not kept back where a container does not tell of its disk', async () => {
+  it('continues if a container does not report its disk', async () => {
     expect(await ended({})).toMatchObject({ state: 'done' });
   });
 });

@@ -3,14 +3,16 @@ import { ActionContext } from './ActionContext';
 
 const MIB = 1024 ** 2;
 
-/** The disk under a server's data, in bytes; nothing of it where its container does not tell. */
+/**
+ * The disk of a server's data directory, in bytes. A field is absent if the
+ * container does not report it.
+ */
 interface Disk {
   free?: number;
-  /** What the data take. */
+  /** The size of the data directory. */
   used?: number;
 }
 
-/** Asks a server for its disk. */
 export async function readDiskSpace(
   { gateway, signal }: ActionContext,
   target: RepairTarget,
@@ -26,9 +28,9 @@ export async function readDiskSpace(
 }
 
 /**
- * What is not known keeps nobody back.
+ * Passes if either size is unknown.
  *
- * @throws Error with both numbers where there is too little room.
+ * @throws Error with both sizes if there is too little space.
  */
 export function requireDiskSpace({
   what,
@@ -49,7 +51,10 @@ export function requireDiskSpace({
   );
 }
 
-/** Before anything is written: a full disk would stop all else that Backstage keeps there. */
+/**
+ * Checked before writing, because a full disk would break everything else in
+ * Backstage's database.
+ */
 export async function requireSpaceForBackup(
   { backups }: ActionContext,
   pods: string,

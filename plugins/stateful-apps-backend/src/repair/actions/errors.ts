@@ -10,7 +10,10 @@ export class ActionUndoneError extends CustomErrorBase {
   name = 'ActionUndoneError' as const;
 }
 
-/** Nothing has failed, but this is left to a person; the repair goes on without it. */
+/**
+ * Nothing failed, but an operator must finish this step. The repair continues
+ * without it.
+ */
 export class UnfinishedError extends CustomErrorBase {
   name = 'UnfinishedError' as const;
 }
@@ -21,11 +24,14 @@ const REASONS: ReadonlySet<GatewayErrorReason> = new Set([
   'gateway-missing',
   'server-error',
   'throttled',
-  // Nothing was sent: its cluster is not listed, or a token's file not there.
+  // Nothing was sent: the cluster is not listed, or a token file is missing.
   'unreadable',
 ]);
 
-/** Whether a failure says nothing about what was done: it is looked at, and tried again. */
+/**
+ * Whether a failure leaves open what was done. Such a step is checked and
+ * retried.
+ */
 export function isOutcomeUnknown(error: unknown): boolean {
   return (
     error instanceof UnconfirmedError ||

@@ -4,13 +4,16 @@ import { ActionContext, ActionHandler } from './ActionContext';
 import { retryFor } from './retryFor';
 import { consulApiOf, runInServer, targetOf } from './servers';
 
-/** A server that is busy answers the next question. */
+/** A busy server may only answer the next probe. */
 const ANSWER_MS = 15_000;
-/** How Consul refuses what is so already: by an earlier attempt, an election, or autopilot. */
-const IS_SO =
+/**
+ * Consul's errors for a change that an earlier attempt, an election or
+ * autopilot has already made.
+ */
+const ALREADY_DONE =
   /cannot transfer leadership to itself|was not found in the Raft configuration/;
 
-async function ask(
+async function runOperatorCommand(
   context: ActionContext,
   server: ServerPin,
   command: ServerCommand,
@@ -23,7 +26,7 @@ async function ask(
   try {
     await runInServer(context, target, command);
   } catch (error) {
-    if (!IS_SO.test((error as Error).message)) throw error;
+    if (!ALREADY_DONE.test((error as Error).message)) throw error;
   }
 }
 
@@ -31,7 +34,7 @@ export const removePeer: ActionHandler<'remove-peer'> = async (
   { server, nodeId },
   context,
 ) => {
-  await ask(context, server, { command: 'remove-peer', nodeId });
+  await runOperatorCommand(context, server, { command: 'remove-peer', nodeId });
   return `Removed the Raft peer ${nodeId}.`;
 };
 
@@ -39,7 +42,7 @@ export const forceLeave: ActionHandler<'force-leave'> = async (
   { server, member },
   context,
 ) => {
-  await ask(context, server, { command: 'force-leave', member });
+  await runOperatorCommand(context, server, { command: 'force-leave', member });
   return `Forced member ${member} to leave.`;
 };
 
@@ -50,11 +53,17 @@ export const transferLeader: ActionHandler<'transfer-leader'> = async (
   const nodeId = await retryFor(context, ANSWER_MS, async () =>
     nodeIdIn(context, toPod),
   );
-  await ask(context, server, { command: 'transfer-leader', nodeId });
+  await runOperatorCommand(context, server, {
+    command: 'transfer-leader',
+    nodeId,
+  });
   return `${server.pod} transferred leadership to ${toPod}.`;
 };
 
-/** A server without a volume gets another id with each pod. */
+/**
+ * Read at run time, because a server without a volume gets a new node ID with
+ * each pod.
+ */
 function nodeIdIn({ inputs }: ActionContext, name: string): string {
   const now = inputs();
   const pod = now?.pods.find(it => it.name === name);

@@ -46,7 +46,6 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   verify,
 };
 
-/** Does what a step says. */
 export function performAction(
   action: RepairAction,
   context: ActionContext,

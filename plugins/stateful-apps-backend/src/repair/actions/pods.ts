@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 
-/** An object beside the app. */
+/** A reference to an object in the app's namespace. */
 export function objectRef(
   { run }: Pick<ActionContext, 'run'>,
   resource: RepairResource,
@@ -16,7 +16,7 @@ export function objectRef(
   return { cluster, resource, namespace, name };
 }
 
-/** What is read of a pod's own object. */
+/** The fields of a pod that repairs read. */
 export interface PodObject {
   metadata: {
     uid: string;
@@ -35,7 +35,9 @@ export interface PodObject {
   };
 }
 
-/** A pod as the API server has it at this moment, which may be a second ahead of what is watched. */
+/**
+ * Reads a pod from the API server, which can be a second ahead of the watch.
+ */
 export async function readPod(
   context: ActionContext,
   name: string,
@@ -45,7 +47,7 @@ export async function readPod(
   return (await gateway.getObject(ref, { signal })) as PodObject | undefined;
 }
 
-/** Whether the process in a pod is still the one that a plan means. */
+/** Whether the container that the plan pinned is still running. */
 export function runsAsPinned(
   { status }: PodObject,
   { container, containerId }: ServerPin,
@@ -55,9 +57,9 @@ export function runsAsPinned(
 }
 
 /**
- * The servers whose process is still the one that the plan means. Any other has
- * read its `peers.json`, also in the next pod, unless its data went with the
- * former one.
+ * The servers whose pinned container is still running. Any other server has
+ * read its `peers.json`, even in a new pod, unless its data was lost with the
+ * old pod.
  */
 export async function stillRunning(
   context: ActionContext,
@@ -72,7 +74,10 @@ export async function stillRunning(
   });
 }
 
-/** Deletes the object with this uid; one that is gone, or another of its name, is left as it is. */
+/**
+ * Deletes the object with this UID. Does nothing if it is gone or another
+ * object has its name.
+ */
 export async function deleteIfExists(
   context: ActionContext,
   { resource, name }: Pick<RepairObjectRef, 'resource' | 'name'>,

@@ -25,9 +25,9 @@ export function arePeersStaged({ steps }: RepairRun): boolean {
 }
 
 /**
- * Whether Consul has started again by the `peers.json` that it was given. The
- * API server may hear of that much later: until then its pod shows the container
- * of before, and what is run in that one gets into the new one.
+ * Whether Consul has restarted and read its `peers.json`. The API server can
+ * learn of the restart much later. Until then the pod shows the old container,
+ * but commands already run in the new one.
  */
 export async function hasReadPeers(
   context: ActionContext,
@@ -40,7 +40,7 @@ export async function hasReadPeers(
   );
 }
 
-/** Takes `peers.json` away again, before Consul reads it. */
+/** Removes `peers.json` before Consul reads it. */
 export function unstagePeers(
   context: ActionContext,
   servers: readonly ServerPin[],
@@ -52,21 +52,21 @@ export function unstagePeers(
   );
 }
 
-/** A kubelet looks once a second whether a container has ended. */
+/** The kubelet checks once a second whether a container has exited. */
 const NOTICE_MS = 2_000;
 
-/** A kubelet that did not reach the API server tries again after 10 s only. */
+/** A kubelet that cannot reach the API server waits 10 s before it retries. */
 const END_MS = 45_000;
 
 /**
- * All servers have the file before the first of them reads it. What fails until
- * then takes it away again; from the first restart on there is only the way
- * forward, and what failed is tried again for those that are left. Nobody is
- * given another file then: whoever has read the first one may lead by now.
+ * Writes `peers.json` to all servers before any restarts. A failure until then
+ * removes the files. The first restart is the point of no return: failures are
+ * retried for the remaining servers. No new file is written then, because a
+ * server that read the first one may already be the leader.
  *
- * The first one alone has a vote. Once it has read its file, the others follow
- * as they are: it may have taken in more servers by then, and whoever read the
- * file so late would not know them.
+ * Only the first server is a voter. Once it has read its file, the others
+ * follow without a restart: it may have added more servers by then, and a
+ * server that read the file so late would not know them.
  */
 export const recoverPeers: ActionHandler<'recover-peers'> = async (
   action,
@@ -75,10 +75,10 @@ export const recoverPeers: ActionHandler<'recover-peers'> = async (
   const { servers } = action;
   const isStaged = arePeersStaged(context.run);
   const left = isStaged
-    ? await yetToRead(context, servers)
+    ? await withUnreadPeers(context, servers)
     : await stillRunning(context, servers);
   const other = servers.find(server => !left.includes(server));
-  // Nobody was told anything yet, and it would go on as before.
+  // No file was written yet, so the restarted server still has its old peers.
   if (other && !context.isRepeated) {
     throw new ActionUndoneError(
       `${other.pod} was replaced or has restarted. Nothing was changed.`,
@@ -105,7 +105,7 @@ async function stage(
   const isBegun = left.length < servers.length;
   try {
     await runAll(left, server =>
-      tell(context, server, { command: 'stage-peers', peers, fence }),
+      runOn(context, server, { command: 'stage-peers', peers, fence }),
     );
   } catch (error) {
     context.signal.throwIfAborted();
@@ -126,7 +126,10 @@ async function stage(
   });
 }
 
-/** Whoever leads by now is not held up by one that is not reached: `verify` takes away what is left. */
+/**
+ * An unreachable follower must not hold up the new leader. `verify` removes any
+ * remaining file.
+ */
 async function unstageFollowers(
   context: ActionContext,
   servers: readonly ServerPin[],
@@ -144,7 +147,7 @@ async function unstageFollowers(
   }
 }
 
-/** @param isBegun - whether others have started again before. */
+/** @param isBegun - whether other servers have already restarted. */
 async function restart(
   context: ActionContext,
   servers: readonly ServerPin[],
@@ -152,14 +155,15 @@ async function restart(
 ): Promise<void> {
   const { fence } = context.hold;
   const failures = await runAllSettled(servers, server =>
-    tell(context, server, { command: 'restart-server', fence }),
+    runOn(context, server, { command: 'restart-server', fence }),
   );
-  // To look takes a command in the container, and containerd tells of no end
-  // while one starts there: Consul would start again later.
+  // Checking runs a command in the container, and containerd reports no exit
+  // while a command starts there. That would delay Consul's restart.
   await sleep(context.clock, NOTICE_MS, context.signal);
-  // The command may end with its container: what counts is whether that did.
+  // The command can die with its container, so only the container's exit
+  // counts.
   await retryFor(context, END_MS, async () => {
-    const running = await yetToRead(context, servers);
+    const running = await withUnreadPeers(context, servers);
     if (running.length === 0) return;
     const [first] = running;
     const why = failures.get(first)?.message ?? 'The cause is unknown.';
@@ -169,8 +173,8 @@ async function restart(
   });
 }
 
-/** Those that were given their file, and of which nobody knows that they have read it. */
-async function yetToRead(
+/** The servers that have a `peers.json` and are not known to have read it. */
+async function withUnreadPeers(
   context: ActionContext,
   servers: readonly ServerPin[],
 ): Promise<ServerPin[]> {
@@ -181,12 +185,15 @@ async function yetToRead(
   return [...left];
 }
 
-/** Nobody may keep a file that is not read while another one goes by it. */
+/**
+ * Has the runner retry the step: no server may keep an unread `peers.json` once
+ * another has applied it.
+ */
 function tryAgain(error: unknown): never {
   throw new UnconfirmedError((error as Error).message);
 }
 
-function tell(
+function runOn(
   context: ActionContext,
   server: ServerPin,
   command: ServerCommand,

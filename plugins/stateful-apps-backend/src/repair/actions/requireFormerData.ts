@@ -8,10 +8,10 @@ import { ActionContext } from './ActionContext';
 import { runInServer } from './servers';
 
 /**
- * That all servers have the same does not tell that it is what was there before
- * the loss: those of a cluster that has begun anew agree as well.
+ * Checks that the servers hold the data from before the loss. Agreement does
+ * not prove that, because the servers of a new, empty cluster agree too.
  *
- * @throws Error where it is not seen.
+ * @throws Error if the data is not found.
  */
 export async function requireFormerData(
   context: ActionContext,
@@ -22,7 +22,10 @@ export async function requireFormerData(
   if (restores(run) && !isSettled(run)) await requireRestored(context, servers);
 }
 
-/** Written down first: whoever goes on after a crash does not find the key any more. */
+/**
+ * Journals the verification first, because a run that resumes after a crash no
+ * longer finds the key.
+ */
 export async function deleteRestoredMarker(
   context: ActionContext,
   server: RepairTarget,
@@ -52,7 +55,10 @@ function isSettled({ steps }: RepairRun): boolean {
   );
 }
 
-/** Raft goes on counting where servers go on with their data, and behind a snapshot that is restored. */
+/**
+ * The Raft index continues after both a `peers.json` recovery and a snapshot
+ * restore.
+ */
 function requireFormerLog({ run, inputs }: ActionContext): void {
   const [best] = run.plan.survivors;
   const isReached = [...(inputs()?.probes.values() ?? [])].some(
@@ -66,7 +72,9 @@ function requireFormerLog({ run, inputs }: ActionContext): void {
   );
 }
 
-/** By the key that `prove-copy` wrote after all others, and that nobody writes anew. */
+/**
+ * Checks the marker key that `prove-copy` wrote last. Nothing else writes it.
+ */
 async function requireRestored(
   { run, gateway, signal }: ActionContext,
   servers: readonly RepairTarget[],

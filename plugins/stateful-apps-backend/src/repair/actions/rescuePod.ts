@@ -3,7 +3,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionHandler } from './ActionContext';
 import { objectRef, PodObject, readPod } from './pods';
 
-/** On the pod of a rescue, with the id of its repair; nothing selects it. */
+/** Labels a rescue pod with the ID of its repair. No selector uses it. */
 export const LABEL_RESCUE = 'stateful-apps.io/rescue';
 
 const VOLUME = 'data';
@@ -26,7 +26,10 @@ exec consul agent -server -data-dir="$1" -node="$2" -datacenter="$3" -bind=127.0
 /** Where the rescue server's Raft listens. */
 export const RESCUE_RAFT_ADDRESS = '127.0.0.1:8300';
 
-/** A pod that runs as the server's does, on an empty directory, and that no Service and no set takes for one of its own. */
+/**
+ * A pod with the server's image and security context, on an empty directory. No
+ * Service or StatefulSet selects it.
+ */
 export function rescuePod(
   { namespace }: AppRef,
   options: {
@@ -44,7 +47,9 @@ export function rescuePod(
 ): object {
   const { server, like, nodeName, datacenter, start = START } = options;
   const { container, dataPath } = server;
-  const its = like.spec.containers.find(({ name }) => name === container);
+  const serverContainer = like.spec.containers.find(
+    ({ name }) => name === container,
+  );
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -66,11 +71,11 @@ export function rescuePod(
         {
           name: container,
           image: options.image,
-          // The next pods of the set have to get it, too.
-          imagePullPolicy: its?.imagePullPolicy,
+          // Proves that the StatefulSet's next pods can get the image too.
+          imagePullPolicy: serverContainer?.imagePullPolicy,
           command: ['sh', '-c', start, 'sh', dataPath, nodeName, datacenter],
-          resources: its?.resources,
-          securityContext: its?.securityContext,
+          resources: serverContainer?.resources,
+          securityContext: serverContainer?.securityContext,
           volumeMounts: [
             { name: VOLUME, mountPath: dataPath },
             // Consul builds a snapshot in /tmp, which `readOnlyRootFilesystem` would forbid.
@@ -88,7 +93,7 @@ export function rescuePod(
   };
 }
 
-/** Only a pod that a rescue made. */
+/** Deletes the pod only if it has the rescue label. */
 export const removeRescue: ActionHandler<'remove-rescue'> = async (
   { rescuePod: name },
   context,

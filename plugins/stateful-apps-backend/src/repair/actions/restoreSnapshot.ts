@@ -5,10 +5,16 @@ import { retryFor } from './retryFor';
 import { backupNames } from './saveData';
 import { runInServer } from './servers';
 
-/** The cluster is empty until then: a new one may change its leader or restart a server meanwhile. */
+/**
+ * Generous, because the cluster stays empty until the restore, and a new
+ * cluster can change its leader or restart a server.
+ */
 const RESTORE_MS = 180_000;
 
-/** Once only: not every client can be kept away, and what they have written since would be lost. */
+/**
+ * Restores at most once: some clients cannot be blocked, and a second restore
+ * would discard their writes.
+ */
 export const restoreSnapshot: ActionHandler<'restore-snapshot'> = async (
   { pod },
   context,
@@ -25,7 +31,10 @@ export const restoreSnapshot: ActionHandler<'restore-snapshot'> = async (
   return `${name} was restored.`;
 };
 
-/** Whether the cluster has the key that `prove-copy` wrote. If not, all that it has is about to be lost, and is told. */
+/**
+ * Whether the cluster has the marker key of `prove-copy`. If not, notes how
+ * many keys the restore will discard.
+ */
 async function isRestored(
   context: ActionContext,
   target: RepairTarget,

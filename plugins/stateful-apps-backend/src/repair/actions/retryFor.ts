@@ -4,7 +4,9 @@ import { ActionContext } from './ActionContext';
 
 const PAUSE_MS = 1_000;
 
-/** Tries again each second what may only need a moment; what failed last is thrown in the end. */
+/**
+ * Retries every second until `limitMs` has passed, then throws the last error.
+ */
 export async function retryFor<T>(
   { clock, signal }: ActionContext,
   limitMs: number,

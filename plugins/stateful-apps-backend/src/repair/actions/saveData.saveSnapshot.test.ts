@@ -13,7 +13,7 @@ const ACTIONS: RepairAction[] = [
 
 jest.setTimeout(60_000);
 
-describe('a server that gives up its data', () => {
+describe('deleting the data of a server', () => {
   let rig: RepairHarness;
 
   beforeEach(async () => {
@@ -26,7 +26,7 @@ describe('a server that gives up its data', () => {
 
   afterEach(() => rig.close());
 
-  /** How the step that saves them ended, and what was changed. */
+  /** The result of the step that saves the data, and what was changed. */
   async function ended() {
     rig.start();
     const run = await rig.ended(await rig.approve(ACTIONS));
@@ -35,7 +35,7 @@ describe('a server that gives up its data', () => {
     return { outcome, told, changes: rig.gateway.changes };
   }
 
-  /** Has Consul, or the road to it, refuse a snapshot. */
+  /** Makes the snapshot request fail with this error. */
   function refuse(error: Error) {
     const save = rig.gateway.save.bind(rig.gateway);
     rig.gateway.save = async function* refusing(target, content) {
@@ -44,7 +44,7 @@ describe('a server that gives up its data', () => {
     };
   }
 
-  it('does so once a snapshot is saved and read back', async () => {
+  it('proceeds once a snapshot is saved and verified', async () => {
     expect(await ended()).toEqual({
       outcome: 'done',
       told: [
@@ -55,7 +55,7 @@ describe('a server that gives up its data', () => {
     });
   });
 
-  it('does so by a copy of the data of another where a snapshot takes a token', async () => {
+  it("copies another server's data first if a snapshot requires a token", async () => {
     refuse(new GatewayError('invalid', 'Permission denied'));
     expect(await ended()).toMatchObject({
       outcome: 'done',
@@ -67,7 +67,7 @@ describe('a server that gives up its data', () => {
     });
   });
 
-  it('does not where nothing can be saved', async () => {
+  it('does not proceed if nothing can be saved', async () => {
     refuse(new GatewayError('forbidden', 'The right was taken away.'));
     expect(await ended()).toEqual({
       outcome: 'failed',

@@ -17,11 +17,11 @@ import {
 } from './diskSpace';
 import { consulApiOf, runInServer, targetOf } from './servers';
 
-/** How the files of a server are named that a repair saves. */
+/** The names of the files that a repair saves for a server. */
 export const backupNames = {
   data: ({ pod }: ServerPin) => `${pod}-data.tar.gz`,
   staleSnapshot: ({ pod }: ServerPin) => `${pod}-stale.snap`,
-  /** Consistent, from the copy. */
+  /** A consistent snapshot. */
   snapshot: ({ pod }: ServerPin) => `${pod}.snap`,
 };
 
@@ -57,7 +57,10 @@ export async function saveVerified(
   return saved;
 }
 
-/** Copies of the data, and what each server has applied, as far as it gives it. */
+/**
+ * Saves each server's data directory and, if the server provides one, a stale
+ * snapshot.
+ */
 export const saveData: ActionHandler<'save-data'> = async (
   { servers },
   context,
@@ -69,7 +72,7 @@ export const saveData: ActionHandler<'save-data'> = async (
       disk: await readDiskSpace(context, targetOf(context.run.ref, server)),
     })),
   );
-  // All of them are written at the same time, into the same room.
+  // All copies are written at the same time, to the same disk.
   const used = found.reduce((sum, { disk }) => sum + (disk.used ?? 0), 0);
   await requireSpaceForBackup(context, names, { used });
   const isRestarted = context.run.plan.steps.some(
@@ -84,12 +87,14 @@ export const saveData: ActionHandler<'save-data'> = async (
     const { bytes } = await saveCopy(server, context);
     requireDiskSpace({
       what: `A snapshot of ${server.pod} may need`,
-      // As it starts by its peers.json, Consul writes one that is not compressed.
+      // When it recovers from peers.json, Consul writes an uncompressed
+      // snapshot.
       wanted: isRestarted ? disk.used ?? bytes : bytes,
       where: 'on its data volume',
       free: disk.free,
     });
-    // A snapshot has the server rewrite the files that the copy is made of.
+    // Taken after the copy, because a snapshot makes the server rewrite its
+    // files.
     await saveApplied(server, context);
   });
   return `Saved the data of ${names} in Backstage's database. It is encrypted and kept for a week.`;
@@ -128,7 +133,8 @@ async function saveApplied(
     );
   } catch (error) {
     context.signal.throwIfAborted();
-    // A server that has applied nothing since its start gives none; the copy has all.
+    // A server that has applied nothing since its start returns no snapshot.
+    // The copy has everything.
     await context.note(
       `Could not save a stale snapshot of ${server.pod}: ${
         (error as Error).message
@@ -137,7 +143,10 @@ async function saveApplied(
   }
 }
 
-/** Where access control is on, Consul wants a token for it that the configuration does not have; the files need none. */
+/**
+ * Falls back to copying the data directory, which needs no token, if Consul
+ * refuses the snapshot because of ACLs.
+ */
 export const saveSnapshot: ActionHandler<'save-snapshot'> = async (
   { server },
   context,

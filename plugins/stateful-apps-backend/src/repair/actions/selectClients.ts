@@ -2,7 +2,9 @@ import { LABEL_HELD } from '@stateful-apps/backstage-plugin-common';
 import { ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 
-/** No pod has the label that is asked for besides while clients are held. */
+/**
+ * Blocks clients by adding a label that no pod has to the Services' selectors.
+ */
 const select =
   <T extends 'hold-clients' | 'release-clients'>(
     value: 'true' | null,

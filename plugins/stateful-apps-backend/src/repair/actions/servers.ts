@@ -18,7 +18,10 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 
-/** Where the servers of an app have their HTTP API, and by which name the configuration knows them. */
+/**
+ * The servers' HTTP endpoint, and the app name under which their credentials
+ * are configured.
+ */
 export function consulApiOf(
   { name: app }: AppRef,
   inputs: AppInputs | undefined,
@@ -29,7 +32,7 @@ export function consulApiOf(
   return { app, scheme, port, tlsPort, serverName };
 }
 
-/** The one process that a plan means. */
+/** The exact container that the plan pinned. */
 export function targetOf(
   { cluster, namespace }: AppRef,
   { pod, podUid, container, containerId, dataPath }: ServerPin,
@@ -45,7 +48,7 @@ export function targetOf(
   };
 }
 
-/** Whether the configuration has nothing by which Consul's API could be asked that wants proof. */
+/** Whether Consul's API requires a token or CA that is not configured. */
 export async function lacksAccess(
   { gateway, signal }: ActionContext,
   target: RepairTarget,
@@ -55,7 +58,10 @@ export async function lacksAccess(
   return exitCode === NO_TOKEN;
 }
 
-/** Whether Consul wants a token of which the configuration has none: what takes one is then left to a person. */
+/**
+ * Whether ACLs are enabled and no token is configured. Steps that need one are
+ * then left to an operator.
+ */
 export async function lacksToken(
   context: ActionContext,
   target: RepairTarget,
@@ -68,9 +74,9 @@ export async function lacksToken(
 const MAX_MESSAGE_LENGTH = 300;
 
 /**
- * Runs a command that has to succeed.
+ * Runs a command and returns its output.
  *
- * @returns what it printed.
+ * @throws Error if the exit code is not 0.
  */
 export async function runInServer(
   { gateway, signal }: ActionContext,
@@ -81,10 +87,10 @@ export async function runInServer(
     signal,
   });
   if (exitCode === 0) return stdout;
-  const told = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
+  const detail = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
   throw new Error(
     `${command.command} failed in ${target.pod} with exit code ${exitCode}${
-      told && `: ${told}`
+      detail && `: ${detail}`
     }`,
   );
 }
@@ -101,7 +107,10 @@ export function isRestoring({ steps }: Pick<RepairPlan, 'steps'>): boolean {
   return steps.some(({ action }) => RESTORING_ACTIONS.includes(action?.type));
 }
 
-/** The servers that run now, whichever pods they are in; after a rebuild no pin means them. */
+/**
+ * The servers that are running now. After a rebuild, the plan's pins no longer
+ * match them.
+ */
 export function currentServers({
   inputs,
   run,
@@ -124,7 +133,7 @@ export function currentServers({
   }));
 }
 
-/** @throws Error where no pod of this name runs. */
+/** @throws Error if no pod of this name is running. */
 export function currentServer(
   context: ActionContext,
   pod: string,

@@ -10,25 +10,25 @@ import { readPod, runsAsPinned } from './pods';
 import { arePeersStaged, hasReadPeers, unstagePeers } from './recoverPeers';
 import { retryFor } from './retryFor';
 
-const TAKE_BACK_MS = 60_000;
+const UNDO_MS = 60_000;
 
 /**
- * Takes away what a point of no return has prepared, as long as nothing of it was
- * done.
+ * Reverts the preparation for a point of no return, if the action has not taken
+ * effect.
  *
- * @returns whether all is as it was before; in words, what is left for a person
- * to take away.
+ * @returns whether everything was reverted, or instructions for what an
+ * operator must remove.
  */
 export async function undoAction(
   action: RepairAction,
   context: ActionContext,
 ): Promise<boolean | string> {
-  if (action.type === 'delete-pods') return areThere(context, action.pods);
+  if (action.type === 'delete-pods') return areUntouched(context, action.pods);
   if (action.type !== 'recover-peers') return false;
   const { servers } = action;
-  if (!(await areThere(context, servers))) return false;
+  if (!(await areUntouched(context, servers))) return false;
   if (arePeersStaged(context.run)) {
-    const read = await retryFor(context, TAKE_BACK_MS, () =>
+    const read = await retryFor(context, UNDO_MS, () =>
       Promise.all(servers.map(it => hasReadPeers(context, it))),
     );
     if (read.includes(true)) return false;
@@ -41,7 +41,7 @@ export async function undoAction(
   return left.filter(Boolean).join(' ') || true;
 }
 
-async function areThere(
+async function areUntouched(
   context: ActionContext,
   pins: ReadonlyArray<PodPin | ServerPin>,
 ): Promise<boolean> {
@@ -62,9 +62,7 @@ async function unstage(
 ): Promise<string | undefined> {
   const { run } = context;
   try {
-    await retryFor(context, TAKE_BACK_MS, () =>
-      unstagePeers(context, [server]),
-    );
+    await retryFor(context, UNDO_MS, () => unstagePeers(context, [server]));
     return undefined;
   } catch (error) {
     context.signal.throwIfAborted();

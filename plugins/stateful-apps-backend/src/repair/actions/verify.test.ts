@@ -25,7 +25,7 @@ type Printed = (ordinal: number) => string;
 const ALIKE: Printed = () =>
   'nodes: 4 a\nservices: 4 b\nACL tokens:\nkeys and values: 7 c';
 
-describe('the end of a repair', () => {
+describe('the verification of a repair', () => {
   let rig: RepairHarness;
 
   afterEach(async () => {
@@ -33,7 +33,7 @@ describe('the end of a repair', () => {
     await rig.close();
   });
 
-  /** The step that verifies it, once it has ended. */
+  /** The verify step, after it has ended. */
   async function verified(
     printed: Printed,
     change: Partial<DetectedApp> = {},
@@ -61,7 +61,7 @@ describe('the end of a repair', () => {
 
   const ofRepair = () => rig.gateway.changes;
 
-  it('tells what was compared, and what could not be', async () => {
+  it('reports what was compared and what could not be', async () => {
     expect(await verified(ALIKE)).toEqual({
       state: 'done',
       outcome: 'done',
@@ -95,7 +95,7 @@ describe('the end of a repair', () => {
     ],
     ['no authority', { endpoint }, /^Not verified, as no ca is set for/],
   ])(
-    'leaves it to a person, and does not say that it is verified, where there is %s',
+    'is left to an operator, and not reported as verified, if there is %s',
     async (_, change, words) => {
       expect(await verified(ALIKE, change, NO_TOKEN)).toEqual({
         state: 'done',
@@ -106,14 +106,14 @@ describe('the end of a repair', () => {
     },
   );
 
-  it('is verified by TLS alone where there is an authority', async () => {
+  it('passes with TLS and no ACLs if a CA is configured', async () => {
     expect(await verified(ALIKE, { endpoint })).toMatchObject({
       outcome: 'done',
       told: expect.stringContaining('all of them have the same nodes'),
     });
   });
 
-  it('is not verified where the token does not see all keys', async () => {
+  it('is unfinished if the token cannot read all keys', async () => {
     const { outcome, told } = await verified(
       () => 'nodes: 4 a\nkeys and values:',
     );
@@ -121,7 +121,7 @@ describe('the end of a repair', () => {
     expect(told).toMatch(/Not verified: .* may not read all of them/);
   });
 
-  it('is not verified where servers are never seen at one index', async () => {
+  it('is unfinished if the servers never report a common index', async () => {
     const apart: Printed = ordinal => `keys and values: ${ordinal} a`;
     expect(await verified(apart)).toMatchObject({
       outcome: 'unfinished',
@@ -129,11 +129,11 @@ describe('the end of a repair', () => {
         /Not verified: whether consul-0 and consul-1 have the same keys and values/,
       ),
     });
-    // However often they are compared, each has written once.
+    // Each server wrote once, however often they were compared.
     expect(ofRepair()).toHaveLength(4);
   });
 
-  it('is none where two histories have grown, be it in the catalog alone', async () => {
+  it('fails if the Raft logs have diverged, even in the catalog only', async () => {
     const grown: Printed = ordinal =>
       `nodes: 4 ${ordinal === 2 ? 'b' : 'a'}\nkeys and values: ${ordinal} a`;
     expect(await verified(grown)).toEqual({
@@ -146,7 +146,7 @@ describe('the end of a repair', () => {
     expect(ofRepair().at(-1)).toBe('delete-marker consul-0');
   });
 
-  it('waits for a server that raft reaches and gossip has not told who leads', async () => {
+  it('waits for a server that Raft reaches before gossip names the leader', async () => {
     rig = await RepairHarness.open(quorumLostInputs());
     rig.gateway.answer = (command, pod) => {
       const isTold = rig.clock.elapsed() > 100_000;
@@ -162,7 +162,7 @@ describe('the end of a repair', () => {
     expect(run.state).toBe('done');
   });
 
-  describe('after what has brought the data back', () => {
+  describe('after a recovery or restore', () => {
     const inputs = quorumLostInputs();
     const restore: RepairAction = { type: 'restore-snapshot', pod: 'consul-0' };
 
@@ -183,7 +183,7 @@ describe('the end of a repair', () => {
       return { state, why, told: steps[1].notes.map(({ text }) => text) };
     }
 
-    it('is none where a server does not have what was restored', async () => {
+    it('fails if a server lacks the restored data', async () => {
       rig.gateway.answer = (command, pod) =>
         command === 'read-marker' && pod === 'consul-2'
           ? { exitCode: 1, stdout: '', stderr: 'Status 404' }
@@ -193,11 +193,13 @@ describe('the end of a repair', () => {
         state: 'needs-person',
         why: expect.stringMatching(/^consul-2 does not show that it has what/),
       });
-      // Nothing is written over what a person has to look at.
+      // Nothing is written to a cluster that an operator must inspect.
       expect(ofRepair()).toEqual([]);
     });
 
-    /** Has the cluster keep our keys, with that of what was restored among them. */
+    /**
+     * Makes the cluster store the repair's keys, including the restore marker.
+     */
     function keepKeys(
       id: string,
       before: (command: ServerCommand, keys: Map<string, string>) => void,
@@ -217,7 +219,7 @@ describe('the end of a repair', () => {
       return keys;
     }
 
-    it('is none where all servers begin anew while they are compared, and agree', async () => {
+    it('fails if all servers restart empty during the comparison, although they agree', async () => {
       const id = await rig.approve([restore, { type: 'verify' }]);
       let isLost = false;
       keepKeys(id, ({ command }, keys) => {
@@ -232,7 +234,7 @@ describe('the end of a repair', () => {
       expect(isLost).toBe(true);
     });
 
-    it('looks for what was restored again where it was broken off', async () => {
+    it('checks the restore marker again after an interruption', async () => {
       const id = await rig.approve([restore, { type: 'verify' }]);
       let isCut = true;
       keepKeys(id, ({ command }, keys) => {
@@ -250,7 +252,7 @@ describe('the end of a repair', () => {
       ['before', undefined],
       ['after', 'restored'],
     ])(
-      'does not miss its own key where the database fails right %s that is deleted',
+      'does not require the marker if the database fails just %s it is deleted',
       async (_, marker) => {
         const id = await rig.approve([restore, { type: 'verify' }]);
         let isDown = false;
@@ -269,7 +271,7 @@ describe('the end of a repair', () => {
       },
     );
 
-    it('is none where the log ends before that of the best server did', async () => {
+    it('fails if the log ends before that of the most up-to-date survivor', async () => {
       const [, recover] = recoverInPlace(inputs).actions;
       const plan = planOf(inputs, [recover, { type: 'verify' }]);
       const [best] = plan.survivors;
@@ -279,7 +281,7 @@ describe('the end of a repair', () => {
         state: 'needs-person',
         why: expect.stringMatching(/^No server shows a log .* entry 41\./),
       });
-      // Nobody is left with a file that was never read, and nothing is written.
+      // No unread peers.json remains, and nothing is written.
       expect(ofRepair()).toEqual([
         'unstage-peers consul-0',
         'unstage-peers consul-1',

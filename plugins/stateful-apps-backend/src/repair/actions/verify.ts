@@ -10,19 +10,22 @@ import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
 import { retryFor } from './retryFor';
 import { currentServers, lacksAccess, runInServer } from './servers';
 
-/** What a server has printed for `digest-records`: of each kind the index, and behind it the digest of what it had there. */
+/**
+ * A server's output of `digest-records`. Each line has a kind of record, an
+ * index and the digest at that index.
+ */
 type RecordLines = ReadonlySet<string>;
 
 /**
- * - `same`, `different`: what two servers had at one index.
- * - `apart`: they were seen at no index together.
- * - `untold`: one of them does not tell all that it has.
+ * - `same`, `different`: the result at an index that both servers reported.
+ * - `apart`: the servers reported no common index.
+ * - `untold`: a server does not return all records of this kind.
  */
 type Comparison = 'same' | 'different' | 'apart' | 'untold';
 
 /**
- * Compares what two servers have of each kind of records. Where they had the
- * same once, they have from then on: raft gives both the same entries.
+ * Compares two servers for each kind of record. One match is enough, because
+ * Raft gives both the same entries from then on.
  */
 export function compareRecords(
   one: RecordLines,
@@ -59,22 +62,31 @@ function indexOf(line: string): string {
   return line.split(' ')[0];
 }
 
-/** A server may just be catching up, and servers whose clients write all the time have to be seen at one index. */
+/**
+ * A server may be catching up, and under constant writes it takes time to see
+ * all servers at one index.
+ */
 const AGREE_MS = 45_000;
 
-/** Raft may reach a server long before gossip tells it who leads: until then it asks nobody for us. */
-const HEAR_MS = 120_000;
+/**
+ * Raft can reach a server long before gossip tells it the leader. Until then it
+ * cannot forward requests.
+ */
+const LEADER_KNOWN_MS = 120_000;
 
-/** As `digest-records` calls what an app keeps in Consul. */
+/** The name of the KV store in the output of `digest-records`. */
 const KEYS = 'keys and values';
 
 interface Seen {
   server: RepairTarget;
-  /** All that it has printed so far. */
+  /** The output of all attempts so far. */
   lines: Set<string>;
 }
 
-/** Of a leader alone nobody can tell that the servers have the same records. */
+/**
+ * Verifies the data on every server, because having a leader does not prove
+ * that the servers agree.
+ */
 export const verify: ActionHandler<'verify'> = async (_, context) => {
   const servers = await retryFor(context, AGREE_MS, async () => {
     const found = currentServers(context);
@@ -87,9 +99,12 @@ export const verify: ActionHandler<'verify'> = async (_, context) => {
     );
   });
   await retryFor(context, AGREE_MS, () => removePeers(context));
-  await retryFor(context, HEAR_MS, () => requireFormerData(context, servers));
+  await retryFor(context, LEADER_KNOWN_MS, () =>
+    requireFormerData(context, servers),
+  );
   const found = await tryServers(context, servers).catch(leftToOperator);
-  // All may have been replaced meanwhile: a cluster that has begun anew agrees as well.
+  // All servers may have been replaced meanwhile, and a new, empty cluster
+  // agrees too.
   await retryFor(context, AGREE_MS, () => requireFormerData(context, servers));
   await deleteRestoredMarker(context, servers[0]);
   if (found instanceof UnfinishedError) throw found;
@@ -101,14 +116,14 @@ function leftToOperator(error: unknown): UnfinishedError {
   throw error;
 }
 
-/** Writes and reads with each, and compares what they have. */
+/** Writes and reads through each server, then compares their records. */
 async function tryServers(
   context: ActionContext,
   servers: readonly RepairTarget[],
 ): Promise<string> {
   const [first] = servers;
   const why = await retryFor(context, AGREE_MS, () =>
-    whyUnasked(context, first),
+    whyUnverifiable(context, first),
   );
   if (why) {
     throw new UnfinishedError(
@@ -117,10 +132,10 @@ async function tryServers(
   }
   const seen = servers.map((server): Seen => ({ server, lines: new Set() }));
   try {
-    const value = await retryFor(context, HEAR_MS, () =>
+    const value = await retryFor(context, LEADER_KNOWN_MS, () =>
       writeWithEach(context, servers),
     );
-    // A server that has the last one itself has all that was written before it.
+    // A server that has the last write locally also has all earlier ones.
     await retryFor(context, AGREE_MS, () =>
       runAll(servers, server =>
         runInServer(context, server, { command: 'read-marker', value }),
@@ -137,7 +152,7 @@ async function tryServers(
       return requireSameRecords(seen);
     });
   } finally {
-    // What went wrong before it is what counts.
+    // A failed cleanup must not hide an earlier error.
     await runInServer(context, first, { command: 'delete-marker' }).catch(
       (error: Error) =>
         context.note(
@@ -147,19 +162,21 @@ async function tryServers(
   }
 }
 
-/** One that follows as it is may have been out of reach when the others were told who is left. */
+/**
+ * A follower may have been unreachable when its `peers.json` was to be removed.
+ */
 async function removePeers(context: ActionContext): Promise<void> {
-  const told = context.run.plan.steps.flatMap(({ action }) =>
+  const staged = context.run.plan.steps.flatMap(({ action }) =>
     action?.type === 'recover-peers' ? action.servers : [],
   );
-  await unstagePeers(context, await stillRunning(context, told));
+  await unstagePeers(context, await stillRunning(context, staged));
 }
 
 /**
- * Each writes a value of its own, and the last one once all others have: a
- * server that writes into another history does not have its value.
+ * Writes a unique value through each server, and through the last one only
+ * after the others. A server whose log has diverged then lacks the final value.
  *
- * @returns what the last one wrote.
+ * @returns the final value.
  */
 async function writeWithEach(
   context: ActionContext,
@@ -174,7 +191,7 @@ async function writeWithEach(
   return write(servers[servers.length - 1]);
 }
 
-async function whyUnasked(
+async function whyUnverifiable(
   context: ActionContext,
   server: RepairTarget,
 ): Promise<string | undefined> {

@@ -14,14 +14,17 @@ const START_MS = 120_000;
 const LEAD_MS = 60_000;
 const MAX_MESSAGE_LENGTH = 300;
 
-/** What the copy is worth is known once a server has led on it. */
+/**
+ * Verifies the copy by starting a temporary server on it, which must become the
+ * leader.
+ */
 export const verifyCopy: ActionHandler<'prove-copy'> = async (
   action,
   context,
 ) => {
   const { server, rescuePod: name } = action;
   const { run, backups, hold, signal, gateway } = context;
-  // One that was begun before may have anything in it.
+  // A pod from an earlier attempt is in an unknown state.
   await removeRescue({ type: 'remove-rescue', rescuePod: name }, context);
   await retryFor(context, START_MS, async () => {
     if (await readPod(context, name))
@@ -41,7 +44,8 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   const data = await backups.read(hold.id, backupNames.data(server));
   if (!data) throw new Error(`There is no copy of the data of ${server.pod}.`);
   const disk = await readDiskSpace(context, targetOf(run.ref, server));
-  // Of a node whose disk is full Kubernetes evicts pods, the survivor perhaps.
+  // Kubernetes evicts pods from a node whose disk is full, possibly the
+  // survivor.
   requireDiskSpace({
     what: `The data of ${server.pod} needs`,
     wanted: disk.used,
@@ -61,7 +65,7 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   });
   await context.note(`Starting ${name} on the copy of ${server.pod}.`);
   const { bytes } = await retryFor(context, LEAD_MS, async () => {
-    // By this key a cluster is known that the snapshot was restored into.
+    // This key later identifies a cluster into which the snapshot was restored.
     await runInServer(context, target, {
       command: 'write-marker',
       marker: 'restored',

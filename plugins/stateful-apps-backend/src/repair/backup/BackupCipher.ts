@@ -11,7 +11,7 @@ const KEY_ID_BYTES = 8;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 
-/** Which piece of which backup it is. */
+/** Identifies a chunk and its backup. */
 export interface ChunkPlace {
   repairId: string;
   name: string;
@@ -20,16 +20,16 @@ export interface ChunkPlace {
 }
 
 /**
- * Encrypts one backup piece by piece. Each piece holds only in its own place, so
- * that none can be changed, swapped, left out or cut off. Every backup has a key
- * of its own, which is why the number of a piece can be its nonce.
+ * Encrypts one backup in chunks. Each chunk is authenticated with its position,
+ * so none can be altered, swapped, dropped or cut off. Each backup has its own
+ * key, so the chunk number can be the nonce.
  */
 export class BackupCipher {
-  /** Hexadecimal; kept beside the backup. */
+  /** Hexadecimal. Stored with the backup. */
   readonly salt: string;
   readonly #key: Buffer;
 
-  /** @param salt - of a backup that exists. */
+  /** @param salt - the salt of an existing backup. */
   constructor(secret: string, salt = randomBytes(KEY_BYTES).toString('hex')) {
     this.salt = salt;
     const info = 'stateful-apps repair backup';
@@ -49,7 +49,7 @@ export class BackupCipher {
     ]);
   }
 
-  /** @throws Error where it is not what was sealed for this place. */
+  /** @throws Error if the chunk was not sealed for this position. */
   open(sealed: Buffer, place: ChunkPlace): Buffer {
     const end = Math.max(sealed.length - TAG_BYTES, 0);
     const decipher = createDecipheriv(ALGORITHM, this.#key, nonceOf(place), {

@@ -9,7 +9,10 @@ import { withRepairLock } from '../journal/withRepairLock';
 import { BackupCipher, keyIdOf } from './BackupCipher';
 import { RepairBackups } from './RepairBackups';
 
-/** Bytes in pieces of one size; the last one is smaller, or empty where there are none at all. */
+/**
+ * Splits a stream into chunks of one size. The last can be smaller, and is
+ * empty for an empty stream.
+ */
 async function* inChunks(
   bytes: AsyncIterable<Uint8Array>,
   size: number,
@@ -17,7 +20,7 @@ async function* inChunks(
   let rest = Buffer.alloc(0);
   for await (const more of bytes) {
     rest = Buffer.concat([rest, more]);
-    // What is exactly one piece may still be the last one.
+    // A remainder of exactly one chunk may be the last chunk.
     while (rest.length > size) {
       yield { chunk: rest.subarray(0, size), isLast: false };
       rest = rest.subarray(size);
@@ -34,7 +37,7 @@ interface BackupRow {
   salt: string;
   /** `null` in rows of the first release. */
   key_id: string | null;
-  /** PostgreSQL has texts for it. */
+  /** The PostgreSQL driver returns a string. */
   size: number | string | null;
   chunks: number | null;
   sha256: string | null;
@@ -59,7 +62,10 @@ const MAX_BYTES = 1024 * MIB;
 const QUOTA_COPIES = 10;
 const KEPT_MS = 7 * 24 * 3_600_000;
 
-/** In Backstage's own database, SQLite and PostgreSQL alike, encrypted. */
+/**
+ * Stores encrypted repair backups in Backstage's database (SQLite or
+ * PostgreSQL).
+ */
 export class DatabaseRepairBackups implements RepairBackups {
   readonly #knex: Knex;
   /** The first key encrypts; all decrypt. */
@@ -70,7 +76,7 @@ export class DatabaseRepairBackups implements RepairBackups {
   readonly #resolvedRepairs: readonly string[];
 
   constructor(options: {
-    /** As `openDatabase` gives it. */
+    /** From `openDatabase`. */
     knex: Knex;
     key: string;
     previousKeys?: readonly string[];
@@ -118,9 +124,9 @@ export class DatabaseRepairBackups implements RepairBackups {
       await verify?.(this.#open({ ...copy, chunks }, cipher));
       // Other copies may have been completed while this one was written.
       this.#requireQuota(name, size, await this.#usedByOthers(place));
-      // A holder that was overtaken may have read data that has changed since.
+      // A holder that lost the lock may have read data that has changed since.
       await withRepairLock(this.#knex, hold, {}, async tx => {
-        const earlier = this.#whole(hold.id).where({ name }).transacting(tx);
+        const earlier = this.#complete(hold.id).where({ name }).transacting(tx);
         await this.#delete(await earlier.pluck('id'), tx);
         await tx<BackupRow>(BACKUPS)
           .where({ id: copy.id })
@@ -196,7 +202,7 @@ export class DatabaseRepairBackups implements RepairBackups {
   }
 
   async list(repairId: string): Promise<RepairBackup[]> {
-    const rows = await this.#whole(repairId).orderBy('name');
+    const rows = await this.#complete(repairId).orderBy('name');
     return rows.map(({ name, size, sha256 }) => ({
       name,
       bytes: Number(size),
@@ -208,7 +214,7 @@ export class DatabaseRepairBackups implements RepairBackups {
     repairId: string,
     name: string,
   ): Promise<AsyncIterable<Uint8Array> | undefined> {
-    const row = await this.#whole(repairId).where({ name }).first();
+    const row = await this.#complete(repairId).where({ name }).first();
     return row && this.#open(row, await this.#cipherFor(row));
   }
 
@@ -232,7 +238,7 @@ export class DatabaseRepairBackups implements RepairBackups {
     await this.#delete(expired);
   }
 
-  #whole(repairId: string) {
+  #complete(repairId: string) {
     return this.#knex<BackupRow>(BACKUPS)
       .where({ repair_id: repairId })
       .whereNotNull('sha256');
@@ -303,7 +309,10 @@ export class DatabaseRepairBackups implements RepairBackups {
   }
 }
 
-/** Knex has the whole statement in its error, and so a piece of the data, before what the database says. */
+/**
+ * Keeps only the database's message: Knex prefixes it with the whole statement,
+ * which includes a chunk of data.
+ */
 async function written(
   name: string,
   write: PromiseLike<unknown>,

@@ -1,17 +1,17 @@
 import { RepairBackup } from '@stateful-apps/backstage-plugin-common';
 import { RepairHold } from '../journal/RepairJournal';
 
-/** Data that repairs save, for all replicas of the backend. */
+/** The data that repairs save, shared by all backend replicas. */
 export interface RepairBackups {
-  /** How much room there is for more; `undefined` where nobody can tell. */
+  /** The free disk space; `undefined` if it is unknown. */
   freeBytes(): Promise<number | undefined>;
 
   /**
-   * Stores a stream. The copy is listed, and replaces an earlier one of the same
-   * name, only after it is complete and `verify` has accepted it.
+   * Stores a stream. The copy is listed, and replaces an earlier one of the
+   * same name, only after it is complete and `verify` has accepted it.
    *
    * @param verify - gets the stored copy, read back; throws to discard it.
-   * @throws OvertakenError
+   * @throws LockLostError
    */
   save(
     hold: RepairHold,
@@ -20,13 +20,13 @@ export interface RepairBackups {
     verify?: (stored: AsyncIterable<Uint8Array>) => Promise<void>,
   ): Promise<RepairBackup>;
 
-  /** By name. */
+  /** Sorted by name. */
   list(repairId: string): Promise<RepairBackup[]>;
 
   /**
-   * What was saved under a name, in pieces; throws where one of them is not as it was.
+   * Streams a saved file. The stream throws at a damaged chunk.
    *
-   * @returns `undefined` where there is none.
+   * @returns `undefined` if the file does not exist.
    * @throws Error if its key is not configured.
    */
   read(

@@ -112,9 +112,9 @@ function limitError(entries: number, unpacked: number): Error | undefined {
 }
 
 /**
- * Reads a saved archive to its end, and looks whether it is what it should be.
+ * Reads a saved archive to its end and checks its contents.
  *
- * @throws Error that says what is wrong with it.
+ * @throws Error that names the problem.
  */
 export async function checkArchive(
   bytes: AsyncIterable<Uint8Array>,
@@ -144,7 +144,7 @@ function checkData(
   }
 }
 
-/** Consul puts the sums of its files beside them. */
+/** A snapshot includes the checksums of its files. */
 function checkSnapshot(files: ReadonlyMap<string, ArchivedFile>): void {
   const sums = files.get('SHA256SUMS')?.text ?? '';
   for (const name of ['meta.json', 'state.bin']) {

@@ -57,7 +57,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     };
   }
 
-  it('gives back what was saved, and keeps nothing of it readable', async () => {
+  it('returns what was saved, and stores no plaintext', async () => {
     const { knex, backups, hold } = await create();
     const secret = 'a planted secret '.repeat(50_000);
     const saved = await backups.save(
@@ -76,7 +76,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     expect(await backups.read(hold.id, 'another')).toBeUndefined();
   });
 
-  it('tells of which app something was saved, once that is whole', async () => {
+  it("reports an app's backup once it is complete", async () => {
     const { knex, backups, hold, journal } = await create();
     const logger = mockServices.logger.mock();
     const { ref } = (await journal.open()).find(
@@ -100,7 +100,8 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     const savedAt = expect.stringMatching(/^\d{4}-.*Z$/);
     expect(await read()).toEqual({ savedAt });
 
-    // Whom it has left out counts once it has ended, and only if it came that far.
+    // Excluded servers count only after the repair has ended, and only past the
+    // point of no return.
     const { plan } = (await journal.find(ref, hold.id))!;
     const point = plan.steps.findIndex(it => it.isPointOfNoReturn);
     const at = plan.madeAt;
@@ -112,7 +113,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     expect(logger.warn).not.toHaveBeenCalled();
   });
 
-  it('keeps the last of what a step saved that was begun again, and no other', async () => {
+  it('keeps only the last copy of a repeated step', async () => {
     const { knex, backups, hold, clock } = await create();
     await backups.save(hold, NAME, chunkRows('old'));
     await clock.advance(1_000);
@@ -123,7 +124,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     expect(await knex('repair_backup_chunks')).toHaveLength(1);
   });
 
-  it('notices every change: of a bit, of the order, of the end, of the place', async () => {
+  it('detects a changed bit, and reordered, truncated or moved chunks', async () => {
     const { knex, backups, hold, begin } = await create();
     const content = Buffer.alloc(700_000, 'abc');
     const refused = async (name = NAME, repairId = hold.id) => {
@@ -170,7 +171,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     await refused(NAME, other.id);
   });
 
-  it('keeps nothing of what breaks off, is too large, or comes from somebody who was overtaken', async () => {
+  it('keeps nothing of a broken stream, an oversized file or a holder that lost the lock', async () => {
     const { knex, backups, hold, journal } = await create({
       maxBytes: 1024 ** 2,
     });
@@ -196,7 +197,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     expect(await knex('repair_backup_chunks')).toEqual([]);
   });
 
-  it('forgets it after a week, also what never became whole', async () => {
+  it('deletes copies after a week, including incomplete ones', async () => {
     const { knex, backups, hold, clock, journal } = await create();
     await backups.save(hold, NAME, chunkRows('x'));
     const endedAt = new Date(clock.now()).toISOString();
@@ -218,14 +219,14 @@ describe('a saved archive', () => {
     expected: any,
   ) => checkArchive(chunkRows(await archive), expected);
 
-  it('is taken for what it is', async () => {
+  it('is accepted if it is valid', async () => {
     const data = check(consulData(nodeId), { data: { nodeId } });
     await expect(data).resolves.toBeUndefined();
     const snapshot = check(consulSnapshot(), 'snapshot');
     await expect(snapshot).resolves.toBeUndefined();
   });
 
-  it('is read to its end behind a log that takes its room at once', async () => {
+  it('is read to its end past a preallocated Raft log', async () => {
     const room = '\0'.repeat(5 * 1024 ** 2 + 1);
     const archive = consulData(nodeId, { 'raft/wal/1.wal': room });
     const data = check(archive, { data: { nodeId } });

@@ -50,34 +50,39 @@ async function recordInterruption(
 
 const POLL_INTERVAL_MS = 3_000;
 
-/** Takes up repairs that nobody works on: new ones, and those whose process has gone. */
+/**
+ * Picks up repairs without a live holder: new ones, and those whose backend is
+ * gone.
+ */
 export class RepairExecutor {
   readonly #tools: RepairDependencies;
   readonly #stop = new AbortController();
   readonly #running = new Map<string, Promise<void>>();
-  /** Since when, by our own clock, others stand still. */
-  readonly #still = new Map<string, { seen: OpenRepair; since: number }>();
+  /**
+   * When each other holder's heartbeat last changed, by this replica's clock.
+   */
+  readonly #lastBeats = new Map<string, { seen: OpenRepair; since: number }>();
   #wake = new AbortController();
-  #looking: Promise<void> = Promise.resolve();
+  #polling: Promise<void> = Promise.resolve();
 
   constructor(tools: RepairDependencies) {
     this.#tools = tools;
   }
 
   start(): void {
-    this.#looking = this.#poll();
+    this.#polling = this.#poll();
   }
 
-  /** Looks at once. */
+  /** Polls immediately. */
   wake(): void {
     this.#wake.abort();
   }
 
-  /** Lets go of all repairs, so that another replica goes on with them. */
+  /** Releases all repairs, so that another replica can resume them. */
   async stop(): Promise<void> {
     this.#stop.abort();
     this.wake();
-    await this.#looking;
+    await this.#polling;
     await Promise.all(this.#running.values());
   }
 
@@ -87,8 +92,8 @@ export class RepairExecutor {
       this.#wake = new AbortController();
       try {
         const open = await journal.open();
-        for (const id of this.#still.keys()) {
-          if (!open.some(it => it.id === id)) this.#still.delete(id);
+        for (const id of this.#lastBeats.keys()) {
+          if (!open.some(it => it.id === id)) this.#lastBeats.delete(id);
         }
         for (const seen of open) if (this.#isFree(seen)) this.#take(seen);
       } catch (error) {
@@ -103,16 +108,16 @@ export class RepairExecutor {
     if (this.#running.has(id)) return false;
     if (!holder) return true;
     const now = this.#tools.clock.elapsed();
-    const last = this.#still.get(id);
+    const last = this.#lastBeats.get(id);
     if (last?.seen.holder === holder && last.seen.beats === beats) {
       return now - last.since >= LOCK_TIMEOUT_MS;
     }
-    this.#still.set(id, { seen, since: now });
+    this.#lastBeats.set(id, { seen, since: now });
     return false;
   }
 
   #take(seen: OpenRepair): void {
-    this.#still.delete(seen.id);
+    this.#lastBeats.delete(seen.id);
     const run = this.#execute(seen).catch(error => {
       const app = stringifyAppRef(seen.ref);
       this.#tools.logger.warn(

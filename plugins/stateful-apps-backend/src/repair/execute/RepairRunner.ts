@@ -35,7 +35,6 @@ import { NodeLeases } from '../NodeLeases';
 
 const PAUSE_MS = 1_000;
 
-/** What a repair is carried out with. */
 export interface RepairDependencies {
   journal: RepairJournal;
   gateway: RepairGateway;
@@ -52,28 +51,31 @@ export interface RepairDependencies {
   decide: (
     run: RepairRun,
     inputs: AppInputs | undefined,
-    /** For how long this process has worked on it and seen the app, or not seen it, by a clock that nobody sets. */
+    /**
+     * Monotonic time since this process took the repair, or since the app last
+     * appeared or disappeared.
+     */
     workedMs: number,
   ) => RepairMove;
 }
 
-/** Carries out one repair, move by move, as long as the lock is held. */
+/** Runs one repair, move by move, while the lock is held. */
 export class RepairRunner {
   readonly #ref: AppRef;
   readonly #lock: RepairLock;
   readonly #tools: RepairDependencies;
   readonly #signal: AbortSignal;
-  /** Since when the app is seen, or not seen. */
+  /** When the app last appeared or disappeared. */
   #since: number;
   #isSeen = true;
-  /** Whether the last move says why it is made. */
+  /** Whether the last move gave a reason. */
   #hasWhy = false;
 
   constructor(
     ref: AppRef,
     lock: RepairLock,
     tools: RepairDependencies,
-    /** Ends it between two moves, and what it waits for. */
+    /** Stops the runner between moves, and aborts what it is waiting for. */
     stop: AbortSignal,
   ) {
     this.#ref = ref;
@@ -84,9 +86,9 @@ export class RepairRunner {
   }
 
   /**
-   * Returns once the repair has ended, or is asked to stop.
+   * Returns when the repair has ended or the runner is stopped.
    *
-   * @throws OvertakenError
+   * @throws LockLostError
    */
   async run(): Promise<void> {
     const { clock } = this.#tools;
@@ -103,13 +105,13 @@ export class RepairRunner {
     this.#lock.signal.throwIfAborted();
   }
 
-  /** @returns whether it has ended. */
+  /** @returns whether the repair has ended. */
   async #next(): Promise<boolean> {
     const { journal, inputs, leases, viewers, decide } = this.#tools;
     for (;;) {
       const run = await journal.find(this.#ref, this.#lock.hold.id);
       if (run?.state !== 'running') return true;
-      // Its servers are asked more often.
+      // Apps with a viewer are probed more often.
       viewers.touch(this.#ref);
       const known = inputs.inputsOf(this.#ref);
       const workedMs = this.#workedMs(known !== undefined);
@@ -121,7 +123,7 @@ export class RepairRunner {
       }
       const why = 'why' in move ? move.why : undefined;
       this.#hasWhy = why !== undefined;
-      // Nothing is changed unless the lock is held in the cluster, too.
+      // Every change also requires the Lease in the cluster.
       const isChange = move.move === 'do' || move.move === 'take-back';
       if (isChange) await this.#lock.check();
       if (why !== run.why) await journal.writeWhy(this.#lock.hold, why);
@@ -143,12 +145,12 @@ export class RepairRunner {
     return now - this.#since;
   }
 
-  /** What keeps a repair from going on, for those who follow it; it is tried again. */
+  /** Shows users the error that blocks the repair. The move is retried. */
   async #reportWaitReason(error: Error): Promise<void> {
     const { journal, logger } = this.#tools;
     const { hold } = this.#lock;
     logger.warn(`Repair ${hold.id} is waiting`, error);
-    // Why a repair is ending is not forgotten over it.
+    // Do not overwrite the reason why the repair is ending.
     if (this.#hasWhy) return;
     await journal.writeWhy(hold, error.message).catch(() => {});
   }
@@ -165,7 +167,7 @@ export class RepairRunner {
     await this.#audit(run, { actionType: 'end', state }, async () => {});
   }
 
-  /** Only what does nothing else begins by waiting. */
+  /** Only `await` and `verify` steps count as started while they wait. */
   async #wait(run: RepairRun, step: number): Promise<void> {
     const { action } = run.plan.steps[step];
     const isWaiting = action?.type === 'await' || action?.type === 'verify';
@@ -196,32 +198,34 @@ export class RepairRunner {
     const { action } = run.plan.steps[step];
     if (!action) throw new Error(`Step ${step + 1} is a manual step.`);
     const { notes } = run.steps[step];
-    const tell = (...added: Array<Omit<RepairNote, 'at'>>): RepairNote[] => {
+    const withNotes = (
+      ...added: Array<Omit<RepairNote, 'at'>>
+    ): RepairNote[] => {
       const at = isoTime(this.#tools.clock);
       return [...notes, ...added.map(note => ({ at, ...note }))];
     };
-    // Why it is taken back stays what was said last.
+    // The reason for the undo stays the last note.
     const context = this.#context(run, step, (text, more) =>
       this.#write(step, {
         ...run.steps[step],
-        notes: tell({ text, ...more }, { text: why }),
+        notes: withNotes({ text, ...more }, { text: why }),
       }),
     );
     const about = { actionType: 'take-back', step: step + 1 };
-    const isBack = await this.#audit(run, about, () =>
+    const undone = await this.#audit(run, about, () =>
       undoAction(action, context),
     );
-    if (typeof isBack === 'string') {
+    if (typeof undone === 'string') {
       const state = 'needs-person';
-      await this.#end(run, { move: 'end', state, why: `${why} ${isBack}` });
+      await this.#end(run, { move: 'end', state, why: `${why} ${undone}` });
       return true;
     }
-    if (isBack) {
+    if (undone) {
       const endedAt = isoTime(this.#tools.clock);
       await this.#write(step, {
         endedAt,
         outcome: 'failed',
-        notes: tell({ text: why }),
+        notes: withNotes({ text: why }),
       });
     }
     return false;
@@ -240,7 +244,7 @@ export class RepairRunner {
         const entry = { at: isoTime(clock), text, ...more };
         current = { ...current, notes: [...current.notes, entry] };
       }
-      // Also what was told before: the database may not have taken it.
+      // Write even a repeated note, because the earlier write may have failed.
       await this.#write(step, current);
     };
     await this.#write(step, current);
@@ -256,7 +260,8 @@ export class RepairRunner {
       if (error instanceof LockLostError) throw error;
       await note(toError(error).message);
       if (isOutcomeUnknown(error)) return false;
-      // What was taken back was never begun, for what may still be undone.
+      // An undone step counts as never started, so the repair can still roll
+      // back.
       if (error instanceof ActionUndoneError) current.startedAt = undefined;
       const endedAt = isoTime(clock);
       const outcome =
@@ -296,7 +301,9 @@ export class RepairRunner {
     return this.#inJournal(journal.writeStep(this.#lock.hold, step, current));
   }
 
-  /** A database that fails for a moment must not end what is done in the cluster. */
+  /**
+   * A brief database failure must not fail a step that is changing the cluster.
+   */
   async #inJournal(written: Promise<void>): Promise<void> {
     try {
       await written;

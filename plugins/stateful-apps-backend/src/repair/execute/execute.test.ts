@@ -26,7 +26,7 @@ const REBUILD = rebuildFrom(inputs);
 
 jest.setTimeout(300_000);
 
-describe('a repair that is carried out', () => {
+describe('a running repair', () => {
   let rig: RepairHarness;
   let journal: DatabaseRepairJournal;
   let gateway: FakeRepairGateway;
@@ -84,7 +84,7 @@ describe('a repair that is carried out', () => {
     ]);
   });
 
-  it('takes for done what Consul refuses because it was done before', async () => {
+  it("accepts Consul's refusal of a change that was already made", async () => {
     start();
     let asked = 0;
     gateway.answer = () => {
@@ -100,7 +100,7 @@ describe('a repair that is carried out', () => {
     expect(asked).toBe(2);
   });
 
-  it('proves the copy, keeps clients away, and restores what was proven', async () => {
+  it('verifies the copy, blocks clients, and restores the verified snapshot', async () => {
     start();
     const run = await ended(await approve(REBUILD));
     expect(run.state).toBe('done');
@@ -121,7 +121,7 @@ describe('a repair that is carried out', () => {
     expect(spec).toEqual({ selector: { app: 'consul' } });
   });
 
-  it('tells what clients wrote to the new cluster, which the restore takes away', async () => {
+  it('reports client writes to the new cluster that the restore discards', async () => {
     gateway.keys = 3;
     start();
     const run = await ended(await approve(REBUILD));
@@ -131,7 +131,7 @@ describe('a repair that is carried out', () => {
     );
   });
 
-  it('does not restore again where only the answer was lost', async () => {
+  it('does not restore again if only the response was lost', async () => {
     const load = gateway.load.bind(gateway);
     gateway.load = async (target, content, bytes) => {
       await load(target, content, bytes);
@@ -145,7 +145,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.servers.get('consul-0')?.restored).toBe(1);
   });
 
-  it('takes the files away again when one server does not get its own', async () => {
+  it('removes every peers.json if one cannot be written', async () => {
     gateway.answer = (command, pod) =>
       command === 'stage-peers' && pod === 'consul-1'
         ? { exitCode: 1, stdout: '', stderr: 'raft/peers.info is missing' }
@@ -159,7 +159,7 @@ describe('a repair that is carried out', () => {
     }
   });
 
-  it('looks, and goes on, where a connection breaks and nobody knows what was done', async () => {
+  it('checks and continues after a broken connection with an unknown outcome', async () => {
     const restart = gateway.run.bind(gateway);
     let broken = 0;
     gateway.run = async (target, command) => {
@@ -174,7 +174,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.servers.get('consul-0')?.starts).toBe(2);
   });
 
-  it('does not say that no pod was deleted where an attempt before deleted one', async () => {
+  it('does not claim that no pod was deleted if an earlier attempt deleted one', async () => {
     const remove = gateway.deleteObject.bind(gateway);
     const failures = [
       undefined,
@@ -199,7 +199,7 @@ describe('a repair that is carried out', () => {
     });
   });
 
-  it('does not say that no server was restarted where an attempt before may have done it', async () => {
+  it('does not claim that no server was restarted if an earlier attempt may have restarted one', async () => {
     let isBroken = true;
     const run = gateway.run.bind(gateway);
     gateway.run = async (target, command) => {
@@ -224,7 +224,7 @@ describe('a repair that is carried out', () => {
     }
   });
 
-  it('bears short failures once there is no way back', async () => {
+  it('tolerates brief failures after the point of no return', async () => {
     const remove = gateway.deleteObject.bind(gateway);
     let faults = 0;
     gateway.deleteObject = async (ref, options) => {
@@ -254,7 +254,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.servers.get('consul-0')?.restored).toBe(1);
   });
 
-  /** Another pod takes the name and the data of one. */
+  /** Replaces a pod with one that has the same name and data. */
   function replace(pod: string) {
     const key = `pods ${namespace}/${pod}`;
     const object = gateway.objects.get(key);
@@ -262,7 +262,7 @@ describe('a repair that is carried out', () => {
     gateway.objects.set(key, { ...object, metadata });
   }
 
-  it('counts a server as restarted that has read its peers.json in the next pod', async () => {
+  it('counts a server as restarted if its new pod has read peers.json', async () => {
     gateway.answer = (command, pod) => {
       if (command !== 'restart-server' || pod !== 'consul-0') return undefined;
       replace(pod);
@@ -274,7 +274,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.changes).toContain('restart-server consul-1');
   });
 
-  it('tells nobody who is left where one of them has not been told and was replaced', async () => {
+  it('writes no peers.json if a server was replaced before it got its file', async () => {
     replace('consul-1');
     start();
     const run = await ended(await approve(IN_PLACE.slice(1, 2)));
@@ -285,7 +285,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.changes).toEqual([]);
   });
 
-  it('touches no pod that has come in the place of another', async () => {
+  it('does not touch a replacement pod', async () => {
     replace('consul-1');
     start();
     const run = await ended(await approve(IN_PLACE));
@@ -293,7 +293,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.changes).toEqual([]);
   });
 
-  it('ends before its next step once it is cancelled', async () => {
+  it('stops before its next step when it is cancelled', async () => {
     const id = await approve(IN_PLACE);
     await journal.cancel(id);
     start();
@@ -301,7 +301,7 @@ describe('a repair that is carried out', () => {
     expect(gateway.changes).toEqual([]);
   });
 
-  it('leaves an app alone that another Backstage repairs', async () => {
+  it('waits while another Backstage instance repairs the app', async () => {
     const spec = { holderIdentity: 'somebody else', leaseTransitions: 7 };
     gateway.objects.set(LEASE, { metadata: { resourceVersion: '1' }, spec });
     start();
@@ -318,7 +318,7 @@ describe('a repair that is carried out', () => {
     });
     clearInterval(renew);
     expect(gateway.changes).toEqual([]);
-    // Once it is gone, its fencing number is exceeded.
+    // Once that instance is gone, the repair takes a higher fencing token.
     expect((await ended(id)).state).toBe('done');
     expect(gateway.objects.get(LEASE).spec.leaseTransitions).toBe(8);
   });
@@ -327,9 +327,10 @@ describe('a repair that is carried out', () => {
     ['restart in place', IN_PLACE],
     ['rebuild', REBUILD],
   ])(
-    'goes on after its backend died at any moment of a %s, and does nothing twice',
+    'resumes after a backend crash at any moment of a %s, and does nothing twice',
     async (_, actions) => {
-      // One that leads takes in the others as they are: there the file goes.
+      // A leader adds the other servers without a restart, so their files are
+      // removed.
       const changed = () =>
         new Set(
           gateway.changes.map(it =>

@@ -8,7 +8,7 @@ const MIB = 1024 ** 2;
 
 jest.setTimeout(60_000);
 
-it("ends with nothing changed when Backstage's database is full before the data are saved", async () => {
+it("stops without changes if Backstage's database fills up before the data is saved", async () => {
   const inputs = quorumLostInputs();
   const rig = await RepairHarness.open(inputs);
   try {

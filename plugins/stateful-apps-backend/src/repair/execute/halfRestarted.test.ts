@@ -9,7 +9,7 @@ const [, recover, verify] = actions;
 
 jest.setTimeout(60_000);
 
-describe('a restart in place of which one server does not hear', () => {
+describe('an in-place restart that misses one server', () => {
   let rig: RepairHarness;
 
   beforeEach(async () => {
@@ -20,7 +20,10 @@ describe('a restart in place of which one server does not hear', () => {
     await rig.close();
   });
 
-  /** Carries it out while one server cannot be restarted, for as long as it is said. */
+  /**
+   * Runs the repair while one server ignores restarts for as long as `isDeaf`
+   * returns true.
+   */
   async function repairWithout(pod: string, isDeaf: () => boolean) {
     rig.gateway.answer = (command, to) =>
       command === 'restart-server' && to === pod && isDeaf()
@@ -31,14 +34,14 @@ describe('a restart in place of which one server does not hear', () => {
     return { state, server: rig.gateway.servers.get(pod) };
   }
 
-  it('leaves no peers.json in one that follows the best as it is', async () => {
+  it('removes peers.json from a server that follows without a restart', async () => {
     const { state, server } = await repairWithout('consul-1', () => true);
     expect(state).toBe('done');
     expect(server).toMatchObject({ starts: 1, staged: undefined });
     expect(rig.gateway.servers.get('consul-0')?.recovered).toEqual(peers);
   });
 
-  it('goes on without one that dies then, and takes its peers.json away in the end', async () => {
+  it('continues without a server that then fails, and removes its peers.json at the end', async () => {
     const id = await rig.approve([recover, verify]);
     const work = rig.gateway.run.bind(rig.gateway);
     rig.gateway.run = async (target, command) => {
@@ -63,7 +66,7 @@ describe('a restart in place of which one server does not hear', () => {
     });
   });
 
-  it('is tried again for the best, without which nobody leads', async () => {
+  it('is retried for the most up-to-date server, which must become the leader', async () => {
     let attempts = 0;
     const { state, server } = await repairWithout('consul-0', () => {
       attempts += 1;

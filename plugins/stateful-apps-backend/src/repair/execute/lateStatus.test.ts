@@ -17,7 +17,7 @@ const RESTARTED = [
 
 jest.setTimeout(60_000);
 
-describe('a restart in place of which the API server hears late', () => {
+describe('an in-place restart that the API server reports late', () => {
   let rig: RepairHarness;
 
   beforeEach(async () => {
@@ -29,7 +29,10 @@ describe('a restart in place of which the API server hears late', () => {
     await rig.close();
   });
 
-  /** For longer than a restart is waited for. */
+  /**
+   * Hides the state of the files for longer than the repair waits for a
+   * restart.
+   */
   function keepFilesUnseen() {
     rig.gateway.answer = command =>
       command === 'read-peers' && rig.clock.elapsed() < 80_000
@@ -37,7 +40,7 @@ describe('a restart in place of which the API server hears late', () => {
         : undefined;
   }
 
-  it('is known by the peers.json that is gone', async () => {
+  it('is detected by the missing peers.json', async () => {
     for (const { pod } of servers) rig.gateway.late.add(pod);
     rig.start();
     const { state } = await rig.ended(await rig.approve([recover]));
@@ -45,7 +48,7 @@ describe('a restart in place of which the API server hears late', () => {
     expect(rig.gateway.changes).toEqual(RESTARTED);
   });
 
-  it('is looked for in no container that is just ending', async () => {
+  it('is not checked in a container that is exiting', async () => {
     for (const { pod } of servers) rig.gateway.late.add(pod);
     const first = new Map<string, number>();
     rig.gateway.answer = command => {
@@ -59,7 +62,7 @@ describe('a restart in place of which the API server hears late', () => {
     expect(waitedMs).toBeGreaterThan(1_000);
   });
 
-  it('is not done again to a server that may lead by now', async () => {
+  it('is not repeated for a server that may already be the leader', async () => {
     rig.gateway.late.add('consul-0');
     keepFilesUnseen();
     rig.start();
@@ -71,7 +74,7 @@ describe('a restart in place of which the API server hears late', () => {
     expect(rig.gateway.changes).toEqual(RESTARTED);
   });
 
-  it('is not taken for one that was never done', async () => {
+  it('is not mistaken for a restart that never happened', async () => {
     for (const { pod } of servers) rig.gateway.late.add(pod);
     keepFilesUnseen();
     let looks = 0;
@@ -88,7 +91,7 @@ describe('a restart in place of which the API server hears late', () => {
     expect(rig.gateway.changes).toEqual(RESTARTED);
   });
 
-  it('is not what a backend sees that goes on with taking peers.json away', async () => {
+  it('is not assumed by a backend that resumes the removal of peers.json', async () => {
     const why = 'It cannot be restarted.';
     rig.gateway.answer = command =>
       command === 'restart-server'

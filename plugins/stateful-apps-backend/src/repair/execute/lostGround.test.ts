@@ -23,7 +23,7 @@ describe('a repair', () => {
     await rig.close();
   });
 
-  describe('whose point of no return was prepared, and is not right any more', () => {
+  describe('whose prechecks fail after its point of no return was prepared', () => {
     const why = 'Another plan is right by now.';
 
     async function prepared(): Promise<string> {
@@ -55,7 +55,7 @@ describe('a repair', () => {
       }
     });
 
-    it('says where one is left, and how it is taken away', async () => {
+    it('reports a remaining peers.json and how to remove it', async () => {
       rig.gateway.answer = (command, pod) =>
         command === 'unstage-peers' && pod === 'consul-1'
           ? { exitCode: 1, stdout: '', stderr: 'Read-only file system' }
@@ -72,7 +72,7 @@ describe('a repair', () => {
     });
   });
 
-  it('is not held to the time before its app was gone', async () => {
+  it('does not count the time before its app disappeared', async () => {
     let isSeen = true;
     const worked = { seen: 0, unseen: 0 };
     rig.start({
@@ -89,7 +89,7 @@ describe('a repair', () => {
     expect(worked.unseen).toBeLessThan(10_000);
   });
 
-  /** One that carries out its first command, which ends only when it is broken off. */
+  /** Starts a repair whose first command runs until it is aborted. */
   async function atWork(): Promise<{ id: string; signal: AbortSignal }> {
     let signal: AbortSignal | undefined;
     const work = rig.gateway.run.bind(rig.gateway);
@@ -106,7 +106,7 @@ describe('a repair', () => {
     return { id, signal: signal! };
   }
 
-  /** Lets time pass until it is broken off. */
+  /** Advances time until the command is aborted. */
   async function brokenOff(signal: AbortSignal, seconds: number) {
     for (let passed = 0; passed < seconds && !signal.aborted; passed += 1) {
       await rig.clock.advance(1_000);
@@ -115,7 +115,7 @@ describe('a repair', () => {
     expect(signal.aborted).toBe(true);
   }
 
-  it('breaks off what it does before others begin when the database hangs', async () => {
+  it('aborts its work before a takeover if the database hangs', async () => {
     const { id, signal } = await atWork();
     let breakDown: (error: Error) => void = () => {};
     const hanging = new Promise<void>((_, reject) => {
@@ -155,7 +155,7 @@ describe('a repair', () => {
           );
       },
     ],
-  ])('breaks off what it does when its Lease %s', async (_, lose) => {
+  ])('aborts its work when its Lease %s', async (_, lose) => {
     const { id, signal } = await atWork();
     lose();
     const lease = structuredClone(rig.gateway.objects.get(LEASE));

@@ -8,7 +8,7 @@ const REBUILD = rebuildFrom(inputs);
 
 jest.setTimeout(60_000);
 
-describe('the pod in which a copy is proven', () => {
+describe('the rescue pod', () => {
   let rig: RepairHarness;
 
   beforeEach(async () => {
@@ -20,7 +20,7 @@ describe('the pod in which a copy is proven', () => {
   });
 
   it.each(['Always', 'IfNotPresent'])(
-    'gets the image for the copy as the pods do that are to come: %s',
+    'pulls the image as the future server pods will: %s',
     async policy => {
       const pod = rig.gateway.objects.get(
         `pods ${inputs.ref.namespace}/consul-0`,
@@ -35,7 +35,7 @@ describe('the pod in which a copy is proven', () => {
     },
   );
 
-  it('deletes no pod where the image is not to be had any more', async () => {
+  it('deletes no server pod if the image is no longer available', async () => {
     const read = rig.gateway.getObject.bind(rig.gateway);
     rig.gateway.getObject = async ref => {
       const found: any = await read(ref);
@@ -51,7 +51,7 @@ describe('the pod in which a copy is proven', () => {
     expect(rig.gateway.changes).toEqual(['create pods consul-rescue']);
   });
 
-  it('deletes no pod where the quota has no room for another one', async () => {
+  it('deletes no server pod if the quota allows no further pod', async () => {
     const why = 'pods "consul-rescue" is forbidden: exceeded quota: compute';
     const create = rig.gateway.createObject.bind(rig.gateway);
     rig.gateway.createObject = async (ref, object) => {

@@ -14,7 +14,8 @@ const postgres = databases
   .flat()
   .filter(id => id.startsWith('POSTGRES'));
 
-// They start in seconds, and one waits until the other has been silent for 15 s.
+// Each backend takes seconds to start, and a takeover requires 15 s without a
+// heartbeat.
 jest.setTimeout(240_000);
 
 async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
@@ -26,7 +27,7 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
     ? 'two backends on one PostgreSQL'
     : 'two backends: no PostgreSQL is installed, not tested',
   () => {
-    it('start one of fifty repairs; one that slept while the other went on changes nothing', async () => {
+    it('start one of fifty repairs; a backend that was suspended during a takeover changes nothing', async () => {
       const knex = await databases.init(postgres[0]);
       const database = mockServices.database({
         knex,
@@ -49,13 +50,13 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
       const woken = new Promise<void>(resolve => {
         wake = resolve;
       });
-      /** What it still asks for, beside what it looks at. */
+      /** The suspended backend's later calls, other than reads. */
       const late: ClusterCall[] = [];
       const before = async (call: ClusterCall, from: ChildBackend) => {
         if (from === sleeper && call.method !== 'getObject') late.push(call);
         const isRestart = call.parameters[1]?.command === 'restart-server';
         if (sleeper || !isRestart) return;
-        // What it has just asked for is still on its way when it falls asleep.
+        // Its last call is still in flight when it is suspended.
         sleeper = from;
         from.sleep();
         await woken;
@@ -69,7 +70,7 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
         const body = JSON.stringify({
           request: { repair: 'quorum' },
           planId: plan.id,
-          // What the children know of the app is recorded, and their clocks are not.
+          // The child processes use recorded app state but real clocks.
           expiresAt: new Date(Date.now() + 600_000).toISOString(),
           name: ref.name,
           acceptsLoss: true,

@@ -91,7 +91,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     ]);
   });
 
-  it('lets one repair of a StatefulSet run at a time, and the next once it has ended', async () => {
+  it('allows one running repair per StatefulSet', async () => {
     const { journal } = await create();
     const runs = Array.from({ length: 10 }, () => approved());
     const running = await Promise.all(runs.map(run => journal.add(run)));
@@ -106,7 +106,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect((await journal.add(next)).id).toBe(next.id);
   });
 
-  it('lets none begin with the id of another, whether that one runs or has ended', async () => {
+  it('refuses the ID of another repair, running or ended', async () => {
     const { journal } = await create();
     const run = approved();
     await journal.add(run);
@@ -117,12 +117,12 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     const end = { state: 'done', why: 'Done.', endedAt: AT } as const;
     await journal.end(hold, end);
     expect(await journal.add(run)).toEqual({ ...run, ...end });
-    // Also while yet another one is in its way.
+    // Also while a third repair is running.
     await journal.add(approved());
     expect(await journal.add(run)).toEqual({ ...run, ...end });
   });
 
-  it('gives a repair to one of those that take it, with a fence above all before', async () => {
+  it('gives a repair to one taker, with a higher fencing token than before', async () => {
     const { journal } = await create();
     await journal.add(approved());
     const [seen] = await journal.open();
@@ -134,7 +134,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     const [held] = await journal.open();
     expect(held).toMatchObject({ holder: first.holder, fence: 1 });
     await journal.raise((await journal.take(held, 'two'))!, 42);
-    // Whoever was seen to live is not overtaken.
+    // A holder that has sent a heartbeat since is not taken over.
     expect(await journal.take(held, 'three')).toBeUndefined();
     const [again] = await journal.open();
     const end = { state: 'done', why: 'Done.', endedAt: AT } as const;
@@ -144,7 +144,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect(await journal.take(later, 'one')).toMatchObject({ fence: 44 });
   });
 
-  it('writes nothing for a holder that was overtaken', async () => {
+  it('writes nothing for a holder that lost the lock', async () => {
     const { journal } = await create();
     const run = approved();
     await journal.add(run);
@@ -169,7 +169,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect(free.holder).toBeUndefined();
   });
 
-  it('forgets what is old, unless it runs or something is kept that it saved', async () => {
+  it('prunes old repairs, unless they are running or have saved files', async () => {
     const { journal, knex } = await create();
     const old = approved();
     await journal.add(old);
@@ -189,7 +189,7 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect(await knex('repair_steps')).toEqual([]);
   });
 
-  it('never forgets which servers were left out', async () => {
+  it('never prunes the record of excluded servers', async () => {
     const { journal } = await create();
     const run = approved();
     await journal.add(run);

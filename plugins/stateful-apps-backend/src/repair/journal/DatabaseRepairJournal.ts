@@ -16,11 +16,11 @@ const STEPS = 'repair_steps';
 
 const MAX_LISTED = 20;
 
-/** In Backstage's own database, SQLite and PostgreSQL alike. */
+/** Stores the journal in Backstage's database (SQLite or PostgreSQL). */
 export class DatabaseRepairJournal implements RepairJournal {
   readonly #knex: Knex;
 
-  /** @param knex - as `openDatabase` gives it. */
+  /** @param knex - from `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
   }
@@ -28,7 +28,8 @@ export class DatabaseRepairJournal implements RepairJournal {
   async add(run: RepairRun): Promise<RepairRun> {
     const [added] = await this.#knex<RepairRow>(REPAIRS)
       .insert(toRow(run))
-      // Of its id, or of the index that lets one run at a time.
+      // Either the ID, or the index that allows one running repair per
+      // StatefulSet.
       .onConflict()
       .ignore()
       .returning('id');
@@ -41,7 +42,7 @@ export class DatabaseRepairJournal implements RepairJournal {
       }),
     );
     const other = found.find(({ id }) => id === run.id) ?? found[0];
-    // The one that ran may have ended just now.
+    // The conflicting repair may have just ended.
     return other ?? this.add(run);
   }
 
@@ -61,7 +62,7 @@ export class DatabaseRepairJournal implements RepairJournal {
     );
   }
 
-  /** Raft's ids of the servers that repairs have left out for good. */
+  /** The node IDs of the servers that repairs have permanently excluded. */
   async leftOut(): Promise<Array<{ ref: AppRef; nodeIds: string[] }>> {
     const runs = await this.#excluding();
     return runs.map(({ ref, plan }) => ({ ref, nodeIds: plan.leftOut ?? [] }));
@@ -93,7 +94,7 @@ export class DatabaseRepairJournal implements RepairJournal {
     const row = await this.#knex<RepairRow>(REPAIRS).where({ id }).first();
     if (!row) return undefined;
     const { cluster, set_uid } = row;
-    // Pods remember the fence of earlier repairs.
+    // Pods remember the fencing tokens of earlier repairs.
     const highest = await this.#knex<RepairRow>(REPAIRS)
       .where({ cluster, set_uid })
       .max({ fence: 'fence' })
@@ -148,12 +149,12 @@ export class DatabaseRepairJournal implements RepairJournal {
     const old = this.#knex<RepairRow>(REPAIRS)
       .where('approved_at', '<', before)
       .whereNot({ state: 'running' })
-      // Nothing else tells which servers may never come back.
+      // These rows are the only record of which servers must never rejoin.
       .whereNotIn(
         'id',
         excluding.map(({ id }) => id),
       )
-      // What was saved is found by its repair.
+      // Saved files are looked up through their repair.
       .whereNotIn('id', this.#knex('repair_backups').select('repair_id'));
     await this.#knex(STEPS)
       .whereIn('repair_id', old.clone().select('id'))
@@ -161,7 +162,7 @@ export class DatabaseRepairJournal implements RepairJournal {
     await old.delete();
   }
 
-  /** Those that have ended and left servers out for good. */
+  /** Ended repairs that permanently excluded servers. */
   async #excluding(): Promise<RepairRun[]> {
     const request = JSON.stringify({ repair: 'quorum' });
     const runs = await this.#runs(

@@ -6,81 +6,90 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** Another process works on the repair by now: whoever gets this does nothing more. */
+/**
+ * Another process has taken over the repair. The receiver must stop
+ * immediately.
+ */
 export class LockLostError extends CustomErrorBase {
   name = 'LockLostError' as const;
 }
 
 /**
- * Whether a repair is still ours, or has done all of a step, cannot be told at
- * this moment. It is looked at, and tried again.
+ * It is currently unknown whether the lock is still held, or whether a step is
+ * complete. The step is checked and retried.
  */
 export class UnconfirmedError extends CustomErrorBase {
   name = 'UnconfirmedError' as const;
 }
 
-/** Who works on a repair. */
+/** One process's hold on a repair. */
 export interface RepairHold {
   id: string;
-  /** Another one each time that it is taken. */
+  /** A new value each time the repair is taken. */
   holder: string;
-  /** Tells those outside of the database who came later. */
+  /**
+   * The fencing token, by which pods and the Lease recognize the latest holder.
+   */
   fence: number;
 }
 
-/** A repair that runs, as it was last seen. Its beats stand still once its holder is gone. */
+/**
+ * A running repair as it was last read. `beats` stops increasing when its
+ * holder is gone.
+ */
 export interface OpenRepair {
   id: string;
   ref: AppRef;
-  /** Left out where nobody works on it. */
+  /** Absent if no process holds the repair. */
   holder?: string;
   fence: number;
   beats: number;
 }
 
 /**
- * What was approved, intended and done, for all replicas of the backend. What
- * takes a hold throws OvertakenError and writes nothing once somebody else has
- * the repair.
+ * Records approvals, intents and results for all backend replicas. A method
+ * that takes a hold throws LockLostError and writes nothing once another
+ * process has the repair.
  */
 export interface RepairJournal {
   /**
-   * Begins a repair, unless another one of its StatefulSet runs or has its id.
+   * Adds a repair, unless its StatefulSet has a running repair or its ID is in
+   * use.
    *
-   * @returns `run` itself if it has begun, else the one that is in its way.
+   * @returns `run` itself if it was added, otherwise the conflicting repair.
    */
   add(run: RepairRun): Promise<RepairRun>;
 
   find(ref: AppRef, id: string): Promise<RepairRun | undefined>;
 
-  /** The newest first, and no more than the newest 20. */
+  /** The newest 20, newest first. */
   list(ref: AppRef): Promise<RepairRun[]>;
 
-  /** Leaves the wish that it ends before its next step. */
+  /** Requests that the repair stop before its next step. */
   cancel(id: string): Promise<void>;
 
-  /** All that run. */
+  /** All running repairs. */
   open(): Promise<OpenRepair[]>;
 
   /**
-   * Takes it over, with a fence above that of every holder before.
+   * Takes over a repair, with a higher fencing token than any earlier holder.
    *
-   * @returns `undefined` where it is not as it was seen any more.
+   * @returns `undefined` if the repair has changed since `seen`.
    */
   take(seen: OpenRepair, holder: string): Promise<RepairHold | undefined>;
 
-  /** Raises the fence of whoever holds it already. */
+  /** Raises the fencing token of the current holder. */
   raise(hold: RepairHold, fence: number): Promise<RepairHold>;
 
-  /** Shows that the holder lives. */
+  /** Records a heartbeat of the holder. */
   beat(hold: RepairHold): Promise<void>;
 
-  /** Nobody works on it from now on; another replica may at once. */
+  /** Clears the holder, so that another replica can take over immediately. */
   release(hold: RepairHold): Promise<void>;
 
   writeStep(hold: RepairHold, step: number, run: RepairStepRun): Promise<void>;
 
-  /** What it waits for at this moment, if anything. */
+  /** Records what the repair is waiting for, if anything. */
   writeWhy(hold: RepairHold, why: string | undefined): Promise<void>;
 
   end(
@@ -93,8 +102,8 @@ export interface RepairJournal {
   ): Promise<void>;
 
   /**
-   * Forgets the repairs that were approved before an instant, unless they run or
-   * have left servers out.
+   * Deletes repairs approved before a timestamp, unless they are running,
+   * excluded servers or still have saved files.
    */
   prune(before: string): Promise<void>;
 }

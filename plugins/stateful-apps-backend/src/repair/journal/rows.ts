@@ -32,7 +32,7 @@ export interface RepairRow extends AppRef {
   reason: string;
   approved_at: string;
   ended_at: string | null;
-  /** SQLite has numbers for it. */
+  /** SQLite returns a number. */
   is_cancelled: boolean | number;
   holder: string | null;
   fence: number;
@@ -48,7 +48,7 @@ export interface StepRow {
   notes: string;
 }
 
-/** A repair on which nobody works yet. */
+/** The row of a new repair, without a holder. */
 export function toRow(run: RepairRun): Partial<RepairRow> {
   return {
     id: run.id,

@@ -18,7 +18,7 @@ jest.setTimeout(60_000);
     ? 'whileHeld, on PostgreSQL'
     : 'whileHeld: no PostgreSQL is installed, not tested',
   () => {
-    it('does not keep a repair from others where its holder falls asleep in the middle', async () => {
+    it('allows a takeover if the holder is suspended inside a transaction', async () => {
       const knex = await databases.init(postgres[0]);
       const database = mockServices.database({
         knex,
@@ -46,7 +46,7 @@ jest.setTimeout(60_000);
 
       wake();
       await expect(written).rejects.toThrow();
-      // What fails is asked again, and then it knows.
+      // The retry after the failure reveals that the lock is lost.
       await expect(journal.beat(slept)).rejects.toMatchObject({
         name: 'LockLostError',
       });

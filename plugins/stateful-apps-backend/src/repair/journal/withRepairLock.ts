@@ -4,10 +4,10 @@ import { LockLostError, RepairHold } from './RepairJournal';
 import { RepairRow } from './rows';
 
 /**
- * Changes a repair and what belongs to it, all or nothing. Writing its row first
- * makes others wait, until it is known who holds it.
+ * Changes a repair and its related rows in one transaction. The repair's row is
+ * updated first, which locks it and proves the hold.
  *
- * @throws OvertakenError
+ * @throws LockLostError
  */
 export async function withRepairLock(
   knex: Knex,
@@ -17,7 +17,8 @@ export async function withRepairLock(
 ): Promise<void> {
   await knex.transaction(async tx => {
     if (!isSqlite(knex)) {
-      // Whoever falls asleep in here would keep the row from all who take over.
+      // A process that is suspended here would otherwise lock the row against
+      // its successor.
       await tx.raw("set local idle_in_transaction_session_timeout = '5s'");
     }
     const held = await tx<RepairRow>('repairs')

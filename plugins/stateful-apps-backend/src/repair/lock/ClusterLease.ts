@@ -14,19 +14,18 @@ import {
   RepairJournal,
 } from '../journal/RepairJournal';
 
-/** How long a Lease holds after its last renewal. */
+/** How long a Lease is valid after its last renewal. */
 export const LEASE_SECONDS = 60;
 
-/** What is read of a Lease. */
 interface LeaseState {
   resourceVersion?: string;
   /** The repair that holds it. */
   holder?: string;
-  /** Its `leaseTransitions`: they stay when the repair has ended. */
+  /** Stored as `leaseTransitions`, which remains after the repair has ended. */
   fence: number;
 }
 
-/** The Lease that all repairs of one app take. */
+/** All repairs of one app share this Lease. */
 function leaseRef({ cluster, namespace, name }: AppRef): RepairObjectRef {
   const resource = 'leases';
   return { cluster, resource, namespace, name: `${name}-repair` };
@@ -48,9 +47,9 @@ function readLease(object: unknown): LeaseState {
   };
 }
 
-/** The `spec` of a Lease that a repair holds, from now on. */
+/** The `spec` of a Lease that a repair acquires now. */
 function heldSpec({ id, fence }: RepairHold, now: number): object {
-  // Leases have microseconds.
+  // Lease timestamps have microsecond precision.
   const instant = new Date(now).toISOString().replace('Z', '000Z');
   return {
     holderIdentity: id,
@@ -64,9 +63,9 @@ function heldSpec({ id, fence }: RepairHold, now: number): object {
 const POLL_INTERVAL_MS = 2_000;
 
 /**
- * A Lease beside the app. It keeps away another Backstage, whose database knows
- * nothing of ours, and remembers the highest fence whatever becomes of the
- * database.
+ * A Lease in the app's namespace. It locks out other Backstage instances, which
+ * have their own databases, and keeps the highest fencing token even if the
+ * database is lost.
  */
 export class ClusterLease {
   readonly #ref: AppRef;
@@ -87,8 +86,9 @@ export class ClusterLease {
   }
 
   /**
-   * @returns the hold, with a higher fence where the Lease knows one.
-   * @throws Error while another Backstage repairs the app.
+   * @returns the hold, with a raised fencing token if the Lease had reached the
+   * hold's.
+   * @throws Error while another Backstage instance is repairing the app.
    */
   async take(hold: RepairHold, signal: AbortSignal): Promise<RepairHold> {
     for (;;) {
@@ -108,7 +108,7 @@ export class ClusterLease {
     }
   }
 
-  /** @throws OvertakenError where somebody else has taken it. */
+  /** @throws LockLostError if another holder has taken the Lease. */
   async check({ id, fence }: RepairHold): Promise<LeaseState> {
     const lease = await this.#read();
     if (lease?.holder === id && lease.fence === fence) return lease;
@@ -117,11 +117,7 @@ export class ClusterLease {
     );
   }
 
-  /**
-   * Shows others that the repair goes on.
-   *
-   * @throws OvertakenError where somebody else has taken it.
-   */
+  /** @throws LockLostError if another holder has taken the Lease. */
   async renew(hold: RepairHold): Promise<void> {
     const { resourceVersion } = await this.check(hold);
     const { renewTime } = heldSpec(hold, this.#clock.now()) as any;
@@ -131,7 +127,10 @@ export class ClusterLease {
     });
   }
 
-  /** The next one need not wait. */
+  /**
+   * Clears the holder, so that the next repair need not wait for the Lease to
+   * expire.
+   */
   async release(hold: RepairHold): Promise<void> {
     const lease = await this.#read();
     if (lease?.holder !== hold.id || lease.fence !== hold.fence) return;
@@ -142,7 +141,10 @@ export class ClusterLease {
     });
   }
 
-  /** Others are watched by our own clock: theirs may be wrong. */
+  /**
+   * Measures expiry with this process's clock, because the other holder's may
+   * be wrong.
+   */
   async #requireFree(
     { id }: RepairHold,
     seen: LeaseState,
@@ -150,7 +152,8 @@ export class ClusterLease {
   ): Promise<void> {
     const { holder } = seen;
     if (!holder || holder === id) return;
-    // One at a time runs of ours: an earlier one has ended.
+    // This database allows one running repair per app, so a holder that it
+    // knows has ended.
     if (await this.#journal.find(this.#ref, holder)) return;
     const since = this.#clock.elapsed();
     while (this.#clock.elapsed() - since < LEASE_SECONDS * 1000) {

@@ -11,7 +11,10 @@ interface CallOptions {
   signal?: AbortSignal;
 }
 
-/** Asks before each change whether the repair is still ours: a process may sleep between any two of them. */
+/**
+ * Confirms the lock before each change, because the process can be suspended
+ * between any two changes.
+ */
 export class LockCheckingGateway implements ActingGateway {
   readonly #inner: ActingGateway;
   readonly #confirm: () => Promise<void>;

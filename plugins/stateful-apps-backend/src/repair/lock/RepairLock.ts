@@ -13,20 +13,26 @@ import { ClusterLease, LEASE_SECONDS } from './ClusterLease';
 
 const BEAT_MS = 3_000;
 
-/** After this time without a beat others may take a repair over. */
+/** After this long without a heartbeat, another replica may take over. */
 export const LOCK_TIMEOUT_MS = 15_000;
 
-/** Whoever could not show for this long that it lives does nothing more, well before others begin. */
+/**
+ * A holder that cannot record a heartbeat for this long stops, well before a
+ * takeover.
+ */
 const OWN_MS = 10_000;
 
 const RENEW_MS = (LEASE_SECONDS * 1000) / 3;
 
-/** Whoever could not renew the Lease for this long does nothing more, well before it runs out for others. */
+/**
+ * A holder that cannot renew the Lease for this long stops, well before it
+ * expires.
+ */
 const RENEWED_MS = 2 * RENEW_MS;
 
 /**
- * The right to work on one repair: its row in the journal and the Lease beside
- * the app, under one fencing number. It is shown to be alive while it is held.
+ * The lock on one repair: its journal row and the app's Lease, under one
+ * fencing token. Sends heartbeats while it is held.
  */
 export class RepairLock {
   readonly #lost = new AbortController();
@@ -59,7 +65,7 @@ export class RepairLock {
     this.#beatLater();
   }
 
-  /** @returns `undefined` where another replica was faster. */
+  /** @returns `undefined` if another replica took the repair first. */
   static async take(options: {
     seen: OpenRepair;
     journal: RepairJournal;
@@ -77,16 +83,17 @@ export class RepairLock {
     return this.#hold;
   }
 
-  /** Aborted once it is lost. */
+  /** Aborted when the lock is lost. */
   get signal(): AbortSignal {
     return this.#lost.signal;
   }
 
   /**
-   * Reads both again; the Lease is taken when it is first needed. Nothing may be
-   * changed before.
+   * Confirms the journal row and the Lease, and acquires the Lease on first
+   * use. Call it before changing anything.
    *
-   * @throws OvertakenError, and Error while another Backstage repairs the app.
+   * @throws LockLostError, or Error while another Backstage instance is
+   * repairing the app.
    */
   async check(): Promise<void> {
     if (!this.#hasLease) {
@@ -98,17 +105,20 @@ export class RepairLock {
     await this.#lease.check(this.#hold);
   }
 
-  /** @throws OvertakenError */
+  /** @throws LockLostError */
   async confirm(): Promise<void> {
     this.signal.throwIfAborted();
     const at = this.#clock.elapsed();
     await this.#journal.beat(this.#hold);
-    // What was given up meanwhile is not taken again by a late answer.
+    // A late response must not revive a lock that was given up meanwhile.
     this.signal.throwIfAborted();
     this.#seenAt = Math.max(this.#seenAt, at);
   }
 
-  /** Stops showing that it lives; the row says so at once where `free` is set. */
+  /**
+   * Stops the heartbeats and releases the Lease. With `free`, also clears the
+   * holder in the journal.
+   */
   async end({ free }: { free: boolean }): Promise<void> {
     this.#isEnded = true;
     this.#cancelBeat();
@@ -118,7 +128,7 @@ export class RepairLock {
     ];
     for (const end of ends) {
       await end().catch(error => {
-        // It runs out by itself.
+        // The lock expires anyway.
         const { id } = this.#hold;
         this.#logger.debug(
           `Cannot release the lock of repair ${id}`,
@@ -132,15 +142,18 @@ export class RepairLock {
     this.#cancelBeat = this.#clock.after(BEAT_MS, () => this.#beat());
   }
 
-  /** Waits for no answer: a database or an API server that hangs gives none, and others take over all the same. */
+  /**
+   * Does not await: a hanging database or API server never responds, and other
+   * replicas take over regardless.
+   */
   #beat(): void {
     void this.#renew();
-    void this.#show();
+    void this.#heartbeat();
     if (!this.signal.aborted && !this.#isEnded) this.#beatLater();
   }
 
-  /** What fails is tried again with the next beat. */
-  async #show(): Promise<void> {
+  /** A failure is retried with the next heartbeat. */
+  async #heartbeat(): Promise<void> {
     if (this.#clock.elapsed() - this.#seenAt > OWN_MS) {
       const { id } = this.#hold;
       const why = `The lock of repair ${id} could not be confirmed for ${OWN_MS} ms.`;
@@ -154,7 +167,7 @@ export class RepairLock {
     }
   }
 
-  /** What fails is tried again with the next beat. */
+  /** A failure is retried with the next heartbeat. */
   async #renew(): Promise<void> {
     const now = this.#clock.elapsed();
     const age = now - this.#renewedAt;
