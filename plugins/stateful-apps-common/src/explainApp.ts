@@ -10,9 +10,9 @@ export interface ExplainedApp {
 
 const STATES: Record<HealthState, string> = {
   healthy: 'is healthy',
-  healing: 'is healing by itself',
-  unknown: 'cannot be judged',
-  'needs-person': 'needs a person',
+  healing: 'is recovering automatically',
+  unknown: 'has an unknown status',
+  'needs-person': 'requires action',
 };
 
 /**
@@ -31,27 +31,27 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
     sentence,
     ...(next ? [`Next: ${next.sentence}${by}`] : []),
     ...section(
-      'How that is known',
+      'Evidence',
       evidence.map(
         ({ object, field, value, at = asOf }) =>
           `${object} ${field}: ${value} (${at})`,
       ),
     ),
     ...section(
-      'Identities',
+      'Replicas',
       identities.map(it => `${it.name} (${it.state}): ${it.sentence}`),
     ),
     ...section(
-      'What happened lately',
+      'Recent events',
       timeline.map(it => `${it.at} ${it.sentence}`),
     ),
     ...section(
-      'Advice',
+      'Recommendations',
       advice.items.map(
         it => `${it.severity}: ${it.sentence} ${it.risk} ${it.remedy}`,
       ),
     ),
-    ...section('What could not be looked at', [
+    ...section('Not checked', [
       ...notLive.map(it => `${it.resource}: ${it.message ?? it.state}`),
       ...advice.notChecked.map(({ why }) => why),
     ]),

@@ -95,9 +95,9 @@ const WORDS: Record<
   HealthState,
   { title: string; severity: Notice['severity'] }
 > = {
-  'needs-person': { title: 'needs a person', severity: 'high' },
-  healing: { title: 'still refuses writes', severity: 'high' },
-  unknown: { title: 'cannot be judged any more', severity: 'normal' },
+  'needs-person': { title: 'requires action', severity: 'high' },
+  healing: { title: 'is still failing writes', severity: 'high' },
+  unknown: { title: 'has an unknown status', severity: 'normal' },
   healthy: { title: 'is healthy again', severity: 'low' },
 };
 

@@ -85,13 +85,13 @@ export function unknownReason(
   const freshness = context.freshness.get(resource);
   switch (freshness?.state) {
     case 'forbidden':
-      return `${resource} may not be read (missing verb ${
+      return `permission denied: cannot ${
         freshness.missingVerb ?? 'list'
-      })`;
+      } ${resource}`;
     case 'partial':
       return `some ${resource} cannot be read`;
     case 'stale':
-      return `${resource} have not been heard of since ${freshness.since}`;
+      return `the watch on ${resource} has been stale since ${freshness.since}`;
     case 'failed':
       return `${resource} could not be read`;
     default:

@@ -90,7 +90,7 @@ function whyNoRecord(
       return endpoint.ready || publishAll ? undefined : 'Its pod is not ready.';
     }
   }
-  return 'The Service has no endpoint for it.';
+  return 'The Service has no endpoint for the pod.';
 }
 
 /**
@@ -107,13 +107,13 @@ export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
     };
   }
   if (!hasData(context, 'services')) {
-    const why = `Not known: ${unknownReason(context, 'services')}.`;
+    const why = `Unknown: ${unknownReason(context, 'services')}.`;
     return { resolvable: 'unknown', why };
   }
   const noNames = whyNoNames(context);
   if (noNames) return { resolvable: 'no', why: noNames };
   if (!hasData(context, 'endpointslices')) {
-    const why = `Not known: ${unknownReason(context, 'endpointslices')}.`;
+    const why = `Unknown: ${unknownReason(context, 'endpointslices')}.`;
     return { resolvable: 'unknown', why };
   }
   const noRecord = whyNoRecord(context, slot);

@@ -104,10 +104,10 @@ export function separationOf(context: AssessContext): Separation | undefined {
 const NODES = 2;
 
 function whyByChance(rule: Separation | undefined): string {
-  if (!rule) return 'nothing keeps them apart';
+  if (!rule) return 'no scheduling rule keeps them apart';
   return rule.required
-    ? `they may where there are fewer places than pods (${rule.by} by ${rule.topologyKey})`
-    : 'they may where there is no other';
+    ? `they can if there are fewer topology domains than pods (${rule.by} by ${rule.topologyKey})`
+    : 'they can if no other node fits';
 }
 
 /**
@@ -131,11 +131,11 @@ export function apartView(context: AssessContext): ApartView | undefined {
     if (others > 0) nodes.push(`and likewise on ${more}`);
     return {
       verdict: 'shared',
-      sentence: `Lost together with one node: ${nodes.join('; ')}.`,
+      sentence: `Pods that share a node fail together: ${nodes.join('; ')}.`,
     };
   }
   if (rule?.holds === 'yes') {
-    return { verdict: 'kept', sentence: 'No two pods may share a node.' };
+    return { verdict: 'kept', sentence: 'No two pods can share a node.' };
   }
   return {
     verdict: 'by-chance',

@@ -35,6 +35,6 @@ export function notProbedReason(
 ): string {
   if (context.inputs.probingOff) return context.inputs.probingOff;
   return slot.pod?.phase === 'Running'
-    ? 'It has not been asked yet.'
-    : 'Its pod does not run.';
+    ? 'It has not been queried yet.'
+    : 'The pod is not running.';
 }

@@ -33,7 +33,7 @@ function blockerOf(
 ): string | undefined {
   const { pod, name } = slot;
   if (!pod) return `${name} to be running and ready`;
-  if (pod.deletionTimestamp) return `the old pod of ${name} to end`;
+  if (pod.deletionTimestamp) return `the old pod of ${name} to terminate`;
   if (!isReady(pod)) return `${name} to be running and ready`;
   return isAvailable(context, pod)
     ? undefined
@@ -67,7 +67,7 @@ function waitToEnd(
     if (reason && !slot.pod?.deletionTimestamp) {
       waitsFor.set(slot.ordinal, reason);
     }
-    higher ??= `${slot.name} to be gone`;
+    higher ??= `${slot.name} to be removed`;
   }
 }
 
@@ -90,7 +90,7 @@ function waitForUpdate(
     if (role !== 'replica') continue;
     if (pod && !pod.deletionTimestamp && hasOldRevision(context, pod)) {
       if (updateStrategy === 'OnDelete') {
-        waitsFor.set(ordinal, 'somebody to delete its pod (OnDelete)');
+        waitsFor.set(ordinal, 'its pod to be deleted manually (OnDelete)');
       } else if (ordinal < lowest) {
         waitsFor.set(ordinal, `partition ${partition} to be lowered`);
       } else if (blocker ?? higher) {
@@ -130,7 +130,8 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   if (!hasJoinedCluster(context.set)) {
     return {
       moving: true,
-      sentence: 'Roll-out: its last change has yet to be taken in.',
+      sentence:
+        'Rollout: the controller has not observed the latest change yet.',
     };
   }
   const old = outdated(context);
@@ -146,7 +147,7 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   if (!movable) {
     return {
       moving: false,
-      sentence: `Held by partition ${partition}: ${keep}.`,
+      sentence: `Rollout paused by partition ${partition}: ${keep}.`,
     };
   }
   const updated = context.slots.filter(
@@ -155,7 +156,7 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   ).length;
   return {
     moving: true,
-    sentence: `Roll-out: ${updated} of ${replicas} pods have the new revision.`,
+    sentence: `Rollout: ${updated} of ${replicas} pods have the new revision.`,
   };
 }
 

@@ -21,7 +21,7 @@ function recentProbe(
   }
   const age = timeSince(context, probe.at);
   return age === undefined || age > THRESHOLDS.probeAge
-    ? { why: `It was last asked at ${probe.at}.` }
+    ? { why: `It was last queried at ${probe.at}.` }
     : { probe };
 }
 
@@ -116,7 +116,7 @@ export function emptyVolumeReason({
   if (set.initVolumes?.includes(volume.name)) return undefined;
   if (volume.source === 'emptyDir') {
     return {
-      why: `volume ${volume.name} is made empty for each pod, and nothing fills it.`,
+      why: `volume ${volume.name} starts empty in each pod, and nothing fills it.`,
       evidence: evidence(
         `Pod/${pod.name}`,
         `spec.volumes[${volume.name}]`,
@@ -130,7 +130,7 @@ export function emptyVolumeReason({
     Date.parse(pod.creationTimestamp) - Date.parse(claim.creationTimestamp);
   if (before > TOGETHER_MS) return undefined;
   return {
-    why: `claim ${claim.name} was made with this pod, and nobody has put a page there since.`,
+    why: `PVC ${claim.name} was created with this pod, and no page has been added since.`,
     evidence: evidence(
       `PersistentVolumeClaim/${claim.name}`,
       'metadata.creationTimestamp',

@@ -36,7 +36,7 @@ export function operatorStep(sentence: string, command?: string): NextStep {
 /** What a person has to do where somebody keeps us from asking a member. @internal */
 export function accessStep(): NextStep {
   return operatorStep(
-    'Give us the right, the token or the certificate that it asks for; until then it is not known to be well.',
+    'Provide the missing permission, token or certificate. Until then, health cannot be confirmed.',
   );
 }
 
@@ -106,7 +106,7 @@ export function unreachableStep(
         );
   }
   return operatorStep(
-    `Look at the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
+    `Check the log of ${name}. If the server works, something blocks the API server from port ${port} of the pod: a firewall, a NetworkPolicy or a service mesh with strict mTLS.`,
     logs,
   );
 }

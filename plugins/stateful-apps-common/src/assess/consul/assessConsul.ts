@@ -71,12 +71,12 @@ function whyNoConfiguration(
   if (!isLive(context, 'pods')) return unknownReason(context, 'pods');
   if (probingOff) return probingOff;
   if (views.length > 0 && views.every(isEmpty)) {
-    return 'no server has a raft configuration yet';
+    return 'no server has a Raft configuration yet';
   }
   if (first) return first.error.message;
   return views.length > 0
-    ? 'no server tells the raft configuration'
-    : 'no server could be asked';
+    ? 'no server reports the Raft configuration'
+    : 'no server could be queried';
 }
 
 function isAlive(fate: ServerStatus): boolean | undefined {

@@ -25,7 +25,7 @@ export function configurationFact(
       )
     : evidence(
         `StatefulSet/${set.name}`,
-        'raft configuration, as last told',
+        'last known Raft configuration',
         value,
         inputs.raft?.highest.at,
       );

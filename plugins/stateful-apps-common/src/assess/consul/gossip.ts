@@ -74,7 +74,7 @@ function whoSeesItAlive(words: readonly Observation[]): number[] {
 
 function distinctObservations(words: readonly Observation[]): string {
   const views = [...group(words)].map(
-    ([status, ordinals]) => `${status} for ${ordinals.join(', ')}`,
+    ([status, ordinals]) => `${status} according to ${ordinals.join(', ')}`,
   );
   return `The servers disagree: ${views.join('; ')}.`;
 }

@@ -15,8 +15,9 @@ import { missingAccess } from './serverView';
 export const LEAVE_SECONDS = 12;
 
 const WHY = {
-  token: 'access control is on and the hook has no token',
-  httpsAddress: 'Consul listens for https only and the hook is not told so',
+  token: 'ACLs are enabled and the hook has no token',
+  httpsAddress:
+    'Consul listens on HTTPS only and the hook has no HTTPS address',
 };
 
 /**

@@ -58,7 +58,7 @@ export function leftoverData(
     if (isThere(context, slot, data)) return undefined;
     return {
       claim,
-      where: `on claim ${claim}, and the pod template has the data directory elsewhere`,
+      where: `on PVC ${claim}, but the pod template now puts the data directory elsewhere`,
       evidence: evidence(
         `PersistentVolumeClaim/${claim}`,
         'metadata.uid',
@@ -79,7 +79,7 @@ export function leftoverData(
   return {
     claim,
     volume: name,
-    where: `on volume ${name}, which was kept when its claim was deleted`,
+    where: `on PersistentVolume ${name}, which was retained when its PVC was deleted`,
     evidence: evidence(
       `PersistentVolume/${name}`,
       'spec.claimRef.uid',

@@ -75,7 +75,7 @@ function addNumbers(
 function whatIsUnanswered({ probe }: ServerView): string | undefined {
   const [error] = probe.errors;
   return error?.kind === 'timeout'
-    ? `It answered, but not in time to ${error.endpoint}.`
+    ? `The server responded, but ${error.endpoint} timed out.`
     : error?.message;
 }
 
@@ -106,10 +106,10 @@ export function memberView(
   member.seenAliveBy = knownAt ? [] : seenAliveBy;
   let error = disagreement ?? (view && whatIsUnanswered(view));
   if (gone) {
-    error = 'Its pod is gone; the servers have not noticed yet.';
+    error = 'The pod is gone; the servers have not detected that yet.';
   }
   if (knownAt) {
-    error = `The servers know it at ${knownAt}, its pod has ${podIP}.`;
+    error = `The servers list it at ${knownAt}, but its pod has ${podIP}.`;
   }
   if (error) member.error = error;
   if (view) member.probedAt = wholeSeconds(view.probe.at);

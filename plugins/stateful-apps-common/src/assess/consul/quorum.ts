@@ -16,17 +16,17 @@ function sentenceOf(
 ): string {
   if (aliveVoters < needed) {
     const are = aliveVoters === 1 ? 'is' : 'are';
-    return `Writes are refused: ${aliveVoters} of ${voters} voters ${are} alive.`;
+    return `Writes are failing: ${aliveVoters} of ${voters} voters ${are} alive.`;
   }
   if (!hasLeader) {
-    return `Writes wait: no leader is elected, ${aliveVoters} of ${voters} voters are alive.`;
+    return `Writes are waiting for a leader: ${aliveVoters} of ${voters} voters are alive.`;
   }
   const spare = aliveVoters - needed;
-  if (spare === 0) return 'One more loss stops writes.';
-  const servers = spare === 1 ? 'server' : 'servers';
+  if (spare === 0) return 'One more server failure stops writes.';
+  const failures = spare === 1 ? 'failure' : 'failures';
   return atLeast
-    ? `Can lose at least ${spare} more ${servers}.`
-    : `Can lose ${spare} more ${servers}.`;
+    ? `Can tolerate at least ${spare} more server ${failures}.`
+    : `Can tolerate ${spare} more server ${failures}.`;
 }
 
 /**
@@ -46,11 +46,12 @@ export function countQuorum(
   const needed = Math.floor(voters.length / 2) + 1;
   const view = { voters: voters.length, aliveVoters, needed, sentence: '' };
   if (aliveVoters < needed && aliveVoters + unknown >= needed) {
-    const sentence = `Quorum unknown: ${unknown} of ${voters.length} voters cannot be asked.`;
+    const sentence = `Quorum unknown: ${unknown} of ${voters.length} voters cannot be queried.`;
     return { view: { ...view, sentence }, lost: false };
   }
   if (aliveVoters >= needed && hasLeader === undefined) {
-    const sentence = 'Quorum unknown: nobody can tell whether a server leads.';
+    const sentence =
+      'Quorum unknown: cannot determine whether there is a leader.';
     return { view: { ...view, sentence }, lost: false };
   }
   return {
@@ -97,8 +98,8 @@ export function quorumView(
     const sentences = [`Quorum unknown: ${asSentence(why)}`];
     if (roster.length > 0 && peers > 0) {
       const servers = peers === 1 ? 'server is' : 'servers are';
-      const leads = name ? `${name} leads` : 'No leader is known';
-      sentences.push(`${leads}; ${peers} ${servers} in raft.`);
+      const leads = name ? `${name} is the leader` : 'No leader is known';
+      sentences.push(`${leads}; ${peers} ${servers} in Raft.`);
     }
     return {
       view: { ...(name && { leader: name }), sentence: sentences.join(' ') },

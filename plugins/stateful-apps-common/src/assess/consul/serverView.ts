@@ -53,19 +53,19 @@ export function toServerView(
   if (!probe) return { why: notProbedReason(context, slot) };
   const age = timeSince(context, probe.at);
   if (age === undefined || age > THRESHOLDS.probeAge) {
-    return { why: `It was last asked at ${probe.at}.` };
+    return { why: `It was last queried at ${probe.at}.` };
   }
   const container = serverContainer(context, slot);
   if (container && container.state !== 'running') {
-    return { why: 'Its container does not run.' };
+    return { why: 'The container is not running.' };
   }
   const startedAt = container?.startedAt;
   if (startedAt && Date.parse(probe.at) < Date.parse(startedAt)) {
-    return { why: 'Its container started anew and has not been asked since.' };
+    return { why: 'The container restarted and has not been queried since.' };
   }
   if (!answeredAnything(probe)) {
     return {
-      why: probe.errors[0]?.message ?? 'It gave no answer.',
+      why: probe.errors[0]?.message ?? 'No response.',
       silent: { slot, probe },
     };
   }

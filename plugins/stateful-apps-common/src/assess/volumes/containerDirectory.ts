@@ -7,7 +7,7 @@ export function containerDirectory(path: string): VolumeView {
     mountPath: path,
     source: 'container',
     survival: 'dies-with-container',
-    sentence: 'No volume: a restart of the container loses it.',
+    sentence: 'No volume: a container restart loses the data.',
     holdsData: true,
   };
 }

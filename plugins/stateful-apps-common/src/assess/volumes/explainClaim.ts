@@ -68,7 +68,7 @@ function explainByClass(
     if (storageClasses.some(item => item.isDefault)) return undefined;
     return {
       reason: 'NoDefaultStorageClass',
-      why: 'It names no storage class, and the cluster has no default one.',
+      why: 'It names no StorageClass, and the cluster has no default.',
       stuck: true,
       evidence,
     };
@@ -79,7 +79,7 @@ function explainByClass(
   if (!known) {
     return {
       reason: 'StorageClassMissing',
-      why: `There is no storage class ${claim.storageClassName}.`,
+      why: `StorageClass ${claim.storageClassName} does not exist.`,
       stuck: true,
       evidence,
     };
@@ -129,9 +129,9 @@ export function explainClaim(
   if (claim.phase === 'Lost') {
     return {
       reason: 'ClaimLost',
-      why: `Its volume ${
+      why: `Its PersistentVolume ${
         claim.volumeName ?? ''
-      } is gone, and the data with it.`,
+      } no longer exists, and the data is lost.`,
       stuck: true,
       evidence: [statusEvidence(claim)],
     };
@@ -141,11 +141,11 @@ export function explainClaim(
   if (found) return found;
   const age = timeSince(context, claim.creationTimestamp) ?? 0;
   const noEvent = hasData(context, 'events')
-    ? 'no event tells why'
-    : 'events may not be read';
+    ? 'no event gives a reason'
+    : 'events cannot be read';
   return {
     reason: 'ClaimPending',
-    why: `It is not bound, and ${noEvent}.`,
+    why: `It is pending, and ${noEvent}.`,
     stuck: age > THRESHOLDS.pending,
     evidence: [statusEvidence(claim)],
   };

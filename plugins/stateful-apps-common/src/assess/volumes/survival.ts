@@ -19,7 +19,10 @@ export function claimSurvival(
   claim: ClaimFacts,
 ): SurvivalVerdict {
   if (claim.phase === 'Lost') {
-    return { survival: 'unknown', sentence: 'Its volume is gone.' };
+    return {
+      survival: 'unknown',
+      sentence: 'The PersistentVolume no longer exists.',
+    };
   }
   if (claim.phase !== 'Bound' || !claim.volumeName) {
     return {
@@ -30,11 +33,11 @@ export function claimSurvival(
   const volume = context.persistentVolumes.get(claim.volumeName);
   if (!volume) {
     const why = hasData(context, 'persistentvolumes')
-      ? `there is no volume ${claim.volumeName}`
+      ? `PersistentVolume ${claim.volumeName} was not found`
       : unknownReason(context, 'persistentvolumes');
     return {
       survival: 'unknown',
-      sentence: `Survives the pod; whether it survives the node is not known: ${why}.`,
+      sentence: `Survives the pod; unknown whether it survives the node: ${why}.`,
     };
   }
   const nodes = pinnedNodes(context, volume);
@@ -46,7 +49,7 @@ export function claimSurvival(
       : unknownReason(context, 'nodes');
     return {
       survival: 'unknown',
-      sentence: `Survives the pod; whether it survives the node is not known: ${why}.`,
+      sentence: `Survives the pod; unknown whether it survives the node: ${why}.`,
     };
   }
   if (!isLocal && nodes && nodes.length > 1) {
@@ -114,8 +117,7 @@ export function sourceSurvival(volume: PodVolumeFacts): SurvivalVerdict {
   if (REMOTE.has(source)) {
     return {
       survival: 'survives-pod',
-      sentence:
-        'Storage outside of the cluster: survives the pod and the node.',
+      sentence: 'External storage: survives the pod and the node.',
     };
   }
   switch (source) {
@@ -124,27 +126,27 @@ export function sourceSurvival(volume: PodVolumeFacts): SurvivalVerdict {
         survival: 'dies-with-pod',
         sentence:
           volume.medium === 'Memory'
-            ? 'In memory: survives a restart of the container, lost with the pod.'
-            : 'Survives a restart of the container, lost with the pod.',
+            ? 'In memory: survives a container restart, lost with the pod.'
+            : 'Survives a container restart, lost with the pod.',
       };
     case 'csi':
     case 'ephemeral':
     case 'gitRepo':
       return {
         survival: 'dies-with-pod',
-        sentence: 'Made for the pod, lost with the pod.',
+        sentence: 'Ephemeral: lost with the pod.',
       };
     case 'hostPath':
       return {
         survival: 'dies-with-node',
-        sentence: `Directory ${
+        sentence: `hostPath ${
           volume.path ?? ''
-        } of the node: survives the pod there, lost with the node; on another node a pod finds nothing.`,
+        }: survives the pod, lost with the node. A pod on another node does not get the data.`,
       };
     default:
       return {
         survival: 'unknown',
-        sentence: `Not known what a volume of source ${source} outlives.`,
+        sentence: `Unknown: cannot determine whether a ${source} volume keeps its data.`,
       };
   }
 }

@@ -15,10 +15,7 @@ function absentClaim(
   volume: string,
 ): Pick<ClaimView, 'phase' | 'comesWithPod'> & { why: string } {
   if (!hasData(context, 'persistentvolumeclaims')) {
-    const why = `Not known: ${unknownReason(
-      context,
-      'persistentvolumeclaims',
-    )}.`;
+    const why = `Unknown: ${unknownReason(context, 'persistentvolumeclaims')}.`;
     return { phase: 'Unknown', why };
   }
   const hasTemplate = context.set.claimTemplates.some(
@@ -27,10 +24,10 @@ function absentClaim(
   return hasTemplate && !slot.pod
     ? {
         phase: 'Missing',
-        why: 'The claim is made with the next pod.',
+        why: 'The PVC is created with the next pod.',
         comesWithPod: true,
       }
-    : { phase: 'Missing', why: 'The claim does not exist.' };
+    : { phase: 'Missing', why: 'The PVC does not exist.' };
 }
 
 function addClaim(
@@ -82,7 +79,7 @@ export function volumeView(
     source: volume.source,
     ...(mount && { mountPath: mount.mountPath }),
     ...(volume.source === 'persistentVolumeClaim'
-      ? { survival: 'unknown', sentence: 'It names no claim.' }
+      ? { survival: 'unknown', sentence: 'The volume names no PVC.' }
       : sourceSurvival(volume)),
   };
   if (volume.claimName) addClaim(context, slot, volume.claimName, view);

@@ -28,7 +28,7 @@ function survivalOffVolume({
     : `The image declares ${data.imageVolume?.path} as a VOLUME, which hides the volume at ${hidden?.mountPath}`;
   return {
     survival: 'dies-with-container',
-    sentence: `${cause}: a restart of the container loses it.`,
+    sentence: `${cause}: a container restart loses the data.`,
   };
 }
 

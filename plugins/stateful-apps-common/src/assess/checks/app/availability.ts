@@ -27,7 +27,7 @@ function checkCandidate({ context }: AppCase): AppVerdict | undefined {
   return {
     state: 'unknown',
     reason: 'StillLoading',
-    sentence: `Not known yet: container ${container} looks like Consul and has not been queried.`,
+    sentence: `Unknown: container ${container} looks like Consul and has not been queried yet.`,
     evidence: [
       evidence(`Pod/${running.name}`, 'GET /v1/agent/self', 'pending'),
     ],
@@ -52,7 +52,7 @@ export const checkLoaded: AppCheck = {
     return {
       state: 'unknown',
       reason: 'StillLoading',
-      sentence: `Not known yet: ${loading.join(' and ')} are still being read.`,
+      sentence: `Unknown: still loading ${loading.join(' and ')}.`,
       evidence: loading.map(resource =>
         evidence(resource, 'watch', 'loading', freshness.get(resource)?.since),
       ),
@@ -74,11 +74,11 @@ export const checkReadable: AppCheck = {
     return {
       state: 'unknown',
       reason: 'Unreadable',
-      sentence: `Not known how it is: ${unknownReason(context, resource)}.`,
+      sentence: `Unknown: ${unknownReason(context, resource)}.`,
       next: nextStep(
         isDenied
-          ? `Grant the credential of this cluster the read role in namespace ${context.set.namespace}, and check that the namespace still exists.`
-          : 'The watch is opened again by itself.',
+          ? `Bind the read role to this cluster's ServiceAccount in namespace ${context.set.namespace}, and check that the namespace still exists.`
+          : 'The watch reconnects automatically.',
         freshness?.since,
       ),
       evidence: [
@@ -105,7 +105,7 @@ export const checkDeleting: AppCheck = {
       reason: 'Deleting',
       sentence: 'The StatefulSet is being deleted.',
       next: nextStep(
-        'Its pods end first, and then it is gone.',
+        'Its pods terminate, then the StatefulSet is removed.',
         deletionTimestamp,
         terminationGracePeriodSeconds * 1000,
       ),
@@ -128,7 +128,7 @@ export const checkScaledToZero: AppCheck = {
     return {
       state: 'healthy',
       reason: 'ScaledToZero',
-      sentence: 'Scaled to 0: nothing is expected to run.',
+      sentence: 'Scaled to 0: no pods are expected.',
       evidence: [
         evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', 0),
       ],

@@ -78,8 +78,8 @@ function countOf({ leader, voters, aliveVoters, needed }: QuorumView): string {
 function readySentence({ identities, context }: AppCase): string {
   const { replicas } = context.set;
   return replicas === 1
-    ? 'Its one identity is ready.'
-    : `${identities.length} of ${replicas} identities are ready.`;
+    ? 'The only replica is ready.'
+    : `${identities.length} of ${replicas} replicas are ready.`;
 }
 
 /** Of an app of kind `other`, nothing shows whether it works. */

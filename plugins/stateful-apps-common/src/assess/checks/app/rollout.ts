@@ -35,14 +35,15 @@ function notTakenIn(context: AssessContext): AppVerdict {
     state: isStuck ? 'needs-person' : 'healing',
     reason: isStuck ? 'RolloutStuck' : 'RollingUpdate',
     since,
-    sentence: 'The latest change of the StatefulSet has not been taken up yet.',
+    sentence:
+      'The controller has not observed the latest StatefulSet change yet.',
     next: isStuck
       ? operatorStep(
-          "Look at the StatefulSet's events, and whether the controller manager runs.",
+          "Check the StatefulSet's events, and that kube-controller-manager is running.",
           shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
         )
       : nextStep(
-          'Its controller takes it up within seconds, if the controller manager runs.',
+          'This takes seconds if kube-controller-manager is running.',
           since,
         ),
     evidence: [
@@ -96,14 +97,14 @@ function whatChanges(item: AppCase, consul: ConsulFinding) {
   const isMoving = identities.some(
     ({ verdict }) => verdict.mode === 'Changing' || verdict.state === 'healing',
   );
-  if (consul.quorumLost) return 'servers are gone';
+  if (consul.quorumLost) return 'servers have stopped';
   if (consul.quorum.canLose === undefined) {
     if (isAccessDenied(item.context)) return undefined;
     const hasNoLeader = consul.views.some(({ probe }) => probe.leader === '');
-    return isMoving || hasNoLeader ? 'servers do not answer' : undefined;
+    return isMoving || hasNoLeader ? 'servers are not responding' : undefined;
   }
   return !consul.leader.entry && rests(consul)
-    ? 'the leader is gone'
+    ? 'the leader is unavailable'
     : undefined;
 }
 
@@ -131,9 +132,9 @@ export const checkChanging: AppCheck = {
     return {
       state: 'unknown',
       reason: 'Changing',
-      sentence: `It is changing: ${what}. What it comes to shows in a moment.`,
+      sentence: `Status is changing: ${what}. The effect is not known yet.`,
       next: nextStep(
-        'The servers are asked each second.',
+        'The servers are polled every second.',
         since,
         THRESHOLDS.silence,
       ),

@@ -31,7 +31,7 @@ const checkReadable: IdentityCheck = ({ context, slot }) => {
     state: 'unknown',
     mode: 'Unreadable',
     reason: 'PodsUnknown',
-    sentence: `Not known: ${unknownReason(context, 'pods')}.`,
+    sentence: `Unknown: ${unknownReason(context, 'pods')}.`,
     evidence: [
       evidence(`Pod/${slot.name}`, 'watch', freshness?.state ?? 'loading'),
     ],
@@ -39,8 +39,8 @@ const checkReadable: IdentityCheck = ({ context, slot }) => {
 };
 
 function describeMembers(member: MemberView): string {
-  if (member.role === 'client') return 'a client agent';
-  return member.raft === 'leader' ? 'leads' : 'follows';
+  if (member.role === 'client') return 'client agent';
+  return member.raft === 'leader' ? 'leader' : 'follower';
 }
 
 /** What is left when no check has found anything. @internal */
@@ -49,12 +49,12 @@ function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   let sentence = 'Ready.';
   if (member) sentence = `Ready; ${describeMembers(member)}.`;
   if (page?.status === 403 || page?.status === 404) {
-    sentence = `Ready; answers ${page.path ?? '/'} with ${
+    sentence = `Ready; ${page.path ?? '/'} returns ${
       page.status
     }. To check a page, set the annotation ${ANNOTATION_WEB_PATH}.`;
   }
   if (page?.sibling === 'same') {
-    sentence = 'Ready; serves the same page as others.';
+    sentence = 'Ready; serves the same page as other replicas.';
   }
   return {
     state: 'healthy',
@@ -105,8 +105,8 @@ function withRollout(
     mode: 'RolloutStuck',
     next: operatorStep(
       pod.revision === updateRevision
-        ? `Correct the pod template or roll it back, and then delete pod ${name}: it is not replaced by itself.`
-        : `Delete pod ${name}: the template was changed since, and the StatefulSet waits for this pod before it goes on.`,
+        ? `Fix or roll back the pod template, then delete pod ${name}: it is not replaced automatically.`
+        : `Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`,
     ),
   };
 }

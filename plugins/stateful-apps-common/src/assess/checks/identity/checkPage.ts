@@ -37,7 +37,7 @@ function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
       state: 'healing',
       mode: returnMode(item),
       reason: 'Starting',
-      sentence: 'Its server has just started and has not been asked yet.',
+      sentence: 'The web server has just started and has not been checked yet.',
       next: answerStep(item),
       evidence: facts,
     };
@@ -48,7 +48,7 @@ function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
     state: 'unknown',
     mode,
     reason: UNKNOWN,
-    sentence: `Not known what it serves: ${page.error ?? 'it gave no answer.'}`,
+    sentence: `The page could not be checked: ${page.error ?? 'No response.'}`,
     next: silenceStep(item, mode, since),
     evidence: facts,
   };
@@ -56,16 +56,16 @@ function noAnswer(item: IdentityCase, page: PageView): IdentityVerdict {
 
 function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
   const { name } = item.slot;
-  const directory = item.context.set.app.data?.path ?? 'its document root';
+  const directory = item.context.set.app.data?.path ?? 'the document root';
   const empty = emptyVolumeReason(item);
   return {
     state: 'needs-person',
     mode: empty ? 'EmptyVolume' : 'MissingIndex',
     reason: empty ? 'EmptyVolume' : 'MissingIndex',
     sentence: empty
-      ? `It has nothing to serve and answers / with ${page.status}: ${empty.why}`
-      : `It answers / with ${page.status}: there is no page that it may read.`,
-    next: operatorStep(`Put an index.html into ${directory} of ${name}.`),
+      ? `No content to serve; / returns ${page.status}: ${empty.why}`
+      : `GET / returns ${page.status}: there is no readable index page.`,
+    next: operatorStep(`Add an index.html to ${directory} on ${name}.`),
     evidence: [
       evidence(`Pod/${name}`, 'GET /', page.status, page.probedAt),
       ...(empty ? [empty.evidence] : []),
@@ -95,11 +95,11 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
     state: 'needs-person',
     mode: 'SamePage',
     reason: 'SamePage',
-    sentence: `It serves the same page as ${others.join(
+    sentence: `Serves the same page as ${others.join(
       ', ',
-    )}, though each has a volume of its own.`,
+    )}, although each replica has its own volume.`,
     next: operatorStep(
-      'Give each its own page. If one page is meant, say so.',
+      `Give each replica its own page. If the same page is intended, set the annotation ${ANNOTATION_SAME_PAGE}.`,
       shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
     ),
     evidence: [
@@ -132,9 +132,9 @@ export const checkPage: IdentityCheck = item => {
     state: 'needs-person',
     mode: 'PageFails',
     reason: 'PageFails',
-    sentence: `It answers ${path} with status ${status}.`,
+    sentence: `GET ${path} returns status ${status}.`,
     next: operatorStep(
-      'Read its log.',
+      "Check the pod's log.",
       shellCommand`kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
     ),
     evidence: [

@@ -13,25 +13,22 @@ import { IdentityCase, IdentityCheck } from './IdentityCheck';
 
 /** Reasons that a container waits for and that time does not end. */
 const FAILURES = new Map<string, [FailureMode, string]>([
-  ['CrashLoopBackOff', ['CrashLoopBackOff', 'ends again and again']],
-  [
-    'ImagePullBackOff',
-    ['ImagePullBackOff', 'has an image that cannot be pulled'],
-  ],
-  ['ErrImagePull', ['ImagePullBackOff', 'has an image that cannot be pulled']],
+  ['CrashLoopBackOff', ['CrashLoopBackOff', 'keeps crashing']],
+  ['ImagePullBackOff', ['ImagePullBackOff', 'cannot pull its image']],
+  ['ErrImagePull', ['ImagePullBackOff', 'cannot pull its image']],
   [
     'ErrImageNeverPull',
-    ['ImagePullBackOff', 'has an image that may not be pulled'],
+    [
+      'ImagePullBackOff',
+      'has imagePullPolicy Never, and the node lacks its image',
+    ],
   ],
-  [
-    'InvalidImageName',
-    ['ImagePullBackOff', 'has an image name that is not valid'],
-  ],
+  ['InvalidImageName', ['ImagePullBackOff', 'has an invalid image name']],
   [
     'CreateContainerConfigError',
-    ['ContainerFails', 'has a configuration that is not there'],
+    ['ContainerFails', 'has missing or invalid configuration'],
   ],
-  ['CreateContainerError', ['ContainerFails', 'cannot be made']],
+  ['CreateContainerError', ['ContainerFails', 'cannot be created']],
   ['RunContainerError', ['ContainerFails', 'cannot be started']],
 ]);
 
@@ -43,16 +40,16 @@ function remedyOf(
   switch (mode) {
     case 'CrashLoopBackOff':
       return operatorStep(
-        'Read why it ended.',
+        "Check the previous container's log.",
         shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
       );
     case 'ImagePullBackOff':
       return operatorStep(
-        `Correct the image ${image}, or see to it that the node can pull it.`,
+        `Correct the image ${image}, or make sure that the node can pull it.`,
       );
     default:
       return operatorStep(
-        'Put right what the message names; it is tried again by itself.',
+        'Fix the reported error. Kubernetes retries automatically.',
       );
   }
 }
@@ -68,8 +65,8 @@ function detailsOf(
   switch (mode) {
     case LOOP:
       if ([reason, lastTermination?.reason].includes('OOMKilled'))
-        return ', the last time because it ran out of memory (OOMKilled)';
-      return code === undefined ? '' : `, the last time with exit code ${code}`;
+        return '; it last ran out of memory (OOMKilled)';
+      return code === undefined ? '' : `; the last exit code was ${code}`;
     case 'ImagePullBackOff':
       return `: ${image}`;
     default:

@@ -46,9 +46,9 @@ function stuck(
     state: 'needs-person',
     mode: 'TerminatingStuck',
     reason: 'StuckOnLostNode',
-    sentence: `It cannot be replaced: node ${node.name} does not answer, and Kubernetes waits for it to end the old pod.`,
+    sentence: `The pod cannot be replaced: node ${node.name} is not responding, and Kubernetes waits for it to terminate the old pod.`,
     next: operatorStep(
-      `Start node ${node.name} again. If it is gone for good, delete its Node object; the pod is replaced then.`,
+      `Restart node ${node.name}. If the host is permanently off, delete its Node object; the pod is then replaced.`,
     ),
     evidence: [
       ...facts,
@@ -73,9 +73,9 @@ function lost(
     state: 'unknown',
     mode: 'NodeLost',
     reason: 'NodeLost',
-    sentence: `Node ${node.name} does not answer; the pod may still run there.`,
+    sentence: `Node ${node.name} is not responding; the pod may still be running there.`,
     next: nextStep(
-      `Kubernetes gives the pod up unless ${node.name} comes back.`,
+      `Kubernetes evicts the pod unless ${node.name} recovers.`,
       node.readySince,
       forMs,
     ),

@@ -40,9 +40,9 @@ export const checkMissing: IdentityCheck = item => {
       state: 'needs-person',
       mode: 'PodNotCreated',
       reason: 'FailedCreate',
-      sentence: `Its pod cannot be made: ${failure.message}`,
+      sentence: `The pod cannot be created: ${failure.message}`,
       next: operatorStep(
-        'Put right what the API server complains about; the StatefulSet tries again by itself.',
+        'Fix the reported error. The StatefulSet retries automatically.',
       ),
       evidence: [
         evidence(
@@ -60,8 +60,8 @@ export const checkMissing: IdentityCheck = item => {
       state: 'healing',
       mode: returnMode(item),
       reason: 'OrderedReady',
-      sentence: `It has no pod; waits for ${view.waitsFor}.`,
-      next: nextStep('Its pod is made then.'),
+      sentence: `No pod yet; waiting for ${view.waitsFor}.`,
+      next: nextStep('The pod is created after that.'),
       evidence: facts,
     };
   }
@@ -72,9 +72,10 @@ export const checkMissing: IdentityCheck = item => {
       state: 'needs-person',
       mode: 'PodNotCreated',
       reason: REASON,
-      sentence: 'It has no pod, and the StatefulSet controller makes none.',
+      sentence:
+        'The pod is missing, and the StatefulSet controller is not creating it.',
       next: operatorStep(
-        "Look at the StatefulSet's events, and whether the controller manager runs.",
+        "Check the StatefulSet's events, and that kube-controller-manager is running.",
         shellCommand`kubectl -n ${namespace} describe statefulset ${name}`,
       ),
       evidence: facts,
@@ -84,8 +85,8 @@ export const checkMissing: IdentityCheck = item => {
     state: 'healing',
     mode: returnMode(item),
     reason: REASON,
-    sentence: 'It has no pod; the StatefulSet makes a new one.',
-    next: nextStep('Its new pod starts.', since, EXPECTED_DURATIONS.podStart),
+    sentence: 'The pod is missing; the StatefulSet is creating a new one.',
+    next: nextStep('The new pod starts.', since, EXPECTED_DURATIONS.podStart),
     evidence: facts,
   };
 };
@@ -95,25 +96,24 @@ function endOf(pod: PodFacts | undefined): NextStep {
     pod ?? {};
   return deletionTimestamp
     ? nextStep(
-        'Its pod ends, and no new one is made.',
+        'The pod terminates and is not replaced.',
         probedAt(deletionTimestamp, grace),
         grace * 1000,
       )
-    : nextStep('The StatefulSet ends its pod once its turn comes.');
+    : nextStep('The StatefulSet deletes the pod when its turn comes.');
 }
 
 /** Outside of the set's ordinals: on its way out. @internal */
 export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
   if (slot.role !== 'condemned') return undefined;
   const { replicas } = context.set;
-  const waits = view.waitsFor ? `; waits for ${view.waitsFor}` : '';
-  const wanted =
-    replicas === 1 ? 'the one replica' : `among the ${replicas} replicas`;
+  const waits = view.waitsFor ? `; waiting for ${view.waitsFor}` : '';
+  const wanted = replicas === 1 ? '1 replica' : `${replicas} replicas`;
   return {
     state: 'healing',
     mode: 'Scaling',
     reason: 'Condemned',
-    sentence: `Not ${wanted}; is being removed${waits}.`,
+    sentence: `Being removed: the StatefulSet is scaled to ${wanted}${waits}.`,
     next: endOf(slot.pod),
     evidence: [
       evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', replicas),
@@ -130,9 +130,9 @@ export const checkTerminating: IdentityCheck = item => {
     state: 'healing',
     mode: returnMode(item),
     reason: 'Terminating',
-    sentence: 'Its pod is ending and will be replaced.',
+    sentence: 'The pod is terminating and will be replaced.',
     next: nextStep(
-      'The old pod ends, then a new one starts.',
+      'The old pod terminates, then a new one starts.',
       probedAt(deletionTimestamp, grace),
       (grace ?? 0) * 1000 + EXPECTED_DURATIONS.podStart,
     ),
@@ -157,10 +157,10 @@ export const checkOverdue: IdentityCheck = ({ context, slot }) => {
     reason: 'TerminatingStuck',
     sentence:
       role === 'condemned'
-        ? 'It is wanted no more, and its pod should have ended and has not.'
-        : 'Its old pod should have ended and has not; no new one is made before.',
+        ? 'The replica was scaled down, but its pod is stuck in Terminating.'
+        : 'The old pod is stuck in Terminating, which blocks its replacement.',
     next: operatorStep(
-      'Look what holds it, a finalizer or its node.',
+      "Check the pod's finalizers and its node.",
       shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
     ),
     evidence: [

@@ -14,11 +14,11 @@ function ended(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     state: 'healing',
     mode: returnMode(item),
     reason,
-    sentence: `Its pod ended (${
+    sentence: `The pod has terminated (${
       pod.reason ?? pod.phase
     }) and will be replaced.`,
     next: nextStep(
-      'Its new pod starts.',
+      'The new pod starts.',
       seenSince(item.context, [reason], item.slot.ordinal),
       EXPECTED_DURATIONS.podStart,
     ),
@@ -32,9 +32,9 @@ function starting(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     state: 'healing',
     mode: returnMode(item),
     reason: 'Starting',
-    sentence: `Its pod is starting${reason ? ` (${reason})` : ''}.`,
+    sentence: `The pod is starting${reason ? ` (${reason})` : ''}.`,
     next: nextStep(
-      'Its containers start.',
+      'The containers start.',
       pod.creationTimestamp,
       EXPECTED_DURATIONS.podStart,
     ),
@@ -51,16 +51,18 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
     state: stuck ? 'needs-person' : 'healing',
     mode: stuck ? 'NotReady' : returnMode(item),
     reason: 'NotReady',
-    sentence: `Its pod runs and is not ready${
-      stuck ? ` for ${Math.round(since / 60_000)} minutes` : ''
+    sentence: `The pod is running but ${
+      stuck
+        ? `has not been ready for ${Math.round(since / 60_000)} minutes`
+        : 'not ready'
     }${reason ? ` (${reason})` : ''}.`,
     next: stuck
       ? operatorStep(
-          'Look why its readiness probe fails.',
+          'Check why the readiness probe fails.',
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         )
       : nextStep(
-          'Its readiness probe has to succeed.',
+          'Waiting for the readiness probe to pass.',
           condition?.lastTransitionTime,
         ),
     evidence: [
@@ -92,9 +94,9 @@ export const checkPodReady: IdentityCheck = item => {
         state: 'unknown',
         mode: 'NodeLost',
         reason: 'PhaseUnknown',
-        sentence: 'Kubernetes does not know what its pod is doing.',
+        sentence: "Kubernetes reports the pod's phase as Unknown.",
         next: operatorStep(
-          'Look at its events and at its node.',
+          "Check the pod's events and its node.",
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),
         evidence: [evidence(`Pod/${pod.name}`, 'status.phase', pod.phase)],
@@ -108,9 +110,9 @@ export const checkPodReady: IdentityCheck = item => {
     state: 'healing',
     mode: returnMode(item),
     reason: 'NotAvailable',
-    sentence: `Its pod is ready, but not yet for ${minReadySeconds} s.`,
+    sentence: `The pod has been ready for less than ${minReadySeconds} s (minReadySeconds).`,
     next: nextStep(
-      'It counts once it was ready for that long.',
+      'The pod becomes available after that time.',
       ready?.lastTransitionTime,
       minReadySeconds * 1000,
     ),

@@ -9,7 +9,7 @@ import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCheck } from './IdentityCheck';
 
 const BRING_BACK =
-  'Bring back the node that its volume lies on, or give the volume up: delete the claim, and the next pod starts empty.';
+  'Restore the node that holds the volume. Or delete the PVC, which discards its data; the next pod starts empty.';
 
 /** These steps of the scheduler come after it has found a node. */
 const BINDING_FAILED = /running (Reserve|PreBind) plugin "VolumeBinding"/;
@@ -21,18 +21,18 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
     'VolumeUnavailable',
     BRING_BACK,
   ],
-  [BINDING_FAILED, 'VolumeUnavailable', 'Look at what provides the volumes.'],
+  [BINDING_FAILED, 'VolumeUnavailable', 'Check the storage provisioner.'],
   [
     /pod anti-affinity/i,
     'PendingByAntiAffinity',
-    'Add a node, or bring back one that is missing. To let two of them share a node costs both when it fails.',
+    'Add a node, or restore a missing one. If you let two replicas share a node, one node failure stops both.',
   ],
 ];
 const LEFT_OUT =
-  'Delete the claim, and the next pod starts empty. Do not bring back the node that its volume lies on: a repair has left out the server that has its data there.';
+  'Delete the PVC, which discards its data; the next pod starts empty. Do not restore the node that holds the volume: a repair excluded the server whose data is there.';
 const OTHER: [FailureMode, string] = [
   'Unschedulable',
-  'Give the cluster a node that fits, or ask for less in the pod template.',
+  'Add a node that fits the pod, or lower the requirements in the pod template.',
 ];
 
 /** What the scheduler says of preemption and claims after it interests nobody here. */
@@ -59,8 +59,8 @@ function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
   const keep = `Do not delete PVC ${named}: the pod template names it, so other pods may use it and nothing recreates it.`;
   if (set.claimTemplates.length > 0) return `${remedy} ${keep}`;
   return remedy === LEFT_OUT
-    ? `Do not bring back the node of its volume: a repair has excluded the server that has its data there. Give the pod an empty volume. ${keep}`
-    : `Check that PVC ${named} exists and is bound, and that the node of its volume takes pods. ${keep}`;
+    ? `Do not restore the node that holds the volume: a repair excluded the server whose data is there. Give the pod an empty volume. ${keep}`
+    : `Check that PVC ${named} exists and is bound, and that the node of its volume is schedulable. ${keep}`;
 }
 
 /** A pod for which there is no node. @internal */
@@ -71,13 +71,16 @@ export const checkScheduled: IdentityCheck = item => {
   );
   if (!condition) return undefined;
   const since = timeSince(context, condition.lastTransitionTime) ?? 0;
-  const message = condition.message ?? condition.reason ?? 'no reason is given';
+  const message = condition.message ?? condition.reason ?? 'no reason reported';
   const cause = CAUSES.find(([words]) => words.test(message));
   const [mode, remedy] = cause ? [cause[1], cause[2]] : OTHER;
   const isStuck = since > THRESHOLDS.unschedulable;
   const [trouble, hope] = BINDING_FAILED.test(message)
-    ? ['Its volume could not be bound', 'The scheduler tries again.']
-    : ['No node takes its pod', 'A node may become free, or be added.'];
+    ? ['The volume could not be bound', 'The scheduler retries.']
+    : [
+        'The pod cannot be scheduled',
+        'A node may become available or be added.',
+      ];
   return {
     state: isStuck ? 'needs-person' : 'healing',
     mode: isStuck ? mode : returnMode(item),

@@ -55,7 +55,7 @@ function cannotMount(item: IdentityCase): IdentityVerdict | undefined {
         item,
         `PVC ${name}`,
         holder.name,
-        'This pod gets no node that can mount it too.',
+        'No node is available on which this pod can mount it too.',
       );
     }
   }

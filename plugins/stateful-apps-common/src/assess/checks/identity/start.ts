@@ -16,9 +16,9 @@ function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
     state: 'needs-person',
     mode: 'ContainerFails',
     reason: NO_SANDBOX,
-    sentence: `Its pod cannot be set up on node ${pod.nodeName}: ${failure.message}`,
+    sentence: `The pod sandbox cannot be created on node ${pod.nodeName}: ${failure.message}`,
     next: operatorStep(
-      'Put right what the message names, mostly the pod network of that node; it is tried again by itself.',
+      "Fix the reported error, usually the node's pod network (CNI). Kubernetes retries automatically.",
     ),
     evidence: [
       evidence(
@@ -40,22 +40,22 @@ function notStarted(
     ({ init, state, ready }) => init && state === 'running' && !ready,
   );
   const why = running
-    ? `init container ${running.name} still runs`
-    : last?.message ?? podReason(pod).reason ?? 'no reason is given';
+    ? `init container ${running.name} is still running`
+    : last?.message ?? podReason(pod).reason ?? 'no reason reported';
   return {
     state: 'needs-person',
     mode: 'NotReady',
     reason: 'NotStarted',
-    sentence: `Its pod has got no further for ${Math.round(
+    sentence: `The pod has made no progress for ${Math.round(
       forMs / 60_000,
     )} minutes: ${asSentence(why)}`,
     next: running
       ? operatorStep(
-          'Read what it waits for.',
+          "Check the init container's log.",
           shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
         )
       : operatorStep(
-          'Look at its events for what it waits for.',
+          "Check the pod's events.",
           shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
         ),
     evidence: [

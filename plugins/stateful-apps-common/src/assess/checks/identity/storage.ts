@@ -12,15 +12,15 @@ import { IdentityCheck } from './IdentityCheck';
 const REMEDIES = new Map([
   [
     'NoDefaultStorageClass',
-    'Make a storage class the default one, or name one in the claim template.',
+    'Set a default StorageClass, or name one in volumeClaimTemplates.',
   ],
   [
     'StorageClassMissing',
-    'Make a storage class of that name, or delete the claim and name another class in the claim template.',
+    'Create that StorageClass, or delete the PVC and name another StorageClass in volumeClaimTemplates.',
   ],
   [
     'ClaimLost',
-    'Delete the claim and the pod: both are made anew, empty. What was on it comes back from a backup only.',
+    "Delete the PVC and the pod: both are recreated empty. Only a backup can restore the volume's data.",
   ],
 ]);
 
@@ -36,13 +36,13 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
       state: 'needs-person',
       mode: 'VolumeUnavailable',
       reason: explanation.reason,
-      sentence: `Claim ${claim.name} is not bound: ${explanation.why}`,
+      sentence: `PVC ${claim.name} is not bound: ${explanation.why}`,
       next: operatorStep(
         (namedClaims(context.set).includes(claim.name) &&
         REMEDIES.has(explanation.reason)
           ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
           : REMEDIES.get(explanation.reason)) ??
-          'Look at what provides the volumes.',
+          'Check the storage provisioner.',
         shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
       ),
       evidence: explanation.evidence,
@@ -65,9 +65,9 @@ export const checkMounts: IdentityCheck = ({ context, slot }) => {
     state: 'needs-person',
     mode: 'VolumeUnavailable',
     reason: failure.reason,
-    sentence: `A volume does not get to node ${pod.nodeName}: ${failure.message}`,
+    sentence: `A volume cannot be attached or mounted on node ${pod.nodeName}: ${failure.message}`,
     next: operatorStep(
-      'See to it that the volume is let go where it was used before, or that its server can be reached.',
+      'Check that the volume is detached from its previous node, and that its storage server is reachable.',
     ),
     evidence: [
       evidence(

@@ -88,15 +88,15 @@ function bestSurvivor(
 function lastHope(context: AssessContext): { words: string; step: string } {
   const servers = unreachableServers(context);
   if (servers.length === 0) {
-    return { words: ', and none can come back with them.', step: '' };
+    return { words: ', and none can return with it.', step: '' };
   }
   const names = listNames(servers.map(({ name }) => name));
   const nodes = listNames([...new Set(servers.map(({ node }) => node))]);
   return {
-    words: `, unless ${names} still ${
-      servers.length === 1 ? 'runs' : 'run'
-    } on ${nodes}, out of reach.`,
-    step: `Copy the data directory from the disk of ${nodes} before it is connected again: Kubernetes deletes it then. `,
+    words: `, unless ${names} ${
+      servers.length === 1 ? 'is' : 'are'
+    } still running on unreachable ${nodes}.`,
+    step: `Copy the data directory from the disk of ${nodes} before reconnecting: Kubernetes deletes it on reconnection. `,
   };
 }
 
@@ -106,11 +106,11 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   return {
     state: 'needs-person',
     reason: 'AllLost',
-    sentence: `All servers with data are lost${words}${
-      highest ? ` They had come to index ${highest.lastIndex}.` : ''
+    sentence: `All servers that had the data are lost${words}${
+      highest ? ` The last known Raft index was ${highest.lastIndex}.` : ''
     }`,
     next: operatorStep(
-      `${step}New servers form an empty cluster by themselves. Restore a backup then. ${describeBackups(
+      `${step}New servers form an empty cluster automatically. Then restore a backup. ${describeBackups(
         item.context,
       )}`,
     ),
@@ -147,13 +147,15 @@ function describeSurvivors(item: AppCase, survivor: ServerView): string {
   const index = survivor.probe.raft?.lastLogIndex;
   const { name } = survivor.slot;
   const warning = isFragile(item, name)
-    ? ` Do not delete or restart ${name}: its data would be gone.`
+    ? ` Do not delete or restart ${name}: its data would be lost.`
     : '';
   if (index === undefined) return `${name} has the data.${warning}`;
   const highest = item.context.inputs.raft?.highest.lastIndex ?? 0;
   const lost =
     highest > index
-      ? ` At least ${highest - index} later entries are lost.`
+      ? ` At least ${highest - index} later ${
+          highest - index === 1 ? 'entry is' : 'entries are'
+        } lost.`
       : '';
   return `${name} has the data up to index ${index}.${lost}${warning}`;
 }
@@ -161,7 +163,7 @@ function describeSurvivors(item: AppCase, survivor: ServerView): string {
 /** Raft sends to addresses, so a new server at a lost voter's address may vote in its place. */
 function outlook(survivor: ServerView): string {
   return advertisedHost(survivor) === survivor.slot.pod?.podIP
-    ? 'This does not heal by itself.'
+    ? 'The cluster will not recover automatically.'
     : 'The servers advertise addresses that outlive their pods, so new servers may restore the quorum. Wait two minutes for a leader before you repair.';
 }
 
@@ -173,15 +175,15 @@ function quorumLost(
   return {
     state: 'needs-person',
     reason: 'QuorumLost',
-    sentence: `Quorum is lost. ${consul.quorum.sentence}${
+    sentence: `Quorum lost. ${consul.quorum.sentence}${
       survivor ? ` ${describeSurvivors(item, survivor)}` : ''
     }`,
     next: operatorStep(
       survivor
-        ? `${outlook(survivor)} Save the data of ${
+        ? `${outlook(survivor)} Back up the data of ${
             survivor.slot.name
-          }, have it act alone, and let the others join it anew.`
-        : 'This does not heal by itself. Bring back the servers that still have their data first.',
+          }, recover it with peers.json, then let the other servers rejoin.`
+        : 'The cluster will not recover automatically. First bring back the servers that still have their data.',
     ),
     evidence: factsOf(item, consul),
   };
@@ -206,15 +208,17 @@ function bringBack(
   }
   const replicas = Math.max(...ordinals) - set.startOrdinal + 1;
   return operatorStep(
-    `Have ${replicas} replicas again, until ${listNames(names)} can leave.`,
+    `Scale back up to ${replicas} replicas, so that ${listNames(
+      names,
+    )} can leave the cluster gracefully.`,
     shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
   );
 }
 
 function describeReturn(away: number, missing: number): string {
-  if (away === 1) return 'it comes back';
-  if (missing >= away) return 'they come back';
-  return missing === 1 ? 'one of them is back' : `${missing} of them are back`;
+  if (away === 1) return 'it returns';
+  if (missing >= away) return 'they return';
+  return missing === 1 ? 'one of them returns' : `${missing} of them return`;
 }
 
 /** Writes do not wait for all that are away, only for the first that are enough. */
@@ -226,7 +230,7 @@ function enoughBack(
   const inOrder = [...steps].sort((a, b) => endOf(a) - endOf(b));
   return {
     ...latestStep(inOrder.slice(0, missing)),
-    sentence: `Writes go on once ${describeReturn(steps.length, missing)}.`,
+    sentence: `Writes resume once ${describeReturn(steps.length, missing)}.`,
   };
 }
 
@@ -284,8 +288,8 @@ function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
   const their = away.length === 1 ? 'its' : 'their';
   const have = away.length === 1 ? 'has' : 'have';
   const data = identities.some(name => isFragile(item, name))
-    ? `may still have ${their} data, if ${their} containers run on`
-    : `still ${have} ${their} data and can come back`;
+    ? `may still have ${their} data, if ${their} containers are still running`
+    : `still ${have} ${their} data and can return`;
   return {
     state,
     reason: 'QuorumAway',

@@ -20,10 +20,10 @@ export function describeBackups(context: AssessContext): string {
   const agent = set.app.consul?.snapshotAgent;
   const named = set.annotations[ANNOTATION_SNAPSHOTS];
   const sentences = agent
-    ? [`Container ${agent} saves snapshots; look where it puts them.`]
+    ? [`Container ${agent} takes snapshots; check where it stores them.`]
     : [];
   if (named) {
-    sentences.push(`${named} takes snapshots; look where it puts them.`);
+    sentences.push(`${named} takes snapshots; check where it stores them.`);
   }
   const oldestAt = inputs.backups?.oldestAt;
   if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
@@ -35,7 +35,7 @@ export function describeBackups(context: AssessContext): string {
     const age = ageOf(timeSince(context, savedAt) ?? 0);
     const at = wholeSeconds(savedAt);
     sentences.push(
-      `A repair saved the data ${age} ago, at ${at}: its report names the files.`,
+      `A repair backed up the data ${age} ago, at ${at}; its report lists the files.`,
     );
   }
   if (sentences.length > 0) return sentences.join(' ');
@@ -43,6 +43,6 @@ export function describeBackups(context: AssessContext): string {
     return 'This StatefulSet has no backup from before the loss. The Backups section of the Stateful tab lists earlier backups and accepts uploads.';
   }
   return savedAt === 'never'
-    ? 'None is known here: no repair has saved the data within the last week.'
-    : 'Whether there is one is not known here.';
+    ? 'No backup is known: no repair has saved the data in the last week.'
+    : 'It is unknown whether a backup exists.';
 }

@@ -51,8 +51,8 @@ export const checkForming: AppCheck = {
     return {
       state: 'healing',
       reason: 'Forming',
-      sentence: `A new cluster is forming: ${length} of ${expected} servers answer${
-        consul.empty ? ', none has data' : ''
+      sentence: `A new cluster is forming: ${length} of ${expected} servers respond${
+        consul.empty ? ', and none has data' : ''
       }.`,
       next: nextStep(
         `The servers elect a leader once all ${expected} have found each other.`,
@@ -106,9 +106,9 @@ export const checkBootstrapExpect: AppCheck = {
     return {
       state: 'needs-person',
       reason: 'BootstrapExpectUnmet',
-      sentence: `Consul waits for ${expected} servers before it starts, and the set has ${replicas}.`,
+      sentence: `Consul waits for ${expected} servers (bootstrap-expect), but the StatefulSet has ${replicas}.`,
       next: operatorStep(
-        'Have as many as it waits for.',
+        `Scale the StatefulSet to ${expected} replicas.`,
         shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
       ),
       evidence: [

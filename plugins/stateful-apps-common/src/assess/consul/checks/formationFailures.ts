@@ -166,11 +166,11 @@ export const checkFormed: AppCheck = {
     return {
       ...verdict,
       sentence:
-        'No cluster has formed, though enough servers run: all of them are empty, and none leads.',
+        'No cluster has formed, although enough servers are running: all are empty, and there is no leader.',
       next: operatorStep(
         views.length > 1 && views.every(it => serversSeen(it) >= views.length)
           ? 'The servers see each other in gossip. Check their logs, and that they reach each other on the server RPC port (8300) with matching TLS settings.'
-          : 'Look at what retry-join names, and at the logs of the servers: mostly a wrong name, another gossip key or a network policy keeps them apart.',
+          : "Check retry-join and the servers' logs. The usual causes are a wrong name, different gossip keys or a NetworkPolicy.",
         shellCommand`kubectl -n ${context.set.namespace} logs ${views[0].slot.name}`,
       ),
       evidence: views

@@ -54,10 +54,10 @@ export const checkFormerAddress: AppCheck = {
     return {
       state: 'needs-person',
       reason: 'MemberFailed',
-      sentence: `${leader.name} leads and goes on to call ${held.name} leaving, though it is back and votes: raft keeps its former address. ${consul.quorum.sentence}`,
+      sentence: `The leader, ${leader.name}, still lists ${held.name} as leaving, although it is back and is a voter. Raft keeps its old address. ${consul.quorum.sentence}`,
       next: canTransferLeadership(version)
         ? operatorStep(
-            `Have ${next.name} lead: it knows ${held.name} at its present address. Writes go on within a second.`,
+            `Transfer leadership to ${next.name}, which knows the current address of ${held.name}. Writes resume within a second.`,
             execCommand(
               context.set,
               leader.name,

@@ -18,14 +18,14 @@ export const checkName: IdentityCheck = ({ slot }) => {
   const pod = slot.foreignPod;
   if (!pod || slot.pod) return undefined;
   const owner = pod.owner
-    ? `${pod.owner.kind} ${pod.owner.name}`
-    : 'somebody else';
+    ? `owned by ${pod.owner.kind} ${pod.owner.name}`
+    : 'without an owner';
   return {
     state: 'needs-person',
     mode: 'PodNotCreated',
     reason: 'NameTaken',
-    sentence: `A pod of ${owner} has the name ${slot.name}; the StatefulSet cannot make its own.`,
-    next: operatorStep(`Delete pod ${pod.name} if nobody needs it.`),
+    sentence: `A pod ${owner} is already named ${slot.name}, so the StatefulSet cannot create its own.`,
+    next: operatorStep(`Delete pod ${pod.name} if it is not needed.`),
     evidence: [
       evidence(
         `Pod/${pod.name}`,
@@ -75,7 +75,7 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
     state: 'needs-person',
     mode: 'MemberFailed',
     reason: 'JoinMisconfigured',
-    sentence: `Its server cannot join the cluster. ${cause.sentence}`,
+    sentence: `The server cannot join the cluster. ${cause.sentence}`,
     next: address
       ? operatorStep(
           `Run consul join to add it now. Then prevent a repeat: ${cause.fix}`,
@@ -109,11 +109,11 @@ export const checkLeftData: IdentityCheck = ({ context, slot, consul }) => {
     state: 'needs-person',
     mode: 'MemberFailed',
     reason: 'DataLeft',
-    sentence: `It does not start on its data: they are ${left.where}.`,
+    sentence: `The server cannot start with its data: the data is ${left.where}.`,
     next: operatorStep(
       left.volume
-        ? 'Have the volume bound again: the plan of the repair says how.'
-        : 'Put the data directory back where it was, in the pod template. If its pod is not replaced then, delete it.',
+        ? 'Bind the volume again. The repair plan lists the steps.'
+        : 'Revert the data directory in the pod template. If the pod is not replaced then, delete it.',
     ),
     evidence: [left.evidence],
   };

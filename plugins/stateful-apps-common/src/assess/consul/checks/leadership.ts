@@ -21,9 +21,9 @@ export const checkTwoLeaders: AppCheck = {
     return {
       state: 'needs-person',
       reason: 'TwoLeaders',
-      sentence: `${names} both say that they lead: the cluster is split, and each part may take writes of its own.${cause}`,
+      sentence: `Split brain: ${names} each report being the leader, and each side may accept its own writes.${cause}`,
       next: operatorStep(
-        'Find out which of them has the data that count before you repair anything; what only the other one has is lost when they are joined.',
+        "Before any repair, decide which leader's data to keep. Merging loses the writes that only the other side has.",
       ),
       evidence: claimants.map(({ slot, probe }) =>
         evidence(
@@ -50,7 +50,7 @@ export const checkElecting: AppCheck = {
       reason: 'Electing',
       sentence: `A leader is being elected. ${consul.quorum.sentence}`,
       next: nextStep(
-        'Writes go on once there is a leader.',
+        'Writes resume once there is a leader.',
         seenSince(context, ['Electing', 'Changing']),
         EXPECTED_DURATIONS.election,
       ),
@@ -113,7 +113,7 @@ export const checkNoLeader: AppCheck = {
         consul.quorum.sentence
       }`,
       next: operatorStep(
-        'Look at the logs of the servers for why they do not vote for each other: network, clocks, or disks that are too slow.',
+        "Check the servers' logs for why the election fails: the network, clocks or slow disks.",
       ),
       evidence: leaderFacts(consul.views),
     };
@@ -134,14 +134,14 @@ export const checkViews: AppCheck = {
       state: 'unknown',
       reason: isLasting ? 'ViewsDisagree' : 'Changing',
       since,
-      sentence: `The servers name ${named.length} different leaders; who is right is not known yet.`,
+      sentence: `The servers report ${named.length} different leaders; the actual leader is not known yet.`,
       next: isLasting
         ? nextStep(
-            'Look at the network between the servers, and repair nothing before they agree.',
+            'Check the network between the servers. Do not repair until they agree.',
             since,
           )
         : nextStep(
-            'Between two elections they agree again within seconds.',
+            'After an election, the servers agree within seconds.',
             since,
             THRESHOLDS.disagreement,
           ),

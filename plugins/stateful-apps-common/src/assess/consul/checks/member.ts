@@ -41,14 +41,14 @@ const checkSilentMember: IdentityCheck = item => {
   const { context, slot, view } = item;
   const { member } = view;
   if (!member) return undefined;
-  const why = member.error ?? 'It gave no answer.';
+  const why = member.error ?? 'No response.';
   const facts = factsOf(item, member, why);
   if (isStarting(item)) {
     return {
       state: 'healing',
       mode: returnMode(item),
       reason: 'Starting',
-      sentence: 'Its server has just started and has not answered yet.',
+      sentence: 'The server has just started and has not responded yet.',
       next: answerStep(item),
       evidence: facts,
     };
@@ -59,7 +59,7 @@ const checkSilentMember: IdentityCheck = item => {
     state: 'unknown',
     mode,
     reason: REASON,
-    sentence: `Not known what its Consul server is doing: ${why}`,
+    sentence: `The server's state is unknown: ${why}`,
     next: silenceStep(item, mode, since),
     evidence: facts,
   };
@@ -89,7 +89,7 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
       reason: 'Rejoining',
       sentence: `The other servers still see it as ${member.gossip}; its container has just started.`,
       next: nextStep(
-        'They notice it within a minute.',
+        'The other servers detect it within a minute.',
         startedAt,
         THRESHOLDS.memberFailed,
       ),
@@ -104,14 +104,14 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
     mode: isStuck ? 'MemberFailed' : 'Changing',
     reason,
     since,
-    sentence: `The other servers see it as ${member.gossip} although its pod runs.`,
+    sentence: `The other servers see it as ${member.gossip}, although its pod is running.`,
     next: isStuck
       ? operatorStep(
-          'Look at its log and at the network between the servers.',
+          'Check its log and the network between the servers.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
       : nextStep(
-          'It comes back by itself if the network was only cut for a moment.',
+          'It recovers automatically if the network interruption was brief.',
           since,
           THRESHOLDS.memberFailed,
         ),
@@ -129,16 +129,16 @@ function notFound(item: IdentityCase): IdentityVerdict {
     mode: isFresh ? returnMode(item) : 'MemberFailed',
     reason: 'Rejoining',
     sentence: isFresh
-      ? 'Its server is back at a new address that the others do not know yet.'
-      : 'The other servers still know it at an earlier address.',
+      ? 'The server is back at a new address that the other servers do not know yet.'
+      : 'The other servers still list it at its old address.',
     next: isFresh
       ? nextStep(
-          'The others take it in at its new address.',
+          'The other servers accept its new address.',
           startedAt,
           EXPECTED_DURATIONS.joinAfterLoss,
         )
       : operatorStep(
-          'Look at its log for why it cannot join.',
+          'Check its log for why it cannot join.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         ),
     evidence: [

@@ -109,8 +109,8 @@ export function silenceStep(
     case 'Changing':
       return nextStep(
         app.kind === 'consul'
-          ? 'It is asked each second; the other servers notice within ten seconds if it is gone.'
-          : 'It is asked each second.',
+          ? 'The server is polled every second. If it is down, the other servers detect that within ten seconds.'
+          : 'The server is polled every second.',
         since,
         THRESHOLDS.silence,
       );
@@ -118,7 +118,7 @@ export function silenceStep(
       return (
         unreachableStep(context, slot) ??
         operatorStep(
-          'Look at its log.',
+          "Check the pod's log.",
           shellCommand`kubectl -n ${namespace} logs ${slot.name}`,
         )
       );
@@ -130,7 +130,7 @@ export function silenceStep(
 /** What a server does first that has just started. @internal */
 export function answerStep({ context, slot }: IdentityCase): NextStep {
   return nextStep(
-    'Its server answers.',
+    "Waiting for the server's first response.",
     serverContainer(context, slot)?.startedAt,
     THRESHOLDS.firstAnswer,
   );

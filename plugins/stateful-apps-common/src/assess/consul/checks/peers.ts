@@ -22,7 +22,11 @@ export const checkDeadVoters: AppCheck = {
       reason: 'Healing',
       since,
       sentence: `A lost server still counts as a voter until the leader removes it: ${names}. ${consul.quorum.sentence}`,
-      next: nextStep('The leader removes it.', since, THRESHOLDS.ghost),
+      next: nextStep(
+        'The leader removes the stale peer.',
+        since,
+        THRESHOLDS.ghost,
+      ),
       evidence: voterFacts(context, consul, consul.deadVoters),
     };
   },
@@ -46,14 +50,21 @@ export const checkStalePeers: AppCheck = {
     if ((timeSince(context, since) ?? 0) < THRESHOLDS.ghost) return undefined;
     const leader = consul.leader.entry;
     const names = listNames(ghosts.map(({ name }) => name));
-    const count = ghosts.length === 1 ? 'counts as a voter' : 'count as voters';
+    const count =
+      ghosts.length === 1
+        ? 'no longer exists but still counts as a voter'
+        : 'no longer exist but still count as voters';
     return {
       state: 'needs-person',
       reason: 'GhostPeer',
       since,
-      sentence: `An earlier server of ${names} exists no more and still ${count}. ${consul.quorum.sentence}`,
+      sentence: `${
+        ghosts.length === 1
+          ? 'Stale Raft peer: a previous server'
+          : 'Stale Raft peers: previous servers'
+      } of ${names} ${count}. ${consul.quorum.sentence}`,
       next: operatorStep(
-        'Remove it.',
+        'Remove the stale Raft peer.',
         leader.slot &&
           execCommand(
             context.set,
@@ -81,11 +92,11 @@ export const checkExcluded: AppCheck = {
       return {
         state: 'needs-person',
         reason: 'ExcludedReturned',
-        sentence: `A repair has left out a server that is there again, as ${name}: two histories may be growing under the same numbers.`,
+        sentence: `A server that a repair excluded is running again as ${name}. The Raft logs may be diverging without an error.`,
         next: operatorStep(
-          `End it at once${
+          `Stop that server${
             address ? ` at ${address}` : ''
-          }, and delete all its data with the file node-id. Then compare the keys of all servers.`,
+          } immediately, and delete all its data, including the node-id file. Then compare the keys on all servers.`,
         ),
         evidence: [
           evidence(
@@ -111,7 +122,7 @@ export const checkLeaves: AppCheck = {
     return (
       verdict && {
         ...verdict,
-        sentence: `${verdict.sentence} The server before was killed while it was leaving, and the others wait for it first.`,
+        sentence: `${verdict.sentence} The previous server was killed while leaving, so the other servers wait for it first.`,
       }
     );
   },

@@ -72,7 +72,7 @@ function factsOf(
       evidence(
         `StatefulSet/${set.name}`,
         '/v1/operator/raft/configuration',
-        inputs.probingOff ?? 'no answer to count by',
+        inputs.probingOff ?? 'no response',
       ),
     ];
   }
@@ -92,13 +92,11 @@ function retryStep(
   const [silent] = views.length === 0 ? unanswered : [];
   const cause = silent && unreachableStep(context, silent.slot);
   if (cause) return cause;
-  const again = 'The servers are asked again every ten seconds.';
+  const again = 'The servers are polled every ten seconds.';
   const names = unanswered.map(({ slot }) => slot.name);
   return names.length > 0
     ? operatorStep(
-        `${again} If that does not help, look at the log of ${listNames(
-          names,
-        )}.`,
+        `${again} If this persists, check the log of ${listNames(names)}.`,
         shellCommand`kubectl -n ${set.namespace} logs ${names[0]}`,
       )
     : operatorStep(again);

@@ -46,7 +46,7 @@ function joins(item: IdentityCase) {
   );
   return nextStep(
     isHeldUp
-      ? 'The others hold on to its name at its last address for up to a minute; then it joins and copies the data.'
+      ? 'The other servers reserve its name for the old address for up to a minute. Then it joins and copies the data.'
       : 'It joins, copies the data, and becomes a voter once it is stable.',
     outsideSince(item),
     isHeldUp
@@ -62,9 +62,9 @@ function heldOut({ context, slot }: IdentityCase, nodeId?: string): Conclusion {
     state: 'needs-person',
     mode: 'MemberFailed',
     reason: 'NotInRaft',
-    sentence: `Its earlier server still runs on ${nodeName} without a pod, and the others keep its name for that one.`,
+    sentence: `The previous server is still running on ${nodeName} without a pod, and it still holds the name.`,
     next: operatorStep(
-      `Start the kubelet of ${nodeName} again: it ends the earlier server, and this one takes its place. Do so for one server at a time, and remove no voter before.`,
+      `Restart the kubelet on ${nodeName}: it stops the previous server, and this one takes its place. Do this for one server at a time, and do not remove a voter first.`,
     ),
   };
 }
@@ -76,7 +76,7 @@ function outsideRaft(item: IdentityCase): Conclusion {
       state: consul.canReturn ? 'healing' : 'needs-person',
       mode: 'Changing',
       reason: 'CannotJoin',
-      sentence: 'Its server is empty and cannot join while quorum is lost.',
+      sentence: 'The server is empty and cannot join while quorum is lost.',
     };
   }
   const { startedAt } = serverContainer(context, slot) ?? {};
@@ -93,9 +93,9 @@ function outsideRaft(item: IdentityCase): Conclusion {
       state: 'needs-person',
       mode: 'MemberFailed',
       reason: 'NotInRaft',
-      sentence: 'Its server runs and does not get into raft.',
+      sentence: 'The server is running but has not joined Raft.',
       next: operatorStep(
-        'Look at its log for why it cannot join.',
+        'Check its log for why it cannot join.',
         shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
     };
@@ -104,7 +104,7 @@ function outsideRaft(item: IdentityCase): Conclusion {
     state: 'healing',
     mode: returnMode(item),
     reason: 'NotInRaft',
-    sentence: 'Its server is joining; it is not in raft yet.',
+    sentence: 'The server is joining; it is not in Raft yet.',
     next: joins(item),
   };
 }
@@ -123,9 +123,9 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
       mode: 'MemberFailed',
       reason: 'NonVoter',
       sentence:
-        'Its server has joined and gets no vote: the leader does not find it healthy.',
+        'The server has joined but is not promoted to voter: the leader reports it as unhealthy.',
       next: operatorStep(
-        'Look at its log and at the network between the servers: raft may be cut off while gossip goes on.',
+        'Check its log and the network between the servers: Raft traffic may be blocked while gossip works.',
         shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
       ),
     };
@@ -134,7 +134,7 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
     state: 'healing',
     mode: returnMode(item),
     reason: 'NonVoter',
-    sentence: 'Its server has joined and becomes a voter once it is stable.',
+    sentence: 'The server has joined and becomes a voter once it is stable.',
     next: health?.stableSince
       ? nextStep(
           'It becomes a voter once it is stable.',
@@ -151,14 +151,14 @@ function withoutLeader(item: IdentityCase): Conclusion {
       state: item.consul.canReturn ? 'healing' : 'needs-person',
       mode: 'Changing',
       reason: 'NoQuorum',
-      sentence: 'Its server is alive and refuses writes: quorum is lost.',
+      sentence: 'The server is alive but rejects writes: quorum is lost.',
     };
   }
   return {
     state: 'healing',
     mode: 'Electing',
     reason: 'Electing',
-    sentence: 'Its server has no leader; one is being elected.',
+    sentence: 'The server has no leader; an election is in progress.',
   };
 }
 
@@ -172,7 +172,7 @@ function outsideFact(
     : configurationFact(
         context,
         consul!,
-        `server ${nodeId ?? slot.name} is not in it`,
+        `server ${nodeId ?? slot.name} is not listed`,
       );
 }
 
@@ -194,7 +194,7 @@ function conclude(
   }
   if (member.voter !== false || isReadReplica(context, slot.ordinal))
     return undefined;
-  const fact = configurationFact(context, consul, `${slot.name}, no voter`);
+  const fact = configurationFact(context, consul, `${slot.name}, non-voter`);
   return { ...nonVoter(item, member), evidence: [fact] };
 }
 

@@ -40,11 +40,11 @@ export const checkRecreated: AppCheck = {
       return {
         ...told,
         reason: 'OutdatedDataLead',
-        sentence: `A server that had left raft leads with the data that it had then. What the others wrote without it is missing: they had come to index ${highest.lastIndex}.`,
+        sentence: `A server that had left Raft is the leader, with outdated data. Later writes are missing: the other servers had reached index ${highest.lastIndex}.`,
         next: operatorStep(
-          `Let none of the others come back with its data while this one leads: raft would take both logs for one, or delete what only the others have, and tell of no error. Look for what is missing in their data, or in a backup. ${describeBackups(
+          `Do not let another server return with its data while this one is the leader: Raft would mix the diverged logs or delete the newer writes, without an error. Recover the missing writes from the other servers' data or a backup. ${describeBackups(
             context,
-          )} Once nothing more is to be brought back, say so.`,
+          )} When there is nothing more to recover, accept the loss with the annotation ${ANNOTATION_ACCEPTED_LOSS}.`,
           command,
         ),
       };
@@ -52,11 +52,11 @@ export const checkRecreated: AppCheck = {
     return {
       ...told,
       reason: 'RecreatedEmpty',
-      sentence: `All data were lost, and new servers have formed an empty cluster that looks well. The last one had come to index ${highest.lastIndex}.`,
+      sentence: `All data was lost. New servers have formed an empty cluster that looks healthy. The previous cluster had reached index ${highest.lastIndex}.`,
       next: operatorStep(
         `Restore a backup. ${describeBackups(
           context,
-        )} If nothing is to be restored, say so.`,
+        )} If you will not restore, accept the loss with the annotation ${ANNOTATION_ACCEPTED_LOSS}.`,
         command,
       ),
     };

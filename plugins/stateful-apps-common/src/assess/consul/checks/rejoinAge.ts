@@ -87,7 +87,7 @@ export function withRejoinAge(
     state: 'needs-person',
     mode: 'CrashLoopBackOff',
     reason: 'RejoinAgeExceeded',
-    sentence: `Its server does not start. It was last seen at ${seenAt}, and Consul refuses to start after more than ${
+    sentence: `The server does not start. It was last seen at ${seenAt}, and Consul refuses to start after more than ${
       maxMs / 3_600_000
     } h offline (server_rejoin_age_max).`,
     next: operatorStep(

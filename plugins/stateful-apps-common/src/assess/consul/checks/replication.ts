@@ -25,13 +25,17 @@ export const checkLogBehind: IdentityCheck = item => {
     mode: isStuck ? 'MemberFailed' : returnMode(item),
     reason: LOG_BEHIND,
     since,
-    sentence: `Its log is ${behind} entries shorter than that of ${leader.name}.`,
+    sentence: `Its Raft log is ${behind} entries behind ${leader.name}.`,
     next: isStuck
       ? operatorStep(
-          'Look at its log and at its disk.',
+          "Check the pod's log and its disk.",
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
-      : nextStep('It copies what it lacks.', since, THRESHOLDS.notInRaft),
+      : nextStep(
+          'The server catches up with the leader.',
+          since,
+          THRESHOLDS.notInRaft,
+        ),
     evidence: [
       evidence(
         `Consul/${leader.name}`,
@@ -50,12 +54,12 @@ const OF_BEFORE = 'LeaderJustElected';
 
 function whatIsWrong(own: ServerView, leader: string): string | undefined {
   if (isLeaderless(own)) {
-    return `Its server knows no leader, though others name ${leader}.`;
+    return `The server reports no leader, although other servers report ${leader}.`;
   }
   const silence = leaderSilence(own);
   return silence === undefined
     ? undefined
-    : `Its server has not heard its leader for ${Math.round(
+    : `The server has had no contact with the leader for ${Math.round(
         silence / 1000,
       )} s.`;
 }
@@ -94,9 +98,9 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
       mode: 'Electing',
       reason: OF_BEFORE,
       since,
-      sentence: `Its server did not know yet that ${leader.name} leads.`,
+      sentence: `The server did not know yet that ${leader.name} is the leader.`,
       next: nextStep(
-        'It follows within seconds.',
+        'It follows the leader within seconds.',
         since,
         THRESHOLDS.disagreement,
       ),
@@ -111,11 +115,11 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
     sentence,
     next: isLasting
       ? operatorStep(
-          'Look at its log and at the network between the servers: raft may be cut off while gossip goes on. Repair nothing before they agree.',
+          'Check its log and the network between the servers: Raft traffic may be blocked while gossip works. Do not repair until the servers agree.',
           shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
         )
       : nextStep(
-          'Between two elections it finds its leader within seconds.',
+          'After an election, it finds the leader within seconds.',
           since,
           THRESHOLDS.disagreement,
         ),

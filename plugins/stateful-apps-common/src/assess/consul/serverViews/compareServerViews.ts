@@ -103,7 +103,7 @@ function describeMissingAnswers(
       add(slot.name, isNamed ? message : `${endpoint}: ${message}`);
     }
     if (probe.members?.length === 0) {
-      add(slot.name, 'Access control hides the members: node:read is missing.');
+      add(slot.name, 'ACLs hide the members: the token lacks node:read.');
     }
     if (probe.omittedClients) {
       add(slot.name, `${probe.omittedClients} client agents are not listed.`);
@@ -111,7 +111,7 @@ function describeMissingAnswers(
     if (!compared.includes(view)) {
       add(
         slot.name,
-        'It was asked earlier than the others: what it said is shown, and not compared.',
+        'It was queried earlier than the other servers, so its answers are shown but not compared.',
       );
     }
   }

@@ -14,7 +14,7 @@ export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
     const addresses = new Set(
       by.map(({ slot }) => sights.byServer.get(slot.ordinal)![column].address!),
     );
-    const know = by.length === 1 ? 'knows' : 'know';
+    const verb = by.length === 1 ? 'lists' : 'list';
     return [
       {
         reason: 'KnownElsewhere',
@@ -23,11 +23,11 @@ export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
         member,
         sentence: `${listNames(
           by.map(({ slot }) => slot.name),
-        )} ${know} ${member} at ${listNames([
+        )} ${verb} ${member} at ${listNames([
           ...addresses,
-        ])}, where it is no more.`,
+        ])}, which is no longer its address.`,
         explanation:
-          'That is its earlier pod. A server that comes back with its data is known anew within seconds; one without gets its name back after half a minute.',
+          'That address belonged to its previous pod. A server that returns with its data is recognized within seconds. An empty server gets its name back after half a minute.',
       },
     ];
   });
@@ -39,9 +39,9 @@ function clause(by: readonly ServerView[], who: string, status: Status) {
   const names = listNames(by.map(({ slot }) => slot.name));
   const isOne = by.length === 1;
   if (status === 'absent') {
-    return `${names} ${isOne ? 'does' : 'do'} not know ${who}`;
+    return `${names} ${isOne ? 'does' : 'do'} not list ${who}`;
   }
-  const state = status === 'unknown' ? 'in an unknown state' : status;
+  const state = status === 'unknown' ? 'in an unknown state' : `as ${status}`;
   return `${names} ${isOne ? 'sees' : 'see'} ${who} ${state}`;
 }
 
@@ -73,8 +73,8 @@ export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
         member,
         sentence: `${clauses.join('; ')}.`,
         explanation: groups.has('leaving')
-          ? 'Who leaves is gone within seconds. One that was killed and came back at once may be leaving to some for good: that matters only where the leader says so.'
-          : 'Gossip reaches all servers within seconds. If the difference stays, some of them do not reach each other.',
+          ? 'A leaving server is normally gone within seconds. A server that was killed and restarted immediately can stay "leaving" on some servers indefinitely. That matters only if the leader reports it.'
+          : 'Gossip reaches all servers within seconds. If the difference persists, some servers cannot reach each other.',
       },
     ];
   });
@@ -101,7 +101,7 @@ export const findUnseenVoters: DifferenceCheck = ({
   if (unseen.length === 0) return [];
   const names = unseen.map(({ address }) => {
     const name = nameAt(address);
-    return `${name === address ? 'one' : name} at ${
+    return `${name === address ? 'an unnamed server' : name} at ${
       hostOf(address) ?? address
     }`;
   });
@@ -113,9 +113,11 @@ export const findUnseenVoters: DifferenceCheck = ({
       fields: ['peers'],
       sentence: `${
         reference.slot.name
-      } has ${voter} in raft that no server sees alive: ${listNames(names)}.`,
+      } has ${voter} in Raft that no server sees as alive: ${listNames(
+        names,
+      )}.`,
       explanation:
-        'A leader removes lost servers within a minute, as long as a majority is left. Without a leader nobody does, and they go on to count in every election.',
+        'A leader removes lost servers within a minute, as long as a majority remains. Without a leader they are not removed, and still count in every election.',
     },
   ];
 };

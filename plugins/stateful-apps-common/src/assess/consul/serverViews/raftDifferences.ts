@@ -15,9 +15,9 @@ export const findTwoLeaders: DifferenceCheck = ({ views }) => {
       fields: ['state'],
       sentence: `${listNames(
         leaders.map(({ slot }) => slot.name),
-      )} each hold themselves for the leader.`,
+      )} each report being the leader.`,
       explanation:
-        'Only the one in the highest term can have the votes of a majority. The other steps down as soon as it hears of that; what it is told until then does not count.',
+        'Only the leader in the highest term can have a majority. The other steps down as soon as it learns of that term; writes sent to it until then are not committed.',
     },
   ];
 };
@@ -52,25 +52,27 @@ export const findLeaderMismatch: DifferenceCheck = comparison => {
         .filter(views => !reference || !views.includes(reference))
         .flatMap(ordinals),
       fields: ['leader'],
-      sentence: `The servers name different leaders: ${[...groups]
-        .map(([leader, views]) => `${leader} (by ${serverNames(views)})`)
+      sentence: `The servers report different leaders: ${[...groups]
+        .map(
+          ([leader, views]) => `${leader} (according to ${serverNames(views)})`,
+        )
         .join(', ')}.`,
       explanation:
-        'For some seconds around an election this is usual. If it stays, there are groups of servers that do not reach each other.',
+        'This is normal for a few seconds around an election. If it persists, groups of servers cannot reach each other.',
     });
   }
   if (groups.size > 0 && unheard.length > 0) {
     const [leader] = groups.size === 1 ? groups.keys() : [];
-    const verb = unheard.length === 1 ? 'knows' : 'know';
+    const verb = unheard.length === 1 ? 'reports' : 'report';
     found.push({
       reason: 'LeaderUnheard',
       servers: ordinals(unheard),
       fields: ['leader'],
       sentence: `${serverNames(unheard)} ${verb} no leader${
-        leader ? `; the others name ${leader}` : ''
+        leader ? `; the other servers report ${leader}` : ''
       }.`,
       explanation:
-        'The leader does not reach it: it has just started and is expected at its earlier address, or it is cut off.',
+        'The leader cannot reach the server. Either the server has just restarted and the leader still uses its old address, or the network is partitioned.',
     });
   }
   return found;
@@ -91,8 +93,8 @@ export const findTermMismatch: DifferenceCheck = ({ views, reference }) => {
         sentence: `${view.slot.name} is in term ${own}, ${reference.slot.name} in term ${term}.`,
         explanation:
           own > term
-            ? 'Whoever stands for election begins a new term. This server did, and the others have not voted for it.'
-            : 'Each election begins a new term. This server has not heard of the last one.',
+            ? 'A candidate starts a new term. This server did, and the other servers have not voted for it.'
+            : 'Each election starts a new term. This server has missed the latest election.',
       },
     ];
   });
@@ -114,8 +116,8 @@ function differ(a: ServerView, b: ServerView): boolean {
 
 function list({ nameAt }: Comparison, view: ServerView): string {
   const withVote = ({ name, voter }: RaftPeerView) =>
-    voter === false ? `${name} (no vote)` : name;
-  return listNames((peersOf(view, nameAt) ?? []).map(withVote)) || 'nobody';
+    voter === false ? `${name} (non-voter)` : name;
+  return listNames((peersOf(view, nameAt) ?? []).map(withVote)) || 'no peers';
 }
 
 /** Servers that have others in raft than the reference has. @internal */
@@ -128,11 +130,11 @@ export const findPeerMismatch: DifferenceCheck = comparison => {
       reason: 'OtherPeers',
       servers: [view.slot.ordinal],
       fields: ['peers'],
-      sentence: `${view.slot.name} has ${list(comparison, view)} in raft; ${
+      sentence: `${view.slot.name} has ${list(comparison, view)} in Raft; ${
         reference.slot.name
       } has ${list(comparison, reference)}.`,
       explanation:
-        'The configuration comes with the log, and that of the leader counts. If the difference stays, this server does not get the log.',
+        "The Raft configuration is replicated with the log, and the leader's is authoritative. If the difference persists, this server is not receiving the log.",
     }));
 };
 
@@ -163,9 +165,9 @@ export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
         servers: [view.slot.ordinal],
         fields: ['log'],
         sentence: `${view.slot.name} is ${behind} entries behind ${reference.slot.name}.`,
-        explanation: `Up to ${trailingLogs(
+        explanation: `A lag of up to ${trailingLogs(
           reference,
-        )} are usual while there is much to write. More than that and Consul does not call the server healthy.`,
+        )} entries is normal under heavy writes. Beyond that, Consul reports the server as unhealthy.`,
       },
     ];
   });
@@ -176,8 +178,7 @@ export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
   const empty = views.filter(isEmpty);
   if (!reference || isEmpty(reference) || empty.length === 0) return [];
   const names = listNames(empty.map(({ slot }) => slot.name));
-  const [are, know, have] =
-    empty.length === 1 ? ['is', 'knows', 'has'] : ['are', 'know', 'have'];
+  const [are, have] = empty.length === 1 ? ['is', 'has'] : ['are', 'have'];
   return [
     {
       reason: 'Empty',
@@ -190,9 +191,9 @@ export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
       ],
       sentence: `${names} ${are} empty: ${
         empty.length === 1 ? 'it' : 'they'
-      } ${know} no servers in raft and ${have} no log.`,
+      } ${have} no Raft peers and no log.`,
       explanation:
-        'A server that starts without data waits until a leader takes it in and sends it everything. Without a leader it waits for ever.',
+        'A server that starts without data waits until a leader adds it and replicates the data. Without a leader it waits indefinitely.',
     },
   ];
 };
