@@ -4,12 +4,11 @@ export interface Config {
   catalog?: {
     providers?: {
       /**
-       * Gives the catalog the components of apps that were created through the
-       * scaffolder, as their StatefulSets describe them. Left out, the catalog
-       * knows those of its other sources only.
+       * Adds a component for each app that was created through the scaffolder,
+       * as described on its StatefulSet. Default: disabled.
        */
       statefulApps?: {
-        /** How often the StatefulSets are looked through. */
+        /** How often the provider reads the StatefulSets. */
         schedule: SchedulerServiceTaskScheduleDefinitionConfig;
       };
     };

@@ -1,6 +1,9 @@
 export interface Config {
   statefulApps?: {
-    /** Settings of single clusters, by the name that plugin-kubernetes has for them. */
+    /**
+     * Per-cluster settings. `name` is the cluster's name in the Kubernetes
+     * plugin.
+     */
     clusters?: Array<{
       name: string;
 
@@ -20,13 +23,13 @@ export interface Config {
       };
 
       /**
-       * The credential that members are asked with, through the API server's
-       * pods/proxy, and that logs are read with. Default: the
-       * credential that reads the cluster.
+       * The credential that probes members through `pods/proxy` and reads logs.
+       * Default: the credential that reads the cluster.
        */
       probe?: {
         /**
-         * Token of a ServiceAccount that may get pods/proxy and pods/log.
+         * Token of the ServiceAccount in docs/rbac/probe.yaml.
+         *
          * @visibility secret
          */
         serviceAccountToken?: string;
@@ -36,31 +39,35 @@ export interface Config {
       };
 
       /**
-       * Consul servers that tell what is needed only to those who show a token,
-       * or a certificate of a client. See docs/consul-access.md.
+       * Consul clusters that require an ACL token, a client certificate or a
+       * custom CA. See docs/consul-access.md.
        */
       consul?: Array<{
         namespace: string;
 
-        /** Their StatefulSet. */
+        /** Name of the StatefulSet. */
         name: string;
 
         /**
-         * Token with operator:read, agent:read and node:read; no other rights are of use.
+         * ACL token for probes. Requires only `operator:read`, `agent:read` and
+         * `node:read`.
+         *
          * @visibility secret
          */
         token?: string;
 
-        /** File with that token. */
+        /** File that contains `token`. It is read on every use. */
         tokenFile?: string;
 
         /**
-         * Token by which they are repaired, with operator:write, key:read, node:write, and key:write on stateful-apps/repair.
+         * ACL token for repairs. Requires `operator:write`, `key:read`,
+         * `node:write`, and `key:write` on `stateful-apps/repair`.
+         *
          * @visibility secret
          */
         repairToken?: string;
 
-        /** File with that token. */
+        /** File that contains `repairToken`. It is read on every use. */
         repairTokenFile?: string;
 
         /**
@@ -74,41 +81,48 @@ export interface Config {
         /** File that contains `snapshotToken`. It is read on every use. */
         snapshotTokenFile?: string;
 
-        /** PEM of the authority that signs the servers' certificates; enough where they have no access control. Left out, those that Node.js trusts; `serverName` is required then. */
+        /**
+         * The CA of the servers' certificates, as PEM. Without ACLs, no token
+         * is needed besides it. Default: the CAs that Node.js trusts, which
+         * requires `serverName`.
+         */
         ca?: string;
 
-        /** File with it. */
+        /** File that contains `ca`. */
         caFile?: string;
 
-        /** For servers that insist on a certificate of the client (`verify_incoming`). */
+        /** Client certificate for servers with `verify_incoming` (mTLS). */
         clientCertificate?: {
-          /** PEM. */
+          /** The certificate, as PEM. */
           cert?: string;
           certFile?: string;
 
-          /**
-           * PEM.
-           * @visibility secret
-           */
+          /** The private key, as PEM. @visibility secret */
           key?: string;
           keyFile?: string;
         };
 
-        /** Name that the servers' certificates have. With `ca` it may be left out where it is `server.<datacenter>.<domain>`, as the manifest tells it. */
+        /**
+         * The name in the servers' certificates. Default, if `ca` is set:
+         * `server.<datacenter>.<domain>`, read from the manifest.
+         */
         serverName?: string;
 
-        /** Port of the HTTPS API, where the manifest does not tell it. */
+        /** Port of the HTTPS API. Default: read from the manifest. */
         port?: number;
 
-        /** Whether the token may go to servers without TLS, to the pod's own loopback. Off unless said otherwise. */
+        /**
+         * Allows sending the token to servers without TLS, through a
+         * port-forward to the pod's loopback. Default: `false`.
+         */
         allowPlainHttp?: boolean;
       }>;
 
       usage?: {
         /**
-         * Whether kubelets are asked for the disk use of volumes. Needs
-         * get on nodes/proxy, which lets its holder run commands in every
-         * pod: off unless said otherwise.
+         * Reads volume usage from the kubelets. Requires `get` on
+         * `nodes/proxy`, which also allows running commands in every pod.
+         * Default: `false`.
          */
         kubeletStats?: boolean;
       };
@@ -116,18 +130,23 @@ export interface Config {
 
     /** Creating and deleting apps. */
     create?: {
-      /** Off unless said otherwise, and wherever permission.enabled is not true. */
+      /**
+       * Enables creating and deleting apps. Requires
+       * `permission.enabled: true`. Default: `false`.
+       */
       enabled?: boolean;
 
-      /** Where apps may be created; nowhere else. */
+      /** The only clusters and namespaces in which apps can be created. */
       clusters?: Array<{
-        /** The name that plugin-kubernetes has for the cluster. */
+        /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
         /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
         namespaces: string[] | string;
 
-        /** Whether those of these namespaces that do not exist may be created. */
+        /**
+         * Creates a listed namespace if it does not exist. Default: `false`.
+         */
         createNamespaces?: boolean;
 
         /**
@@ -137,8 +156,9 @@ export interface Config {
         useAppSecrets?: boolean;
 
         /**
-         * Token of a ServiceAccount with the role of docs/rbac/create.yaml.
-         * plugin-kubernetes' own credential never stands in for it.
+         * Token of the ServiceAccount in docs/rbac/create.yaml. The Kubernetes
+         * plugin's credential is never used instead.
+         *
          * @visibility secret
          */
         serviceAccountToken?: string;
@@ -172,22 +192,25 @@ export interface Config {
       }>;
     };
 
-    /** Carrying out repairs. */
+    /** Running repairs. */
     repair?: {
-      /** Off unless said otherwise, and wherever permission.enabled is not true. */
+      /**
+       * Enables repairs. Requires `permission.enabled: true`. Default: `false`.
+       */
       enabled?: boolean;
 
-      /** Where apps may be repaired; nowhere else. */
+      /** The only clusters and namespaces in which apps can be repaired. */
       clusters?: Array<{
-        /** The name that plugin-kubernetes has for the cluster. */
+        /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
         /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
         namespaces: string[] | string;
 
         /**
-         * Token of a ServiceAccount with the role of docs/rbac/repair.yaml.
-         * plugin-kubernetes' own credential never stands in for it.
+         * Token of the ServiceAccount in docs/rbac/repair.yaml. The Kubernetes
+         * plugin's credential is never used instead.
+         *
          * @visibility secret
          */
         serviceAccountToken?: string;

@@ -18,7 +18,10 @@ function described(name: string, more: Partial<DescribedEntity> = {}) {
   };
 }
 
-/** A component that the catalog has already, from the StatefulSet of its name. */
+/**
+ * A component that the catalog already has from the StatefulSet of the same
+ * name.
+ */
 function known(name: string): Entity {
   const origin = `stateful-apps:one/course/${name}`;
   return {
@@ -64,7 +67,7 @@ describe('StatefulAppsEntityProvider', () => {
     });
   });
 
-  it('gives the catalog a component with the annotations of its app', async () => {
+  it("provides a component with its app's annotations", async () => {
     answer = { items: [described('pages')], complete: true, clusters: [] };
     await tick();
     expect(mutations).toMatchObject([
@@ -93,7 +96,7 @@ describe('StatefulAppsEntityProvider', () => {
     ]);
   });
 
-  it('gives one component for several sets that point back at it', async () => {
+  it('provides one component for several linked StatefulSets', async () => {
     const entityRef = 'component:default/pages';
     answer = {
       items: [
@@ -113,7 +116,7 @@ describe('StatefulAppsEntityProvider', () => {
     ).toBe('one/course/pages-a,one/course/pages-b');
   });
 
-  it('lets nobody take a component over by a set that names another owner', async () => {
+  it('ignores a newer StatefulSet that names another owner', async () => {
     const entityRef = 'component:default/pages';
     const mallory = { owner: 'user:default/mallory' };
     answer = {
@@ -138,7 +141,7 @@ describe('StatefulAppsEntityProvider', () => {
     );
   });
 
-  it('takes no component away while some may be missing', async () => {
+  it('removes no component while the list is incomplete', async () => {
     answer = { items: [described('pages')], complete: false, clusters: [] };
     await tick();
     expect(mutations).toMatchObject([
@@ -146,7 +149,7 @@ describe('StatefulAppsEntityProvider', () => {
     ]);
   });
 
-  it('lets no other set take a component over while its own may be missing', async () => {
+  it("keeps a component's origin while the list is incomplete", async () => {
     const other = described('other', { entityRef: 'component:default/shop' });
     const given = async (item: DescribedEntity, complete: boolean) => {
       answer = { items: [item], complete, clusters: [] };
@@ -160,7 +163,7 @@ describe('StatefulAppsEntityProvider', () => {
     expect(await given(other, true)).toMatchObject({ entities: [{}] });
   });
 
-  it('tells a failure once, and goes on', async () => {
+  it('logs a failure once, and keeps running', async () => {
     answer = new Error('The backend is away');
     await tick();
     await tick();

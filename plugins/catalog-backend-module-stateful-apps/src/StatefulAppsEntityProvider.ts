@@ -30,10 +30,10 @@ import {
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 
 /**
- * The components that StatefulSets describe. Where several sets point back at
- * one component, the oldest describes it, and those that name the same owner
- * are its apps, too. A set that comes later with an owner of its own changes
- * nothing: ownership gives rights over the app that was there before.
+ * The components that StatefulSets describe. If several are linked to one
+ * component, the oldest describes it, and those with the same owner are added
+ * as its apps. A newer StatefulSet with another owner is ignored, because
+ * ownership would grant permissions on the older app.
  */
 function componentsOf(
   items: readonly DescribedEntity[],
@@ -52,7 +52,7 @@ function componentsOf(
   return [...components.values()];
 }
 
-/** Sorts the oldest first; one whose age is not known comes last. */
+/** Sorts the oldest first, and an unknown age last. */
 function ageKey({ item, appId }: { item: DescribedEntity; appId: string }) {
   return `${item.createdAt ?? '~'} ${appId}`;
 }
@@ -91,11 +91,11 @@ function componentOf(
 }
 
 /**
- * The components that the catalog does not have from another source. It lets an
- * entity be replaced whose source gave it no location key, and whoever becomes
- * the owner of a component gets rights over its apps. While StatefulSets may be
- * missing, the one that a component is from may be among them: no other takes
- * its place until all are known.
+ * Drops components that the catalog has from another source. The catalog lets a
+ * provider replace an entity that has no location key, and the new owner would
+ * gain permissions on its apps. If the list of StatefulSets is incomplete, a
+ * component's origin may be missing from it, so no other StatefulSet replaces
+ * the origin.
  */
 async function withoutForeignEntities(
   components: ComponentEntityV1alpha1[],
@@ -128,9 +128,8 @@ function originOf({ metadata }: Entity): string | undefined {
 const NAME = 'stateful-apps';
 
 /**
- * Gives the catalog the components that StatefulSets created here describe.
- * The sets are the only place where they are kept: a component goes with the
- * last set that points back at it.
+ * Provides the components that created StatefulSets describe. They are stored
+ * nowhere else, so a component is removed with its last linked StatefulSet.
  */
 export class StatefulAppsEntityProvider implements EntityProvider {
   readonly #apps: StatefulAppsService;
@@ -138,8 +137,8 @@ export class StatefulAppsEntityProvider implements EntityProvider {
   readonly #catalog: CatalogService;
   readonly #logger: LoggerService;
   readonly #runner: SchedulerServiceTaskRunner;
-  /** The last failure that was told, so that each is told once. */
-  #told?: string;
+  /** The last logged failure, so that a lasting failure is logged once. */
+  #lastFailure?: string;
 
   constructor(options: {
     apps: StatefulAppsService;
@@ -165,7 +164,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
       fn: async signal => {
         try {
           await this.#refresh(connection, signal);
-          this.#told = undefined;
+          this.#lastFailure = undefined;
         } catch (error) {
           this.#logProblems(error);
         }
@@ -187,7 +186,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     );
     const entities = components.map(entity => ({ entity, locationKey: NAME }));
     await connection.applyMutation(
-      // What is missing has gone only where the answer is whole.
+      // Only a complete list proves that a missing component was removed.
       answer.complete
         ? { type: 'full', entities }
         : { type: 'delta', added: entities, removed: [] },
@@ -199,8 +198,8 @@ export class StatefulAppsEntityProvider implements EntityProvider {
       error instanceof ResponseError
         ? error.cause.message
         : stringifyError(error);
-    if (message === this.#told) return;
-    this.#told = message;
+    if (message === this.#lastFailure) return;
+    this.#lastFailure = message;
     this.#logger.warn(
       `Cannot read the components of stateful apps. Existing catalog entities are kept until a retry succeeds. ${message}`,
     );

@@ -10,7 +10,7 @@ import { catalogModuleStatefulAppsAnnotations } from '.';
 jest.setTimeout(60_000);
 
 describe('catalogModuleStatefulAppsAnnotations', () => {
-  it('lets the catalog describe our annotation beside its own model', async () => {
+  it("adds the annotation to the catalog's default model", async () => {
     const { server } = await startTestBackend({
       features: [catalogPlugin, catalogModuleStatefulAppsAnnotations],
     });

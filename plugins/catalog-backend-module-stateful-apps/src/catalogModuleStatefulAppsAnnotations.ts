@@ -6,7 +6,7 @@ import {
 import { catalogModelExtensionPoint } from '@backstage/plugin-catalog-node/alpha';
 import { ANNOTATION_STATEFULSET } from '@stateful-apps/backstage-plugin-common';
 
-/** What the catalog is told of our annotations on entities. */
+/** The plugin's entity annotations, as a layer of the catalog model. */
 const statefulAppsModelLayer = createCatalogModelLayer({
   layerId: 'stateful-apps.io/annotations',
   builder: model => {
@@ -28,12 +28,12 @@ const statefulAppsModelLayer = createCatalogModelLayer({
 });
 
 /**
- * Declares the annotations of stateful apps to the catalog's model.
+ * Declares the annotations of stateful apps in the catalog model.
  *
  * @remarks
  *
- * With its first layer a catalog processes all of its entities by the model,
- * and keeps only the relations that are declared there.
+ * Once a catalog has any model layer, it processes all entities with the model
+ * and keeps only the relations that the model declares.
  *
  * @public
  */

@@ -24,7 +24,7 @@ import catalogModuleStatefulApps from '.';
 
 const MALLORY = 'user:default/mallory';
 
-// A catalog with its database, on a machine that has other work.
+// A catalog with a database starts slowly on a busy host.
 jest.setTimeout(60_000);
 
 describe('components of StatefulSets in a catalog', () => {
@@ -103,7 +103,7 @@ describe('components of StatefulSets in a catalog', () => {
 
   const ownerOf = async (name: string) => (await component(name)).spec?.owner;
 
-  /** Has the catalog read the sets again and again. */
+  /** Refreshes the provider until the condition is true. */
   async function until(holds: () => Promise<boolean>): Promise<void> {
     while (!(await holds())) {
       await scheduler.triggerTask('stateful-apps-entities');
@@ -146,7 +146,7 @@ describe('components of StatefulSets in a catalog', () => {
     });
   }
 
-  it('come and go with their sets, and go only from a whole answer', async () => {
+  it('are added with their StatefulSets, and removed only after a complete list', async () => {
     items = [described('pages'), described('sites')];
     await until(async () => (await ownerOf('sites')) === MALLORY);
     complete = false;
@@ -158,7 +158,7 @@ describe('components of StatefulSets in a catalog', () => {
     expect(await ownerOf('news')).toBe(MALLORY);
   });
 
-  it('never replace one that the catalog has from elsewhere', async () => {
+  it('never replace an entity from another source', async () => {
     await addShop();
     await until(async () => (await ownerOf('shop')) !== undefined);
     items = [described('shop'), described('pages')];
@@ -166,7 +166,7 @@ describe('components of StatefulSets in a catalog', () => {
     expect(await ownerOf('shop')).toBe('group:default/shop');
   });
 
-  it('leave the relations of other entities as they are', async () => {
+  it('do not change the relations of other entities', async () => {
     await addShop({ owner: 'system:default/market' });
     await until(async () => (await ownerOf('shop')) !== undefined);
     expect((await component('shop')).relations).toMatchObject([

@@ -1,5 +1,6 @@
 /**
- * Gives the catalog the components of stateful apps, and declares their annotations.
+ * Provides catalog components for stateful apps, and declares their
+ * annotations.
  *
  * @packageDocumentation
  */

@@ -11,8 +11,8 @@ import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { StatefulAppsEntityProvider } from './StatefulAppsEntityProvider';
 
 /**
- * Gives the catalog the components that StatefulSets describe, where
- * `catalog.providers.statefulApps` says so.
+ * Provides the components that StatefulSets describe, if
+ * `catalog.providers.statefulApps` is configured.
  *
  * @public
  */

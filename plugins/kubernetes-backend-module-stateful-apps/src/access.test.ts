@@ -4,7 +4,7 @@ import { GatewayHarness } from './__testUtils__/GatewayHarness';
 
 jest.setTimeout(60_000);
 
-describe('the way into the gateway', () => {
+describe('gateway access', () => {
   let rig: GatewayHarness;
 
   beforeAll(async () => {
@@ -15,7 +15,7 @@ describe('the way into the gateway', () => {
   });
   afterAll(() => rig.stop());
 
-  describe('lets in', () => {
+  describe('admits', () => {
     it.each([
       ['nobody', mockCredentials.none.header(), 401],
       ['no user', mockCredentials.user.header(), 403],
@@ -88,7 +88,7 @@ describe('the way into the gateway', () => {
     });
   });
 
-  it('sends nothing anywhere for a segment or parameter that is not a name', async () => {
+  it('sends no upstream request for an invalid segment or parameter', async () => {
     rig.upstream.answer = (_request, response) => response.end('{}');
     const hostile = fc.oneof(
       fc.constantFrom(
@@ -139,7 +139,8 @@ describe('the way into the gateway', () => {
           await response.text();
         }
       }),
-      // Numbers to JavaScript, and in no request of ours.
+      // JavaScript parses these as numbers, but the gateway's client never
+      // sends them.
       { numRuns: 30, examples: [['+3'], ['\n6'], ['5\t']] },
     );
     expect(rig.upstream.seen).toEqual([]);

@@ -10,7 +10,7 @@ const ARN = 'arn:aws:eks:eu-west-1:123456789012:cluster/prod eu';
 const LOG =
   'namespaces/shop/pods/web-0/containers/web/log?follow=false&previous=false&tailLines=10';
 
-describe('the gateway with a config as people write it', () => {
+describe('the gateway with common config mistakes', () => {
   const logger = mockServices.logger.mock();
   let upstream: Awaited<ReturnType<typeof startUpstream>>;
   let stack: Awaited<ReturnType<typeof startStack>>;

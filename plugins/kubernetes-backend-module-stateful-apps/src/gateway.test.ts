@@ -9,7 +9,7 @@ import { GatewayHarness } from './__testUtils__/GatewayHarness';
 
 jest.setTimeout(60_000);
 
-describe('the gateway inside plugin-kubernetes', () => {
+describe('the gateway in the Kubernetes plugin', () => {
   let rig: GatewayHarness;
 
   beforeAll(async () => {
@@ -20,7 +20,7 @@ describe('the gateway inside plugin-kubernetes', () => {
   });
   afterAll(() => rig.stop());
 
-  it("keeps plugin-kubernetes' own routes", async () => {
+  it("keeps the Kubernetes plugin's own routes", async () => {
     const response = await fetch(`${rig.stack.base}/clusters`, {
       headers: { authorization: mockCredentials.user.header() },
     });
@@ -33,7 +33,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     expect(unknown.headers.has(GATEWAY_HEADER)).toBe(false);
   });
 
-  it('passes a list on as it is, compressed where it is compressed', async () => {
+  it('passes on a list unchanged, including its compression', async () => {
     const list = { kind: 'PodList', items: [{ text: 'x'.repeat(10_000) }] };
     rig.upstream.answer = (request, response) => {
       expect(request.headers['accept-encoding']).toContain('gzip');
@@ -53,7 +53,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     expect(headers.authorization).toBe('Bearer reading');
   });
 
-  it("reads the Lease of a node's kubelet, where there is one", async () => {
+  it("reads the Lease of a node's kubelet, if it exists", async () => {
     const read = async () =>
       (await rig.stack.get('/clusters/one/nodes/node-1.example/lease')).json();
     rig.upstream.answer = ({ url, headers }, response) =>
@@ -139,7 +139,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     await eventually(() => rig.upstream.openStreams === 0);
   });
 
-  it("gives the API server's own words for each of its failures", async () => {
+  it("passes on the API server's message for each error", async () => {
     const cases: Array<[number, string, object]> = [
       [403, 'pods is forbidden', { status: 403, reason: 'forbidden' }],
       [404, 'no such kind', { status: 404, reason: 'not-found' }],
@@ -180,7 +180,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     });
   });
 
-  it('says where it cannot connect to', async () => {
+  it('names the address that it cannot connect to', async () => {
     const path = rig.pods.replace('one', 'nobody');
     expect(await rig.failure(await rig.stack.get(path))).toMatchObject({
       reason: 'unreachable',
@@ -188,7 +188,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     });
   });
 
-  it('asks for a new credential when one is rejected, once', async () => {
+  it('reloads a rejected credential once', async () => {
     rig.tokens.splice(0, rig.tokens.length, 'second', 'third');
     rig.upstream.answer = ({ headers }, response) =>
       headers.authorization === 'Bearer second'
@@ -207,7 +207,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     expect(rig.upstream.seen).toHaveLength(2);
   });
 
-  it('reads the stats of a node where that is switched on', async () => {
+  it("reads a node's stats if that is enabled", async () => {
     rig.upstream.answer = ({ url }, response) =>
       response.writeHead(200).end(JSON.stringify({ url }));
     const response = await rig.stack.get(
@@ -223,7 +223,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     });
   });
 
-  it('does not read a cluster with the tokens of users, nor one that it does not know', async () => {
+  it('refuses unknown clusters and clusters with per-user tokens', async () => {
     expect(
       await rig.failure(await rig.stack.get(rig.pods.replace('one', 'users'))),
     ).toMatchObject({ reason: 'unreadable' });
@@ -237,7 +237,7 @@ describe('the gateway inside plugin-kubernetes', () => {
     });
   });
 
-  it('lists resources without a namespace in no namespace', async () => {
+  it('refuses a namespace for cluster-scoped resources', async () => {
     const path = '/clusters/one/resources/nodes?namespace=course';
     expect(await rig.failure(await rig.stack.get(path))).toMatchObject({
       reason: 'malformed',

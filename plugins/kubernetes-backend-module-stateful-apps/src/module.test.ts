@@ -49,13 +49,13 @@ const ownModule = createBackendModule({
 jest.setTimeout(60_000);
 
 describe('the module', () => {
-  it("says what to do when another module has plugin-kubernetes' router slot", async () => {
+  it("explains the fix if another module has the Kubernetes plugin's router slot", async () => {
     await expect(
       startStack({ clusters: [], features: [ownModule, gatewayModule] }),
     ).rejects.toThrow(/already has .* router slot.*createGatewayRouter/);
   });
 
-  it('can be done without, by a module that mounts the router in its own', async () => {
+  it('can be replaced by a module that mounts the gateway in its own router', async () => {
     const upstream = await startUpstream();
     upstream.answer = (_request, response) => response.end('{"kind":"List"}');
     const stack = await startStack({
@@ -70,7 +70,7 @@ describe('the module', () => {
     await upstream.stop();
   });
 
-  it('refuses settings that contradict themselves', () => {
+  it('refuses contradictory settings', () => {
     const read = (
       ...clusters: Array<{ name: string; probe?: {}; consul?: {}[] }>
     ) => readClusterSettings(new ConfigReader({ statefulApps: { clusters } }));

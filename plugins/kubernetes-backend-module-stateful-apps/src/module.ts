@@ -10,7 +10,10 @@ import {
 import PromiseRouter from 'express-promise-router';
 import { createGatewayRouter } from './router';
 
-/** Takes plugin-kubernetes' one router slot, or throws with what to do if another module has it. */
+/**
+ * Takes the Kubernetes plugin's only router slot. Throws, with the fix, if
+ * another module has it.
+ */
 function claimRouterSlot(
   slot: KubernetesRouterExtensionPoint,
   factory: KubernetesRouterFactory,
@@ -26,9 +29,9 @@ function claimRouterSlot(
 }
 
 /**
- * The module of plugin-kubernetes by which the stateful apps backend reaches
- * clusters. It takes plugin-kubernetes' one router slot and keeps the default
- * router in it.
+ * The Kubernetes plugin module through which the stateful apps backend reaches
+ * clusters. It takes that plugin's only router slot, and keeps the default
+ * routes.
  *
  * @public
  */

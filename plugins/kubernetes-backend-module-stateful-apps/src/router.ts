@@ -41,8 +41,8 @@ import {
 import { repairRoutes } from './repair/routes';
 
 /**
- * Lets the stateful apps backend in and nobody else: no user, no other
- * plugin, no external caller. Throws the errors of `@backstage/errors`.
+ * Admits only the stateful apps backend: no user, other plugin or external
+ * caller. Throws errors of `@backstage/errors`.
  */
 async function requireGatewayClient(
   httpAuth: HttpAuthService,
@@ -59,33 +59,33 @@ async function requireGatewayClient(
 }
 
 /**
- * What the gateway is made of. The services are those of plugin-kubernetes:
- * a module of it gets them as its dependencies.
+ * The gateway's dependencies. The services are the Kubernetes plugin's, as one
+ * of its modules receives them.
  *
  * @public
  */
 export interface GatewayRouterOptions {
-  /** From the options of plugin-kubernetes' router factory. */
+  /** From the options of the Kubernetes plugin's router factory. */
   clusterSupplier: KubernetesClustersSupplier;
-  /** From the options of plugin-kubernetes' router factory. */
+  /** From the options of the Kubernetes plugin's router factory. */
   authStrategyMap: { [provider: string]: AuthenticationStrategy };
   config: RootConfigService;
   logger: LoggerService;
   auth: AuthService;
   httpAuth: HttpAuthService;
   auditor: AuditorService;
-  /** Ends all streams when the backend shuts down. */
+  /** Closes all streams when the backend shuts down. */
   lifecycle: LifecycleService;
 }
 
 /**
- * The gateway's routes, to be mounted at the root of plugin-kubernetes'
- * router and before anything that parses bodies or compresses. Use it in a
- * router factory of your own when another module needs plugin-kubernetes' one
- * router slot too; the module of this package does the same.
+ * Creates the gateway's routes. Mount them at the root of the Kubernetes
+ * plugin's router, before any body parser or compression. Use this function in
+ * your own router factory if another module also needs that plugin's only
+ * router slot.
  *
- * Answers nobody but the service `plugin:stateful-apps`. Throws where
- * the configuration of `statefulApps` contradicts itself.
+ * The routes admit only the service `plugin:stateful-apps`. Throws if the
+ * `statefulApps` config is invalid.
  *
  * @public
  */

@@ -55,7 +55,7 @@ describe('connections with TLS', () => {
         { name: 'careless', url, authProvider, skipTLSVerify: true },
         {
           name: 'elsewhere',
-          // The same server, by an address that is not that of the loopback.
+          // The same server, at an address that does not count as loopback.
           url: url.replace('127.0.0.1', '0.0.0.0'),
           authProvider,
           skipTLSVerify: true,
@@ -110,7 +110,7 @@ describe('connections with TLS', () => {
     (await stack.get(`/clusters/${cluster}/resources/pods`)).json();
 
   it.each(['data', 'file', 'careless'])(
-    'sends the token where the authority is known or not asked for (%s)',
+    'sends the token if the CA is trusted or verification is skipped (%s)',
     async cluster => {
       expect(await read(cluster)).toEqual({
         client: false,
@@ -119,7 +119,7 @@ describe('connections with TLS', () => {
     },
   );
 
-  it('knows the authority also where global-agent has replaced the agent', async () => {
+  it('trusts the CA even if global-agent has replaced the agent', async () => {
     const { request } = https;
     const replaced = (url: URL, options: https.RequestOptions) =>
       request(url, { ...options, agent: new https.Agent() });
@@ -135,11 +135,11 @@ describe('connections with TLS', () => {
     }
   });
 
-  it('proves itself with a client certificate', async () => {
+  it('authenticates with a client certificate', async () => {
     expect(await read('certificate')).toEqual({ client: 'admin' });
   });
 
-  it('sends nothing where the authority is not known', async () => {
+  it('sends nothing if the CA is not trusted', async () => {
     const before = upstream.seen.length;
     expect((await read('none')).error).toMatchObject({
       reason: 'unreachable',
@@ -148,7 +148,7 @@ describe('connections with TLS', () => {
     expect(upstream.seen).toHaveLength(before);
   });
 
-  it('goes without a credential only through a local proxy', async () => {
+  it('works without a credential only through a local proxy', async () => {
     expect(await read('proxy')).toEqual({ client: false });
     expect((await read('anonymous')).error).toMatchObject({
       reason: 'unreadable',
@@ -172,7 +172,7 @@ describe('connections with TLS', () => {
   };
 
   it.each(['data', 'certificate', 'careless'])(
-    'writes with the token for creating and with nothing else (%s)',
+    'writes only with the create token (%s)',
     async cluster => {
       expect(await apply(cluster)).toEqual({
         object: { client: false, authorization: 'Bearer creating' },
@@ -211,7 +211,7 @@ describe('connections with TLS', () => {
     ['none', 'unreachable', /not trusted.*set caData or caFile[^.]*\.$/],
     ['elsewhere', 'untrusted', /not checked.*Set its caData.*skipTLSVerify\.$/],
   ])(
-    'writes nothing where the authority is not known, or not asked for on another machine, and says so (%s)',
+    'refuses to write to a remote API server that is untrusted or unverified (%s)',
     async (cluster, reason, message) => {
       const before = upstream.seen.length;
       expect((await apply(cluster)).error).toMatchObject({

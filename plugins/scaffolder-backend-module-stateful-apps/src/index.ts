@@ -1,6 +1,6 @@
 /**
- * Scaffolder actions that create stateful apps, wait for them, check and
- * delete them.
+ * Scaffolder actions that create, check, repair, back up, restore and delete
+ * stateful apps.
  *
  * @packageDocumentation
  */

@@ -9,8 +9,8 @@ import { createActions } from './actions/createActions';
 import { systemClock } from './lib/wait';
 
 /**
- * Gives the scaffolder the actions of stateful apps: create, wait, check,
- * repair, back up, restore, delete.
+ * Adds the scaffolder actions for stateful apps: create, wait, check, repair,
+ * back up, restore and delete.
  *
  * @public
  */

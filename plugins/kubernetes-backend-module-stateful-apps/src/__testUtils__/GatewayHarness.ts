@@ -3,7 +3,9 @@ import http from 'node:http';
 import { startStack } from './startStack';
 import { startUpstream } from './startUpstream';
 
-/** The gateway before an API server that does what a test says; of its clusters, `one` is that server. */
+/**
+ * The gateway in front of a scripted API server, which is the cluster `one`.
+ */
 export class GatewayHarness {
   readonly pods = '/clusters/one/resources/pods';
   readonly watch = `${this.pods}/watch?resourceVersion=1&timeoutSeconds=300`;
@@ -17,7 +19,7 @@ export class GatewayHarness {
   private constructor(
     readonly upstream: Awaited<ReturnType<typeof startUpstream>>,
     readonly stack: Awaited<ReturnType<typeof startStack>>,
-    /** What the strategy gives, one after the other; the last one stays. */
+    /** Tokens that the auth strategy returns in order. The last one repeats. */
     readonly tokens: string[],
   ) {}
 
@@ -77,7 +79,7 @@ export class GatewayHarness {
     return new GatewayHarness(upstream, stack, tokens);
   }
 
-  /** What a failed answer says. */
+  /** The status and error of a failed response. */
   async failure(response: Response) {
     return {
       status: response.status,
@@ -86,7 +88,7 @@ export class GatewayHarness {
     };
   }
 
-  /** Lets the API server fail in Kubernetes' own form. */
+  /** Makes the API server respond with a Kubernetes Status. */
   fail(code: number, message: string): void {
     this.upstream.answer = (_request, response) =>
       GatewayHarness.sendStatus(response, code, message);

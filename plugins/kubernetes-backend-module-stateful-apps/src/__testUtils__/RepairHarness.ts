@@ -5,7 +5,9 @@ import { startUpstream } from './startUpstream';
 const ID = 'containerd://abc';
 const ROOT = '/clusters/one/repair/namespaces/course';
 
-/** Repairs are allowed in one namespace of cluster `one`, by an account of their own. */
+/**
+ * Enables repairs in one namespace of cluster `one`, with a dedicated token.
+ */
 export const REPAIRS_ON = {
   enabled: true,
   clusters: [
@@ -17,7 +19,10 @@ export const REPAIRS_ON = {
   ],
 };
 
-/** The gateway with repairs switched on, before an API server with one pod that does what a test says. */
+/**
+ * The gateway with repairs enabled, in front of a scripted API server with one
+ * pod.
+ */
 export class RepairHarness {
   readonly root = ROOT;
   readonly container = `${ROOT}/pods/consul-0/containers/consul`;
@@ -62,7 +67,7 @@ export class RepairHarness {
     return new RepairHarness(upstream, stack);
   }
 
-  /** Forgets what a test has seen and said. */
+  /** Clears the recorded requests and restores the default responses. */
   reset(): void {
     const { upstream } = this;
     upstream.seen.length = 0;

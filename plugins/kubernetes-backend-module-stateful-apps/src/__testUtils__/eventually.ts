@@ -1,11 +1,11 @@
-/** Waits, for at most 20 s of real time, until something holds. */
+/** Waits up to 20 s of real time for a condition. */
 export async function eventually(
-  holds: () => boolean,
+  condition: () => boolean,
   everyMs = 10,
 ): Promise<void> {
   const end = Date.now() + 20_000;
-  while (!holds()) {
-    if (Date.now() > end) throw new Error(`Never held: ${holds}`);
+  while (!condition()) {
+    if (Date.now() > end) throw new Error(`Never held: ${condition}`);
     await new Promise(resolve => setTimeout(resolve, everyMs));
   }
 }

@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 
-/** Kubernetes' port-forward over a WebSocket, from every pod to one port of this machine. */
+/** Kubernetes' WebSocket port-forward, from any pod to one loopback port. */
 export function forwardPorts(port: () => number) {
   const sockets = new WebSocketServer({
     noServer: true,

@@ -1,7 +1,10 @@
 import { generateKeyPairSync } from 'node:crypto';
 import forge from 'node-forge';
 
-/** A certificate authority with a server for 127.0.0.1 and Consul's usual name, and a client, all PEM. */
+/**
+ * A CA, a server certificate for 127.0.0.1 and Consul's default name, and a
+ * client certificate, all PEM.
+ */
 export function makeCertificates() {
   const authority = makeKey();
   const ca = sign('ca', authority, authority, 'ca', [
@@ -31,7 +34,7 @@ export function makeCertificates() {
 }
 
 function makeKey() {
-  // Node's own generator: the library's takes seconds.
+  // Node's key generator, because node-forge's takes seconds.
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
   const key = forge.pki.privateKeyFromPem(pem);

@@ -4,13 +4,13 @@ import {
   unpackOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
 
-/** A member's answer, also as text, or the failure. */
+/** A member's response with its body as text, or the failure. */
 type TestOutcome = Partial<MemberResponse> & {
   text?: string;
   failure?: GatewayError;
 };
 
-/** What the gateway says of each operation that a member was asked. */
+/** Unpacks the outcome of each operation of a member request. */
 export async function outcomesOf(
   response: Response,
   count = 1,

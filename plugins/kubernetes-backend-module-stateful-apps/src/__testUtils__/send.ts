@@ -1,6 +1,6 @@
-/** What goes with a request. */
+/** Options of a request. */
 export interface Message {
-  /** Sent as JSON, texts and bytes as they are. */
+  /** Strings and bytes are sent unchanged, anything else as JSON. */
   body?: unknown;
   authorization?: string;
   headers?: Record<string, string>;

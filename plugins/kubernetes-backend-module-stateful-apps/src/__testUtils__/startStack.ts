@@ -22,13 +22,16 @@ import {
 import gatewayModule from '..';
 import { Message, send } from './send';
 
-/** What the gateway's own client sends. */
+/** The authorization header that the gateway's client sends. */
 export const AS_BACKEND = mockCredentials.service.header({
   onBehalfOf: mockCredentials.service(GATEWAY_SUBJECT),
   targetPluginId: 'kubernetes',
 });
 
-/** plugin-kubernetes with the gateway, and an HTTP client for it. */
+/**
+ * Starts the Kubernetes plugin with the gateway, and returns an HTTP client for
+ * it.
+ */
 export async function startStack(options: {
   clusters: JsonObject[];
   config?: JsonObject;
@@ -48,8 +51,8 @@ export async function startStack(options: {
     features: [
       kubernetesPlugin,
       catalogServiceMock.factory(),
-      // The stock strategies load an ES module when they are first asked, which
-      // Jest cannot.
+      // The built-in strategies import an ES module on first use, which Jest
+      // cannot do.
       createBackendModule({
         pluginId: 'kubernetes',
         moduleId: 'test-strategy',
@@ -79,7 +82,8 @@ export async function startStack(options: {
           ...options.config,
         },
       }),
-      // The real one asks a permission backend where permissions are enabled.
+      // The real service would call a permission backend if permissions are
+      // enabled.
       mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
       audit.factory,
       ...(options.features ?? [gatewayModule]),

@@ -3,11 +3,11 @@ import https from 'node:https';
 import { AddressInfo, Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 
-/** An API server that does what the test says, and knows what is open. */
+/** A scripted API server that records requests and counts open streams. */
 export async function startUpstream(tls?: https.ServerOptions) {
   const sockets = new Set<Socket>();
   const seen: http.IncomingMessage[] = [];
-  /** Bodies of the requests, in the same order, as far as they have come. */
+  /** The request bodies received so far, in the order of `seen`. */
   const bodies: string[] = [];
   const answer: http.RequestListener = (_request, response) => {
     response.writeHead(404).end();

@@ -10,10 +10,16 @@ import { errorFromResponse } from './errors';
 import { exchange, RequestBody, unreachableError } from './exchange';
 import { buildUrl } from './paths';
 
-/** Longer than the 10 s in which the servers of a watched app are asked again. */
+/**
+ * Longer than the 10 s probe interval, so that probes reuse their connections.
+ */
 const IDLE_MS = 15_000;
 
-/** One keep-alive agent per cluster and use, as each may have certificates of its own; a new one when its address or certificates change. */
+/**
+ * One keep-alive agent per cluster and credential use, because each may have
+ * its own certificates. An agent is replaced when its address or certificates
+ * change.
+ */
 class AgentPool {
   readonly #agents = new Map<string, { key: string; agent: http.Agent }>();
 
@@ -23,7 +29,7 @@ class AgentPool {
       .digest('hex');
     const known = this.#agents.get(name);
     if (known?.key === key) return known.agent;
-    // What the old certificates opened ends with them.
+    // Close the connections that were opened with the old certificates.
     known?.agent.destroy();
     const options = { keepAlive: true, timeout: IDLE_MS };
     const agent = url.startsWith('https:')
@@ -41,22 +47,24 @@ class AgentPool {
 
 /** One request to an API server. */
 export interface UpstreamRequest {
-  /** `GET` if left out. */
+  /** Default: `GET`. */
   method?: 'GET' | 'PUT' | 'PATCH' | 'DELETE' | 'POST';
   cluster: ClusterDetails;
   settings: ClusterSettings;
   use: CredentialUse;
-  /** Path below the cluster's url, each segment checked by the caller. */
+  /** Path below the cluster's url. The caller validates each segment. */
   segments: readonly string[];
   query?: Readonly<Record<string, string | undefined>>;
   headers: Readonly<Record<string, string>>;
-  /** Its type is in the headers. */
+  /** The content type is in `headers`. */
   body?: RequestBody;
-  /** Of Secrets: the API server's sentences are not passed on. */
+  /**
+   * Omits the API server's error messages, which may quote a Secret's values.
+   */
   isSecret?: boolean;
-  /** Milliseconds until the answer's head must be there. */
+  /** Timeout for the response headers. */
   headTimeoutMs: number;
-  /** Ends the request and its answer, wherever they are. */
+  /** Aborts the request and its response at any stage. */
   signal: AbortSignal;
 }
 
@@ -66,7 +74,7 @@ export class ApiServerClient {
 
   constructor(private readonly credentials: CredentialSource) {}
 
-  /** What `take` makes of a successful answer; every other is thrown. */
+  /** Passes a successful response to `take`, and throws for any other. */
   request<T>(
     request: UpstreamRequest,
     take: (response: IncomingMessage) => Promise<T>,
@@ -77,7 +85,10 @@ export class ApiServerClient {
     });
   }
 
-  /** What `take` makes of the answer; where it throws `unauthorized`, as in `connected`. */
+  /**
+   * Passes any response to `take`. Retries on `unauthorized`, as `connected`
+   * does.
+   */
   exchange<T>(
     request: UpstreamRequest,
     take: (response: IncomingMessage) => Promise<T>,
@@ -88,9 +99,9 @@ export class ApiServerClient {
   }
 
   /**
-   * What `use` makes of a connection. If it throws `unauthorized`, the
-   * credential is asked for anew, once: its file or the strategy may have a
-   * newer one. Throws nothing but {@link GatewayError}.
+   * Runs `use` with a connection. On `unauthorized`, reloads the credential and
+   * retries once, because its file or strategy may have a newer one. Throws
+   * only {@link GatewayError}.
    */
   async connected<T>(
     target: Pick<UpstreamRequest, 'cluster' | 'settings' | 'use'>,
@@ -112,7 +123,7 @@ export class ApiServerClient {
     }
   }
 
-  /** Where the API server is, and the credential for it. */
+  /** Resolves the API server's address and the credential. */
   async connect({
     cluster,
     settings,
@@ -127,7 +138,7 @@ export class ApiServerClient {
     );
   }
 
-  /** Closes every idle connection and those of reads. */
+  /** Closes the pooled connections, including those of running reads. */
   close(): void {
     this.#agents.close();
   }
@@ -142,12 +153,12 @@ export class ApiServerClient {
       method,
       headers: { ...headers, ...lengthOf(request), ...connection.headers },
       signal,
-      // A write gets a connection of its own: an idle one may be closed just as
-      // it is used again, and then nobody knows whether it was done.
+      // A write gets its own connection: a pooled one may close just as it is
+      // reused, which would leave the outcome unknown.
       agent:
         method === 'GET' &&
         this.#agents.get(`${request.use} ${cluster.name}`, connection),
-      // The agent has them, too, but `global-agent` replaces it by its own.
+      // The agent has these options too, but `global-agent` replaces the agent.
       ...connection.tls,
     };
     const client = url.protocol === 'https:' ? https : http;
@@ -159,7 +170,10 @@ export class ApiServerClient {
   }
 }
 
-/** Node gives a DELETE no length by itself, and the API server then takes it for one without a body. */
+/**
+ * Node sets no Content-Length on a DELETE, and the API server then ignores the
+ * body.
+ */
 function lengthOf({ body }: UpstreamRequest): Record<string, number> {
   return typeof body === 'string' || body instanceof Uint8Array
     ? { 'content-length': Buffer.byteLength(body) }

@@ -31,23 +31,25 @@ const statusSchema = z.object({
     .optional(),
 });
 
-/** Collects what a command writes and how it ends. */
+/** Collects a command's output and exit status. */
 export class ExecOutput {
   readonly #chunks = new Map<number, Buffer[]>();
   #bytes = 0;
 
-  /** @param stdout - takes standard output as it comes, however much it is. */
+  /**
+   * @param stdout - receives standard output as a stream, without a size limit.
+   */
   constructor(
     private readonly maxBytes: number,
     private readonly stdout?: Writable,
   ) {}
 
   /**
-   * Whether more may come at once. Throws `too-large`. Frames of other channels
-   * are passed over.
+   * Returns false if the caller must wait for `stdout` to drain. Ignores
+   * unknown channels. Throws `too-large`.
    */
   add(frame: Buffer): boolean {
-    // An empty frame says nothing, and would begin an answer.
+    // Skip empty frames: writing one would start the HTTP response too early.
     if (frame.length < 2) return true;
     const channel = frame[0];
     if (channel === STDOUT && this.stdout) {
@@ -66,7 +68,10 @@ export class ExecOutput {
     return true;
   }
 
-  /** Once the connection is closed. Throws where the command did not end by itself. */
+  /**
+   * Call after the connection has closed. Throws if the command did not exit by
+   * itself.
+   */
   result(): ContainerResult {
     const stdout = this.#read(STDOUT);
     const stderr = this.#read(STDERR);

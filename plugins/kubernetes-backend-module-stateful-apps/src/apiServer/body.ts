@@ -8,7 +8,7 @@ export function frameToBuffer(data: RawData): Buffer {
   return Buffer.isBuffer(data) ? data : Buffer.from(data);
 }
 
-/** What becomes of an answer with more than `maxBytes`. */
+/** The error for a response of more than `maxBytes`. */
 export function tooLargeError(maxBytes: number): GatewayError {
   return new GatewayError(
     'too-large',
@@ -16,7 +16,7 @@ export function tooLargeError(maxBytes: number): GatewayError {
   );
 }
 
-/** The whole body, if it has at most `maxBytes`; else throws `too-large` and closes the stream. */
+/** Reads a body. Above `maxBytes`, closes the stream and throws `too-large`. */
 export async function readBody(
   stream: Readable,
   maxBytes: number,
@@ -31,7 +31,9 @@ export async function readBody(
   return Buffer.concat(chunks, size);
 }
 
-/** What an API server answered; throws `malformed`, without the parser's words, which quote what it read. */
+/**
+ * Throws `malformed` without the parser's message, which would quote the body.
+ */
 export function parseJson(body: Buffer): unknown {
   try {
     return JSON.parse(body.toString('utf8'));
@@ -45,9 +47,12 @@ export function parseJson(body: Buffer): unknown {
 
 const MAX_LENGTH = 500;
 
-/** Words for a person, without control characters and not without end; undefined where there are none. */
-export function truncateMessage(words: string): string | undefined {
-  const clean = words.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim();
+/**
+ * Removes control characters and limits the length. Returns `undefined` for
+ * blank text.
+ */
+export function truncateMessage(text: string): string | undefined {
+  const clean = text.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim();
   if (!clean) return undefined;
   return clean.length > MAX_LENGTH ? `${clean.slice(0, MAX_LENGTH)}…` : clean;
 }

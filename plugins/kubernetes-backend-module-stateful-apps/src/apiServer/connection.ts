@@ -8,7 +8,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { access, readFile } from 'node:fs/promises';
 import { authProviderOf } from '../config/clusterSettings';
 
-/** Where an API server is and how to prove who asks. */
+/** An API server's address, with the credential and TLS options for it. */
 export interface Connection {
   url: string;
   headers: Record<string, string>;
@@ -21,8 +21,8 @@ export interface Connection {
 }
 
 /**
- * As plugin-kubernetes connects: a serviceAccount cluster without a token of
- * its own is the cluster that this process runs in, whatever its url says.
+ * Connects as the Kubernetes plugin does: a `serviceAccount` cluster without a
+ * token is the cluster that this process runs in, whatever its url.
  */
 export async function connectionTo(
   cluster: ClusterDetails,
@@ -89,7 +89,10 @@ async function readCa(file: string): Promise<string> {
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 
-/** Whether what is sent there reaches the API server and nobody else: it has to prove who it is, unless it is on this machine. */
+/**
+ * Whether only the API server can read the traffic: its certificate is
+ * verified, or it is on loopback.
+ */
 export function isTlsVerified({ url, tls }: Connection): boolean {
   const { protocol, hostname } = new URL(url);
   return (

@@ -17,18 +17,20 @@ import {
   statusMessage,
 } from './status';
 
-/** What was asked, and with whose credential. */
+/** The request that failed, and its credential. */
 interface FailureContext {
   cluster: ClusterDetails;
   use: CredentialUse;
   settings?: ClusterSettings;
   method?: string;
   segments?: readonly string[];
-  /** Of Secrets: the API server's sentences may repeat what is in them. */
+  /**
+   * Omits the API server's error messages, which may quote a Secret's values.
+   */
   isSecret?: boolean;
 }
 
-/** Longest time that a server may send us away for. */
+/** Upper limit for a server's Retry-After. */
 const MAX_RETRY_AFTER_S = 300;
 
 const REASONS: ReadonlyMap<number, GatewayErrorReason> = new Map([
@@ -39,7 +41,10 @@ const REASONS: ReadonlyMap<number, GatewayErrorReason> = new Map([
   [429, 'throttled'],
 ]);
 
-/** Of what is sent with a credential for writing: objects of ours. */
+/**
+ * Requests with the create or repair credential send objects, which can also be
+ * invalid or conflict.
+ */
 const REASONS_OF_OBJECTS: ReadonlyMap<number, GatewayErrorReason> = new Map([
   ...REASONS,
   [400, 'invalid'],
@@ -47,7 +52,7 @@ const REASONS_OF_OBJECTS: ReadonlyMap<number, GatewayErrorReason> = new Map([
   [422, 'invalid'],
 ]);
 
-/** Turns an answer that is not a success into an error, with the API server's own words. */
+/** Converts a failed response to an error with the API server's message. */
 export function errorFromStatus(
   response: IncomingMessage,
   body: Buffer,
@@ -56,14 +61,14 @@ export function errorFromStatus(
   const status = response.statusCode ?? 0;
   const retryAfterMs = retryAfterOf(response);
   const isPlain = !response.headers['content-encoding'];
-  const wordsIn = context.isSecret ? maskedStatusMessage : statusMessage;
-  const words = (isPlain && wordsIn(body)) || `status ${status}`;
+  const messageIn = context.isSecret ? maskedStatusMessage : statusMessage;
+  const message = (isPlain && messageIn(body)) || `status ${status}`;
   if (status === 401) {
     return new GatewayError(
       'unauthorized',
       `The API server rejected the credential of ${sourceOf(
         context,
-      )} (${words}). Renew the cluster's token or certificate.`,
+      )} (${message}). Renew the cluster's token or certificate.`,
       { status },
     );
   }
@@ -71,7 +76,7 @@ export function errorFromStatus(
   if (status === 403 && context.use === 'probe' && probeProblem) {
     return new GatewayError(
       'forbidden',
-      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${words}`,
+      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${message}`,
       { status },
     );
   }
@@ -82,7 +87,7 @@ export function errorFromStatus(
       { status },
     );
   }
-  return new GatewayError(reasonOf(status, body, context), words, {
+  return new GatewayError(reasonOf(status, body, context), message, {
     status,
     retryAfterMs,
   });
@@ -93,12 +98,13 @@ function reasonOf(
   body: Buffer,
   { use, method, segments = [] }: FailureContext,
 ): GatewayErrorReason {
-  // To whoever deletes, `not-found` says that the object is gone.
-  const isNoAnswer =
+  // For a DELETE, `not-found` means that the object is gone, so a 404 from a
+  // load balancer must not be reported as such.
+  const isForeign404 =
     method === 'DELETE' &&
     status === 404 &&
     !isAbsentObject(status, body, segments);
-  if (isNoAnswer) return 'unreachable';
+  if (isForeign404) return 'unreachable';
   const isWrite = use === 'create' || use === 'repair';
   if (isWrite && isUntypedObject(status, body)) return 'invalid';
   if (isWrite && isOtherObject(status, body)) return 'conflict';
@@ -123,7 +129,7 @@ function retryAfterOf(response: IncomingMessage): number | undefined {
     : undefined;
 }
 
-/** Bytes of a failure's body that are looked at. */
+/** At most this many bytes of an error body are read. */
 const MAX_BODY = 64 * 1024;
 
 /** As `errorFromStatus`, after reading the body. */
@@ -131,12 +137,12 @@ export async function errorFromResponse(
   response: IncomingMessage,
   context: FailureContext,
 ): Promise<GatewayError> {
-  // A body that breaks off or is too long has no words for us; the status stands.
+  // If the body is cut off or too long, the status code alone is reported.
   const body = await readBody(response, MAX_BODY).catch(() => Buffer.alloc(0));
   return errorFromStatus(response, body, context);
 }
 
-/** Throws `invalid`, in the command's own words, unless it ended well. */
+/** Throws `invalid` with the command's stderr unless it succeeded. */
 export function requireSuccess({ exitCode, stderr }: ContainerResult): void {
   if (exitCode === 0) return;
   throw new GatewayError(

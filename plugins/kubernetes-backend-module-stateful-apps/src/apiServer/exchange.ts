@@ -7,7 +7,10 @@ import { Readable } from 'node:stream';
 /** A request body. An iterable is streamed, and can be sent only once. */
 export type RequestBody = string | Uint8Array | AsyncIterable<Uint8Array>;
 
-/** Sends the request that `open` makes, and resolves with the head of its answer. */
+/**
+ * Sends the request that `open` creates, and resolves when the response headers
+ * arrive.
+ */
 export function exchange(
   open: () => ClientRequest,
   headTimeoutMs: number,
@@ -29,16 +32,16 @@ export function exchange(
     request.once('response', response => {
       isAnswered = true;
       clearTimeout(timer);
-      // Whoever reads the body hears of its errors. When nobody does any more,
-      // an abort would otherwise be an uncaught error and end the process.
+      // The body's reader handles its errors. Once the reader is gone, an abort
+      // would be an uncaught error and crash the process.
       response.on('error', () => {});
       resolve(response);
     });
     request.on('error', (error: NodeJS.ErrnoException) => {
-      // From here on the body's reader hears of it.
+      // After the headers, the body's reader gets the error.
       if (isAnswered) return;
-      // An idle connection may be closed by the API server just as it is used again;
-      // what only reads can be sent twice.
+      // The API server may close an idle connection just as it is reused. A GET
+      // is safe to send again.
       const isIdleClose = request.reusedSocket && error.code === 'ECONNRESET';
       if (isIdleClose && request.method === 'GET' && !isRepeat) {
         resolve(exchange(open, headTimeoutMs, body, true));
@@ -57,7 +60,7 @@ export function exchange(
   });
 }
 
-/** What a request that got no complete answer failed of. */
+/** Explains why a request got no complete response. */
 export function unreachableError(
   error: unknown,
   cluster: ClusterDetails,

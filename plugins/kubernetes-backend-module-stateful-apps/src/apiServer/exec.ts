@@ -13,15 +13,16 @@ import { ExecOutput } from './ExecOutput';
 import { webSocketUrl } from './paths';
 
 const STDIN = 0;
-/** Only v5 of the protocol has it: the channel that it names is at its end. */
+/** Closes the channel in its payload. Exists only in v5 of the protocol. */
 const CLOSE = 255;
 
-/** As kubectl sends it; API servers take no frames of any size. */
+/** The size that kubectl uses. API servers reject frames that are too large. */
 const FRAME_BYTES = 32 * 1024;
 
 /**
- * Gives a command its standard input, no faster than it is taken. Throws where
- * the input breaks off: the command must not take what came for the whole.
+ * Streams a command's stdin with backpressure. If the input fails, throws
+ * without closing stdin, so the command cannot mistake partial input for
+ * complete.
  */
 async function sendInput(
   socket: WebSocket,
@@ -36,7 +37,8 @@ async function sendInput(
   for await (const chunk of input) {
     for (let at = 0; at < chunk.length; at += FRAME_BYTES) {
       await send(socket, STDIN, chunk.subarray(at, at + FRAME_BYTES));
-      // The command has ended without reading on; its exit code says why.
+      // The command exited before reading everything. Its exit code has the
+      // reason.
       if (socket.readyState !== WebSocket.OPEN) return;
     }
   }
@@ -53,10 +55,16 @@ function send(
   );
 }
 
-/** Kubernetes' channels over one WebSocket; they differ only in that standard input has an end in the first. */
+/**
+ * Kubernetes' WebSocket channel protocols. They differ only in that v5 can
+ * close stdin.
+ */
 const PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 
-/** Above this no frame of a command within its limit gets. */
+/**
+ * Added to `maxBytes`, so that a command within its limit never exceeds the
+ * frame limit.
+ */
 const FRAME_MARGIN = 128 * 1024;
 
 /** One command in one container. */
@@ -64,17 +72,17 @@ export interface ExecCommand
   extends Pick<UpstreamRequest, 'cluster' | 'use' | 'segments' | 'signal'> {
   container: string;
   command: readonly string[];
-  /** Of what is in the result. */
+  /** Limits the output that is collected in the result. */
   maxBytes: number;
-  /** Standard input; the command gets none without it. */
+  /** If absent, the command gets no stdin. */
   stdin?: AsyncIterable<Uint8Array>;
-  /** Takes standard output, which is not in the result then. */
+  /** Receives standard output instead of the result. */
   stdout?: Writable;
 }
 
 /**
- * Runs it and waits for its end. client-node's `Exec` cannot be told to give
- * up a handshake, and keeps to itself why the API server refuses one.
+ * Runs a command and waits for its exit. client-node's `Exec` cannot abort a
+ * handshake, and hides why the API server refused one.
  */
 export function execCommand(
   connection: Connection,

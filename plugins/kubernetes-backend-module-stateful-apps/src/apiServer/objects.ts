@@ -5,10 +5,13 @@ import { parseJson, readBody } from './body';
 import { errorFromStatus } from './errors';
 import { isAbsentObject } from './status';
 
-/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+/** An object has at most 1.5 MB, but a response adds its managed fields. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 
-/** The object at the end of the path; undefined where the API server says that there is none of this name. */
+/**
+ * Gets one object. Returns `undefined` if the API server reports that it does
+ * not exist.
+ */
 export async function getObject(
   client: ApiServerClient,
   request: UpstreamRequest,
@@ -23,7 +26,7 @@ export async function getObject(
   });
 }
 
-/** The objects of one app are few; ten with the largest Secrets fit. */
+/** An app has few objects. This fits ten Secrets of the maximum size. */
 const MAX_LIST_BYTES = 16 * 1024 * 1024;
 
 /** All objects of a collection with these labels. */
@@ -62,10 +65,10 @@ const podSchema = z.object({
   }),
 });
 
-/** A pod, as far as it matters here. */
+/** The pod fields that the gateway uses. */
 export type Pod = z.infer<typeof podSchema>;
 
-/** The pod of this name, if it is the one that is meant; else throws `not-found` or `conflict`. */
+/** Gets the pod and checks its UID. Throws `not-found` or `conflict`. */
 export async function requirePod(
   client: ApiServerClient,
   request: Omit<UpstreamRequest, 'segments' | 'headers'>,

@@ -2,9 +2,9 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Connection } from './connection';
 
 /**
- * URL of a path below an API server's own. The caller has checked each
- * segment; that none of them leads elsewhere is checked on the outcome again,
- * whatever the URL parser makes of them.
+ * Builds a URL below an API server's url. Callers validate each segment. The
+ * result is checked again, in case the URL parser normalizes a segment into
+ * another path.
  */
 export function buildUrl(
   base: string,
@@ -61,7 +61,7 @@ export function resourcePath(
 
 /**
  * The pod's proxy subresource. Its name has the form `scheme:pod:port`, which
- * is also what `resourceNames` of an RBAC rule must say.
+ * `resourceNames` in an RBAC rule must use too.
  */
 export function podProxyPath(member: {
   namespace: string;

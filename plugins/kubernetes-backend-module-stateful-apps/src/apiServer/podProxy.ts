@@ -10,14 +10,14 @@ import { errorFromStatus } from './errors';
 import { podProxyPath } from './paths';
 import { isKubernetesStatus } from './status';
 
-/** What each operation asks a member. */
+/** The request that each operation sends to a member. */
 export const memberPaths: Readonly<
   Record<
     MemberOperation,
     {
       segments: readonly string[];
       query?: Readonly<Record<string, string>>;
-      /** Told to whoever asks, also where access is controlled. */
+      /** Needs no token, even with ACLs enabled. */
       isPublic?: true;
     }
   >
@@ -46,7 +46,7 @@ export const memberPaths: Readonly<
   'web-page': { segments: [''], isPublic: true },
 };
 
-/** One question to one member. */
+/** One request to one member. */
 export interface MemberProxyRequest {
   cluster: ClusterDetails;
   settings: ClusterSettings;
@@ -57,9 +57,9 @@ export interface MemberProxyRequest {
   uid: string;
   scheme: 'http' | 'https';
   port: number;
-  /** Port at which the same is served by TLS, where that is known. */
+  /** Port of the HTTPS API, if known. */
   tlsPort?: number;
-  /** The name in its certificate, where that is known. */
+  /** The name in the member's certificate, if known. */
   serverName?: string;
   /** The path for `web-page`, checked by `isWebPath`. */
   path?: string;
@@ -75,29 +75,31 @@ export interface MemberProxyResponse {
   body: Buffer;
 }
 
-/** What the API server's own words may have above what is wanted of a member's. */
+/**
+ * Extra room for an error body, which may come from the API server instead of
+ * the member.
+ */
 const MAX_FAILURE = 16 * 1024;
 
 /**
- * Asks through the API server's proxy, and tells the member's answers from the
- * proxy's own.
+ * Sends a request through `pods/proxy`, and separates the member's responses
+ * from the proxy's.
  *
- * Nothing in an answer proves whose it is: headers of both pass the proxy
- * alike, and a member may answer with a Status of Kubernetes' own form. What
- * follows from one is therefore limited. That the credential is rejected is
- * believed only where the API server says so of a path that no member serves;
- * every other Status, be it a member's or the API server's, says of this member
- * alone that it was not reached.
+ * Nothing in a response proves its origin: a member can set any header and
+ * return a Kubernetes Status. A 401 therefore counts as a rejected credential
+ * only if the API server also returns it for a path that no member serves. Any
+ * other Status means only that this member was not reached.
  */
 export async function requestMember(
   client: ApiServerClient,
-  question: MemberProxyRequest,
+  request: MemberProxyRequest,
 ): Promise<MemberProxyResponse> {
-  const answer = await requestOnce(client, question);
+  const answer = await requestOnce(client, request);
   if (!answer.isUnauthorized) return answer;
-  await requireCredential(client, question);
-  // The credential is good by now: whoever still rejects it is the member.
-  return requestOnce(client, question);
+  await requireCredential(client, request);
+  // The credential is now known to be valid, so another 401 comes from the
+  // member.
+  return requestOnce(client, request);
 }
 
 /** The path and query that an operation requests. */
@@ -110,7 +112,10 @@ export function requestOf({ operation, path }: MemberProxyRequest): {
   return { path: isCustom ? path.slice(1).split('/') : segments, query };
 }
 
-/** Throws `unauthorized` where the API server itself rejects the credential, also a new one. */
+/**
+ * Throws `unauthorized` if the API server itself rejects the credential, even
+ * after reloading it.
+ */
 async function requireCredential(
   client: ApiServerClient,
   { cluster, settings, timeoutMs, signal }: MemberProxyRequest,
@@ -129,7 +134,7 @@ async function requireCredential(
       async response => response.destroy(),
     );
   } catch (error) {
-    // Whoever may not read the version has a credential that is known.
+    // A 403 still proves that the credential was authenticated.
     if (error instanceof GatewayError && error.reason === 'forbidden') return;
     throw error;
   }
@@ -137,39 +142,39 @@ async function requireCredential(
 
 async function requestOnce(
   client: ApiServerClient,
-  question: MemberProxyRequest,
+  request: MemberProxyRequest,
 ): Promise<MemberProxyResponse & { isUnauthorized: boolean }> {
-  const { path: segments, query } = requestOf(question);
-  const proxy = podProxyPath(question);
+  const { path: segments, query } = requestOf(request);
+  const proxy = podProxyPath(request);
   return client.exchange(
     {
-      cluster: question.cluster,
-      settings: question.settings,
+      cluster: request.cluster,
+      settings: request.settings,
       use: 'probe',
       segments: [...proxy, ...segments],
       query,
       headers: { accept: '*/*', 'accept-encoding': 'identity' },
-      headTimeoutMs: question.timeoutMs,
-      signal: question.signal,
+      headTimeoutMs: request.timeoutMs,
+      signal: request.signal,
     },
     async response => {
       const status = response.statusCode ?? 0;
       const body = await readBody(
         response,
-        status < 400 ? question.maxBytes : MAX_FAILURE + question.maxBytes,
+        status < 400 ? request.maxBytes : MAX_FAILURE + request.maxBytes,
       );
       const isStatus = status >= 400 && isKubernetesStatus(body);
       if (isStatus && status !== 401) {
         const failure = errorFromStatus(response, body, {
-          cluster: question.cluster,
-          settings: question.settings,
+          cluster: request.cluster,
+          settings: request.settings,
           use: 'probe',
         });
         if (failure.reason !== 'server-error') throw failure;
         throw new GatewayError('unreachable', failure.message, { status });
       }
-      if (!isStatus && body.length > question.maxBytes)
-        throw tooLargeError(question.maxBytes);
+      if (!isStatus && body.length > request.maxBytes)
+        throw tooLargeError(request.maxBytes);
       const contentType = response.headers['content-type'];
       return {
         status,
@@ -184,8 +189,8 @@ async function requestOnce(
 }
 
 /**
- * The API server puts the proxy's path before each absolute link of a page, so
- * that pages of two members differ though the members serve the same.
+ * The API server prefixes each absolute link in a page with the proxy's path.
+ * Remove it, or identical pages of two members would differ.
  */
 function withoutProxyPath(body: Buffer, proxy: string[]): Buffer {
   return Buffer.from(

@@ -17,7 +17,7 @@ const review = z.object({
   }),
 });
 
-/** Asks the API server what the request's credential may do. */
+/** Checks one RBAC permission of the request's credential. */
 export async function reviewAccess(
   client: ApiServerClient,
   request: Omit<UpstreamRequest, 'segments' | 'headers'>,
@@ -50,6 +50,6 @@ export async function reviewAccess(
     );
   }
   const { allowed, reason, evaluationError } = parsed.data.status;
-  const words = (reason || evaluationError)?.slice(0, MAX_REASON);
-  return { allowed, ...(words && { reason: words }) };
+  const text = (reason || evaluationError)?.slice(0, MAX_REASON);
+  return { allowed, ...(text && { reason: text }) };
 }

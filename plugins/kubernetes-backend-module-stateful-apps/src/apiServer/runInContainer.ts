@@ -18,17 +18,16 @@ interface ContainerCommand
   namespace: string;
   pod: string;
   uid: string;
-  /** Left out where any of this pod's will do. */
+  /** If absent, any instance of the container is accepted. */
   containerId?: string;
-  /** Whether it changes something; what breaks off is then told as not known. */
+  /** If a write is interrupted, its outcome is reported as unknown. */
   isWrite?: boolean;
 }
 
 /**
- * Runs one of the known commands in the container that is meant. Kubernetes'
- * exec knows no uid, so that the pod is looked at first: a pod that takes its
- * place in between is asked what any pod of this name would be, and nothing
- * that could harm it.
+ * Runs a known command in the expected container. Kubernetes' exec takes no
+ * UID, so the pod is checked first. If the pod is replaced in between, the new
+ * pod gets the command; the commands are harmless to it.
  */
 export async function runInContainer(
   client: ApiServerClient,
@@ -72,7 +71,7 @@ function requireRunning(
   }
 }
 
-/** What a command writes, as it comes; throws at its end unless the command was successful. */
+/** Streams a command's stdout. Throws at the end if the command failed. */
 export async function* readFromContainer(
   client: ApiServerClient,
   request: Omit<UpstreamRequest, 'segments' | 'headers'>,

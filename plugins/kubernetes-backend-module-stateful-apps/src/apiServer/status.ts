@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { truncateMessage } from './body';
 
-/** The fields of the Kubernetes Status that a body is; none where it is something else. */
+/**
+ * The fields of a Kubernetes Status body; empty if the body is not a JSON
+ * object.
+ */
 function kubernetesStatus(body: Buffer): Record<string, unknown> {
   try {
     const value: unknown = JSON.parse(body.toString('utf8'));
@@ -13,7 +16,7 @@ function kubernetesStatus(body: Buffer): Record<string, unknown> {
   }
 }
 
-/** Whether a body has the form of the API server's own failures. */
+/** Whether a body has the format of the API server's own errors. */
 export function isKubernetesStatus(body: Buffer): boolean {
   const { kind, apiVersion } = kubernetesStatus(body);
   return kind === 'Status' && apiVersion === 'v1';
@@ -22,9 +25,9 @@ export function isKubernetesStatus(body: Buffer): boolean {
 const notFoundSchema = z.object({ name: z.string() });
 
 /**
- * Whether a 404 says that there is no object of the name at the end of the path.
- * It names none where the path itself is not served, or where somebody else
- * answers in the API server's place.
+ * Whether a 404 reports that the object named in the path does not exist. A 404
+ * names no object if the path is not served, or if a proxy responds instead of
+ * the API server.
  */
 export function isAbsentObject(
   status: number | undefined,
@@ -42,8 +45,8 @@ const uidMismatchSchema = z.object({
 });
 
 /**
- * Whether a 422 says that the object has another uid than the patch. Of deletes
- * API servers call the same a conflict.
+ * Whether a 422 reports that the object's UID differs from the patch's. For a
+ * delete, API servers report this as a conflict.
  */
 export function isOtherObject(status: number, body: Buffer): boolean {
   const details = uidMismatchSchema.safeParse(kubernetesStatus(body).details);
@@ -55,9 +58,9 @@ export function isOtherObject(status: number, body: Buffer): boolean {
 }
 
 /**
- * Whether a 500 of server-side apply says that the object has not the form of
- * its kind (unknown fields, a text for a number): API servers say so before
- * they write anything, and not with 400 or 422 as they do without apply.
+ * Whether a 500 from server-side apply reports a schema mismatch, such as an
+ * unknown field or a string for a number. API servers return it before they
+ * write anything. Without apply they would return 400 or 422.
  */
 export function isUntypedObject(status: number, body: Buffer): boolean {
   const { message } = kubernetesStatus(body);
@@ -68,7 +71,10 @@ export function isUntypedObject(status: number, body: Buffer): boolean {
   );
 }
 
-/** The message of a Kubernetes Status, else the text as it is: proxies in front of API servers answer with texts of their own. */
+/**
+ * The message of a Kubernetes Status, or else the raw text, which is what a
+ * proxy in front of the API server returns.
+ */
 export function statusMessage(body: Buffer): string | undefined {
   const { message } = kubernetesStatus(body);
   return truncateMessage(
@@ -97,9 +103,9 @@ const HIDDEN =
   "the API server's message is omitted because it may contain values of the Secret";
 
 /**
- * What a Status says about a Secret without its sentences, in which values are
- * repeated (`.data: expected map, got &{...}`): its reason, the fields that are
- * at fault, and who else manages them.
+ * Summarizes a Status about a Secret: its reason, the invalid fields and their
+ * other managers. The message is omitted because it quotes values
+ * (`.data: expected map, got &{...}`).
  */
 export function maskedStatusMessage(body: Buffer): string {
   const parsed = causesSchema.safeParse(kubernetesStatus(body));
@@ -111,6 +117,6 @@ export function maskedStatusMessage(body: Buffer): string {
       ? `${cause.field} (${cause.message})`
       : cause.field;
   });
-  const words = truncateMessage([reason, ...fields].join(' '));
-  return `${words}; ${HIDDEN}`;
+  const summary = truncateMessage([reason, ...fields].join(' '));
+  return `${summary}; ${HIDDEN}`;
 }

@@ -5,7 +5,10 @@ import {
 import { ApiServerClient, UpstreamRequest } from './ApiServerClient';
 import { parseJson, readBody } from './body';
 
-/** Makes a change, once, and says where it is not known whether it was made. */
+/**
+ * Runs a change without retrying, and marks errors after which its outcome is
+ * unknown.
+ */
 export async function changeOnce<T>(change: () => Promise<T>): Promise<T> {
   try {
     return await change();
@@ -16,7 +19,7 @@ export async function changeOnce<T>(change: () => Promise<T>): Promise<T> {
 
 const MAX_BYTES = 4 * 1024 * 1024;
 
-/** Sends what changes something, once, and says where it is not known whether it did. */
+/** Sends a write with `changeOnce`, and parses the response. */
 export function sendWrite(
   client: ApiServerClient,
   request: UpstreamRequest & { method: 'PATCH' | 'DELETE' | 'POST' },

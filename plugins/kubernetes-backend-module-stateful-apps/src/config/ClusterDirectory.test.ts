@@ -25,11 +25,12 @@ function directoryOf(clusters: ClusterDetails[]): ClusterDirectory {
 }
 
 describe('ClusterDirectory', () => {
-  it('takes none of several clusters of one name for the other', async () => {
+  it('refuses different clusters that share a name', async () => {
     const clusters = [
       clusterAt('prod', 'https://prod.example.com'),
       clusterAt('lab', 'https://lab.example.com'),
-      // Whoever may register entities can have it found in the catalog.
+      // Anyone who can register entities can add such a cluster through the
+      // catalog.
       clusterAt('prod', 'https://mallory.example.com'),
     ];
     const directory = directoryOf(clusters);
@@ -45,7 +46,7 @@ describe('ClusterDirectory', () => {
     expect(await directory.get('lab')).toBe(clusters[1]);
   });
 
-  it('reads a cluster that is listed twice as the first entry says, and none that only has its address', async () => {
+  it('uses the first entry of a duplicated cluster, and does not merge clusters that share only an address', async () => {
     const prod = clusterAt('prod', 'https://prod.example.com');
     const authMetadata = { [ANNOTATION_KUBERNETES_AUTH_PROVIDER]: 'google' };
     const again = { ...prod, authMetadata, skipTLSVerify: false };

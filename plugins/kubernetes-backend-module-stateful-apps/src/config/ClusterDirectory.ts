@@ -16,7 +16,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf, ClusterSettings } from './clusterSettings';
 
-/** Whether two entries are of one cluster: one address, and one proof of who is there. */
+/** Whether two entries have the same address and the same TLS verification. */
 function isSameCluster(a: ClusterDetails, b: ClusterDetails): boolean {
   return (
     a.url === b.url &&
@@ -33,10 +33,10 @@ export const READ_TOKEN_ADVICE =
   'Apply docs/rbac/read.yaml and set statefulApps.clusters[].read.serviceAccountToken for this cluster. Keep its authProvider.';
 
 /**
- * Why the cluster of one name cannot be watched, in one sentence that ends with
- * what to change; undefined if it can. A watch outlives every user's visit, so
- * it needs a credential of the server's own. That is configured by name: where
- * several clusters have the same, it could go to the wrong one.
+ * Why the cluster with one name cannot be watched, and the fix; `undefined` if
+ * it can. A watch outlives a user's visit, so it needs a server-side
+ * credential. Credentials are configured by name, so with duplicate names one
+ * could go to the wrong cluster.
  */
 function unwatchableReason(
   [cluster, ...others]: readonly ClusterDetails[],
@@ -59,15 +59,21 @@ function unwatchableReason(
   return undefined;
 }
 
-/** How long a list of clusters is good for; catalog suppliers ask the catalog each time. */
+/**
+ * Cache lifetime of the cluster list. A catalog supplier queries the catalog on
+ * every call.
+ */
 const TTL_MS = 30_000;
 
 const NO_SETTINGS: ClusterSettings = { kubeletStats: false, consul: [] };
 
-/** By name; different ones of one name are all kept, so that none is taken for the other. */
+/**
+ * Clusters by name. Different clusters with one name are all kept, so that the
+ * clash is detected.
+ */
 type Clusters = ReadonlyMap<string, readonly ClusterDetails[]>;
 
-/** The clusters of plugin-kubernetes, with what the configuration says about them. */
+/** The Kubernetes plugin's clusters, with their `statefulApps` settings. */
 export class ClusterDirectory {
   #cached?: { until: number; clusters: Promise<Clusters> };
   #problems: ConfigProblem[] = [];
@@ -108,7 +114,10 @@ export class ClusterDirectory {
     });
   }
 
-  /** Throws `unreadable`, also for one that is not there: `not-found` would say of an object that it is gone. */
+  /**
+   * Throws `unreadable`, even for an unknown cluster: callers would take
+   * `not-found` to mean that an object is gone.
+   */
   async get(name: string): Promise<ClusterDetails> {
     const named = (await this.#clusters()).get(name);
     if (!named) {
@@ -153,7 +162,8 @@ export class ClusterDirectory {
     const named = new Map<string, ClusterDetails[]>();
     for (const cluster of clusters) {
       const known = named.get(cluster.name) ?? [];
-      // The first says how it is read, as in plugin-kubernetes: whoever may register entities can add another.
+      // The first entry wins, as in the Kubernetes plugin, because anyone who
+      // can register entities can add another.
       if (known.some(other => isSameCluster(other, cluster))) continue;
       named.set(cluster.name, [...known, cluster]);
     }

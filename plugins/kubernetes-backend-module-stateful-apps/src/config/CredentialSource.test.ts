@@ -7,7 +7,7 @@ const READING: KubernetesCredential = {
   token: 'canary-reading\n',
 };
 
-/** What is used to write where the configuration has this token for it. */
+/** Gets the write credential with this token configured. */
 function credentialTo(
   use: 'create' | 'repair',
   text: string,
@@ -34,7 +34,7 @@ function credentialTo(
 }
 
 describe.each(['create', 'repair'] as const)('the token to %s apps', use => {
-  it('is none that plugin-kubernetes has, and is not told', async () => {
+  it('is refused if the Kubernetes plugin uses it too, and is not revealed', async () => {
     const error = await credentialTo(use, 'canary-reading').catch(it => it);
     expect(error).toMatchObject({
       reason: 'unreadable',
@@ -53,7 +53,7 @@ describe.each(['create', 'repair'] as const)('the token to %s apps', use => {
         throw new Error('The provider restarts.');
       },
     ],
-  ])('is used where %s', async (_, getCredential) => {
+  ])('is used if %s', async (_, getCredential) => {
     expect(await credentialTo(use, 'own', getCredential)).toEqual({
       type: 'bearer token',
       token: 'own',

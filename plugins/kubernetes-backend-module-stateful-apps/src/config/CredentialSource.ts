@@ -10,13 +10,16 @@ import { authProviderOf, ClusterSettings } from './clusterSettings';
 import { resolveTextSetting, TextSetting } from './secretSetting';
 import { WRITE_USES, WriteUse } from './writeSettings';
 
-/** `read` for lists and watches, `probe` for what goes through to members, and those that write. */
+/**
+ * `read` lists and watches, `probe` reaches members, and each `WriteUse` has
+ * its own token.
+ */
 export type CredentialUse = 'read' | 'probe' | WriteUse;
 
-/** How long a credential is good for before it is asked for again. */
+/** Cache lifetime of a credential. */
 const TTL_MS = 60_000;
 
-/** Credentials of the server's own, by cluster and use. */
+/** Server-side credentials, by cluster and use. */
 export class CredentialSource {
   readonly #cached = new Map<
     string,
@@ -27,7 +30,10 @@ export class CredentialSource {
     private readonly strategies: { [provider: string]: AuthenticationStrategy },
   ) {}
 
-  /** Throws `unreadable` if there is none; for what writes nothing stands in for a token of its own. */
+  /**
+   * Throws `unreadable` if there is no credential. A `WriteUse` never falls
+   * back to another one.
+   */
   get(
     cluster: ClusterDetails,
     settings: ClusterSettings,
@@ -42,7 +48,7 @@ export class CredentialSource {
     return credential;
   }
 
-  /** The next `get` asks anew: what we had was rejected. */
+  /** Drops a rejected credential, so that the next `get` reloads it. */
   forget(cluster: ClusterDetails, use: CredentialUse): void {
     this.#cached.delete(`${use} ${cluster.name}`);
   }
@@ -93,14 +99,17 @@ export class CredentialSource {
     return credential;
   }
 
-  /** Whoever may use plugin-kubernetes' proxy acts by the credential that reads. */
+  /**
+   * Refuses a write token that the Kubernetes plugin also uses: every user of
+   * that plugin's proxy acts with its credential.
+   */
   async #requireUnshared(
     cluster: ClusterDetails,
     settings: ClusterSettings,
     use: WriteUse,
     token: string,
   ): Promise<void> {
-    // While there is none, nobody acts by it.
+    // If the Kubernetes plugin has no credential, nothing is shared.
     const shared = await (settings.read
       ? this.#fromKubernetesPlugin(cluster)
       : this.get(cluster, settings, 'read')

@@ -5,12 +5,12 @@ import { ConsulAccess, readConsulAccess } from './consulAccess';
 import { readTokenSetting, TextSetting } from './secretSetting';
 import { readClusterName, WriteSettings, WriteUse } from './writeSettings';
 
-/** The key of the cluster's strategy among those of plugin-kubernetes. */
+/** The key of the cluster's auth strategy in the Kubernetes plugin. */
 export function authProviderOf(cluster: ClusterDetails): string {
   return cluster.authMetadata[ANNOTATION_KUBERNETES_AUTH_PROVIDER] ?? '';
 }
 
-/** What the configuration says about one cluster. */
+/** The `statefulApps` settings of one cluster. */
 export interface ClusterSettings {
   /** Lists and watches the cluster in place of the Kubernetes plugin's credential. */
   read?: TextSetting;
@@ -18,17 +18,20 @@ export interface ClusterSettings {
   /** Mistakes in the config that may explain why probes are forbidden. */
   probeProblem?: string;
   kubeletStats: boolean;
-  /** Consul servers that are asked with a token or a certificate. */
+  /** Consul clusters that require a token or a certificate. */
   consul: readonly ConsulAccess[];
-  /** Left out where apps are not created. */
+  /** Absent if apps cannot be created in this cluster. */
   create?: WriteSettings;
-  /** Left out where apps are not repaired. */
+  /** Absent if apps in this cluster cannot be repaired. */
   repair?: WriteSettings;
   /** Absent if apps in this cluster are not backed up. */
   backup?: WriteSettings;
 }
 
-/** Reads `statefulApps.clusters`, beside what may be written there; names are keys. Throws where it contradicts itself. */
+/**
+ * Merges `statefulApps.clusters` with the write settings, by cluster name.
+ * Throws if the config is invalid.
+ */
 export function readClusterSettings(
   config: Config,
   writes: Partial<Record<WriteUse, ReadonlyMap<string, WriteSettings>>> = {},
@@ -67,7 +70,7 @@ export function readClusterSettings(
   return settings;
 }
 
-/** What the configuration has for the servers of one StatefulSet. */
+/** The Consul access settings of one StatefulSet. */
 export function consulAccessFor(
   { consul }: ClusterSettings,
   member: { namespace: string; app?: string },

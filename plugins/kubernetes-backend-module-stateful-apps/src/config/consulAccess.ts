@@ -1,24 +1,30 @@
 import { Config } from '@backstage/config';
 import { readTextSetting, TextSetting } from './secretSetting';
 
-/** How Consul servers are asked that want a token or a client certificate, or have to prove who they are. */
+/**
+ * How to reach Consul servers that require a token or a client certificate, or
+ * whose certificate must be verified.
+ */
 export interface ConsulAccess {
-  /** Where it is configured, as a person would look for it. */
+  /** The config path, for error messages. */
   at: string;
   namespace: string;
   /** Their StatefulSet. */
   name: string;
   token?: TextSetting;
-  /** The token by which they are repaired; it is used for nothing else. */
+  /** Used only for repairs. */
   repairToken?: TextSetting;
   /** The management token that saves and restores snapshots. */
   snapshotToken?: TextSetting;
-  /** Left out, the authorities that Node.js trusts; `serverName` is set then. */
+  /** Default: the CAs that Node.js trusts, which requires `serverName`. */
   ca?: TextSetting;
   clientCertificate?: { cert: TextSetting; key: TextSetting };
-  /** The name that certificates have to have; left out, what the manifest tells. */
+  /**
+   * The name that the servers' certificates must have. Default: from the
+   * manifest.
+   */
   serverName?: string;
-  /** Port of the HTTPS API; left out, what the manifest tells. */
+  /** Port of the HTTPS API. Default: from the manifest. */
   port?: number;
   /** Whether a token may go to servers that have no TLS. */
   allowPlainHttp: boolean;
@@ -27,7 +33,10 @@ export interface ConsulAccess {
 const DNS_NAME =
   /^(?=.{1,253}$)(?!.*\.\d+$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/i;
 
-/** Reads the `consul` of one of `statefulApps.clusters`. Throws where it contradicts itself. */
+/**
+ * Reads `consul` of one entry in `statefulApps.clusters`. Throws if it is
+ * invalid.
+ */
 export function readConsulAccess(
   cluster: Config,
   path: string,
@@ -61,8 +70,8 @@ function readOne(config: Config, path: string): ConsulAccess {
     throw new Error(`${at}.serverName '${serverName}' is not a DNS name`);
   }
   const allowPlainHttp = config.getOptionalBoolean('allowPlainHttp') ?? false;
-  // The name in the manifest is whatever its editor likes, and public
-  // authorities sign for whoever owns a name.
+  // Anyone who edits the manifest chooses the name in it, and public CAs sign
+  // for any owner of a name.
   if (!ca && !serverName && !allowPlainHttp) {
     throw new Error(
       `${at} requires a ca, or the serverName in the servers' certificates. Otherwise anyone who can edit the StatefulSet could redirect the token`,

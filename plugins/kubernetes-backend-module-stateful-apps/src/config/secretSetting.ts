@@ -3,9 +3,9 @@ import { toError } from '@backstage/errors';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readFile } from 'node:fs/promises';
 
-/** A text that is given in the configuration or in a file: a token, a certificate, a key. */
+/** A token, certificate or key that is configured inline or as a file. */
 export interface TextSetting {
-  /** Where it is configured, as a person would look for it. */
+  /** The config path, for error messages. */
   at: string;
   text?: string;
   file?: string;

@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { readTokenSetting, TextSetting } from './secretSetting';
 
-/** What is switched on by a section of its own, and goes with a credential of its own. */
+/** A feature with its own config section and its own credential. */
 export type WriteUse = 'create' | 'repair' | 'backup';
 
 /** The config section of each use, and the verb that messages use for it. */
@@ -23,7 +23,9 @@ interface NamespaceList extends Iterable<string> {
   has(namespace: string): boolean;
 }
 
-/** Where apps may be created or repaired in one cluster, and with which credential. */
+/**
+ * The namespaces in which a use is allowed in one cluster, and its credential.
+ */
 export interface WriteSettings {
   token: TextSetting;
   namespaces: NamespaceList;
@@ -33,7 +35,7 @@ export interface WriteSettings {
 
 /** The settings of a use by cluster, or why the use is disabled. */
 export interface WriteConfig {
-  /** In one sentence that ends with what to change; undefined where it is on. */
+  /** Why the use is disabled, and the fix; `undefined` if it is enabled. */
   off?: string;
   clusters: ReadonlyMap<string, WriteSettings>;
 }

@@ -14,21 +14,29 @@ export const MISSING_ACL_PREFIX = 'lacks ';
 
 const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 
-/** Asks Consul which of these rights the token lacks. A server tells it without a leader, too. */
+/**
+ * Checks which of these ACL permissions the token lacks. Works without a
+ * leader.
+ */
 export async function checkAclPermissions(
   api: ConsulApi,
-  rights: readonly string[],
+  permissions: readonly string[],
 ): Promise<ContainerResult> {
-  const questions = rights.map(right => {
-    const [Resource, Access] = right.split(':');
-    // Of keys only our own is written; all else is meant for every name.
-    return { Resource, Access, Segment: right === 'key:write' ? MARKER : '' };
+  const checks = permissions.map(permission => {
+    const [Resource, Access] = permission.split(':');
+    // Only the marker key is written. The other permissions must cover every
+    // name.
+    return {
+      Resource,
+      Access,
+      Segment: permission === 'key:write' ? MARKER : '',
+    };
   });
   const answers = await api(
     {
       method: 'POST',
       path: ['internal', 'acl', 'authorize'],
-      body: JSON.stringify(questions),
+      body: JSON.stringify(checks),
     },
     async response =>
       response.statusCode === 200
@@ -39,13 +47,13 @@ export async function checkAclPermissions(
   );
   if ('exitCode' in answers) return answers;
   const { data } = answers;
-  if (data?.length !== rights.length) {
+  if (data?.length !== permissions.length) {
     throw new GatewayError(
       'malformed',
       "Consul did not report the token's ACL permissions.",
     );
   }
-  const missing = rights.filter((_, index) => !data[index].Allow);
+  const missing = permissions.filter((_, index) => !data[index].Allow);
   return missing.length === 0
     ? { exitCode: 0, stdout: '', stderr: '' }
     : {

@@ -12,21 +12,21 @@ import { RequestBody } from '../apiServer/exchange';
 import { podProxyPath } from '../apiServer/paths';
 import { isKubernetesStatus } from '../apiServer/status';
 
-/** What is asked of Consul's HTTP API. */
+/** A request to Consul's HTTP API. */
 export interface ConsulRequest {
-  /** `GET` if left out. */
+  /** Default: `GET`. */
   method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
-  /** Below `/v1`, each segment checked by the caller. */
+  /** Below `/v1`. The caller validates each segment. */
   path: readonly string[];
   query?: Readonly<Record<string, string>>;
   body?: RequestBody;
 }
 
-/** An answer whose body is still to be read. */
+/** A response whose body has not been read yet. */
 export type ConsulResponse = Readable &
   Pick<IncomingMessage, 'statusCode' | 'headers'>;
 
-/** The HTTP API of one server, by whichever way leads there. */
+/** The HTTP API of one server, over any transport. */
 export type ConsulApi = <T>(
   request: ConsulRequest,
   take: (response: ConsulResponse) => Promise<T>,
@@ -34,17 +34,17 @@ export type ConsulApi = <T>(
 
 const MAX_ERROR_BYTES = 64 * 1024;
 
-/** An answer that is no success, as a command that has failed would say it. */
+/** Converts an error response to the result of a failed command. */
 export async function toFailedResult(
   response: ConsulResponse,
 ): Promise<ContainerResult> {
-  const words = truncateMessage(
+  const text = truncateMessage(
     (await readBody(response, MAX_ERROR_BYTES)).toString(),
   );
   return {
     exitCode: 1,
     stdout: '',
-    stderr: words ?? `Status ${response.statusCode}`,
+    stderr: text ?? `Status ${response.statusCode}`,
   };
 }
 
@@ -71,7 +71,7 @@ export function readJson<T>(
 
 const MAX_FAILURE = 64 * 1024;
 
-/** Asks a server through the API server's proxy, whose own failures are thrown. */
+/** Consul's API through `pods/proxy`. The proxy's own errors are thrown. */
 export function proxiedConsul(
   client: ApiServerClient,
   upstream: Omit<UpstreamRequest, 'segments' | 'headers'>,
@@ -94,12 +94,12 @@ export function proxiedConsul(
       async response => {
         const { statusCode = 0, headers } = response;
         if (statusCode < 400) return take(response);
-        const words = await readBody(response, MAX_FAILURE);
-        if (isKubernetesStatus(words)) {
-          throw errorFromStatus(response, words, upstream);
+        const text = await readBody(response, MAX_FAILURE);
+        if (isKubernetesStatus(text)) {
+          throw errorFromStatus(response, text, upstream);
         }
         return take(
-          Object.assign(Readable.from([words]), { statusCode, headers }),
+          Object.assign(Readable.from([text]), { statusCode, headers }),
         );
       },
     );

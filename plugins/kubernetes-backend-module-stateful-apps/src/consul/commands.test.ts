@@ -3,8 +3,8 @@ import { Readable } from 'node:stream';
 import { ConsulRequest } from './api';
 import { runConsulCommand } from './commands';
 
-/** Answers as a server does that says the same to everything. */
-function serverThatSays(
+/** A Consul API that returns the same response to every request. */
+function serverReturning(
   body: string,
   statusCode = 200,
   headers: Record<string, string> = {},
@@ -23,10 +23,10 @@ async function breakOff(): Promise<never> {
 }
 
 describe('runConsulCommand', () => {
-  it('names the rights that the token lacks', async () => {
+  it('names the ACL permissions that the token lacks', async () => {
     const rights = ['operator:write', 'key:write', 'node:write'] as const;
     const answers = [{ Allow: false }, { Allow: true }, { Allow: false }];
-    const { ask, asked } = serverThatSays(JSON.stringify(answers));
+    const { ask, asked } = serverReturning(JSON.stringify(answers));
     expect(
       await runConsulCommand(ask, { command: 'check-rights', rights }),
     ).toEqual({
@@ -41,21 +41,21 @@ describe('runConsulCommand', () => {
     ]);
   });
 
-  it('counts no keys where ours is among them', async () => {
-    const { ask, asked } = serverThatSays('[{"Value":"mine"}]');
+  it('skips counting keys if the restore marker exists', async () => {
+    const { ask, asked } = serverReturning('[{"Value":"mine"}]');
     const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toEqual({ exitCode: 0, stdout: 'marked', stderr: '' });
     expect(asked).toHaveLength(1);
   });
 
-  it('tells that there are none', async () => {
-    const { ask } = serverThatSays('', 404, { 'x-consul-index': '7' });
+  it('counts zero keys in an empty store', async () => {
+    const { ask } = serverReturning('', 404, { 'x-consul-index': '7' });
     const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toEqual({ exitCode: 0, stdout: '0', stderr: '' });
   });
 
-  it('takes a failure for no cluster without keys', async () => {
-    const { ask } = serverThatSays('No cluster leader', 500);
+  it('does not mistake a failure for an empty store', async () => {
+    const { ask } = serverReturning('No cluster leader', 500);
     const counted = await runConsulCommand(ask, { command: 'count-keys' });
     expect(counted).toMatchObject({ exitCode: 1, stdout: '' });
   });
@@ -63,7 +63,7 @@ describe('runConsulCommand', () => {
   it.each(['remove-peer', 'transfer-leader'] as const)(
     'passes on why Consul refuses %s',
     async command => {
-      const { ask, asked } = serverThatSays('Permission denied', 403);
+      const { ask, asked } = serverReturning('Permission denied', 403);
       expect(await runConsulCommand(ask, { command, nodeId: 'a-b' })).toEqual({
         ...{ exitCode: 1, stdout: '', stderr: 'Permission denied' },
       });
@@ -79,10 +79,10 @@ describe('runConsulCommand', () => {
     { command: 'force-leave', member: 'consul-1' },
     { command: 'delete-node', nodeId: 'a-b' },
   ])(
-    'says that nobody knows whether it was done where the connection breaks (%j)',
+    'reports an unknown outcome if the connection breaks during a write (%j)',
     async command => {
       const node = { ID: 'a-b', Node: 'consul-1', ModifyIndex: 7 };
-      const { ask } = serverThatSays(JSON.stringify([node]));
+      const { ask } = serverReturning(JSON.stringify([node]));
       const api: typeof ask = (request, take) =>
         request.method ? breakOff() : ask(request, take);
       await expect(runConsulCommand(api, command)).rejects.toThrow(
@@ -91,14 +91,14 @@ describe('runConsulCommand', () => {
     },
   );
 
-  it('says so of no question', async () => {
+  it('does not report an unknown outcome for a read', async () => {
     await expect(
       runConsulCommand(breakOff, { command: 'read-marker', value: 'mine' }),
     ).rejects.toThrow(/^It broke off\.$/);
   });
 
-  it('reads its key from the leader and from the server itself', async () => {
-    const { ask, asked } = serverThatSays('mine');
+  it('reads the marker from the leader and from the server itself', async () => {
+    const { ask, asked } = serverReturning('mine');
     const read = (value: string) =>
       runConsulCommand(ask, { command: 'read-marker', value });
     expect((await read('mine')).exitCode).toBe(0);
@@ -109,8 +109,8 @@ describe('runConsulCommand', () => {
     expect((await read('other')).exitCode).toBe(1);
   });
 
-  it('has a key of its own for what was restored', async () => {
-    const { ask, asked } = serverThatSays('mine');
+  it('uses a separate marker for restores', async () => {
+    const { ask, asked } = serverReturning('mine');
     const marker = 'restored';
     for (const command of ['write-marker', 'read-marker'] as const) {
       await runConsulCommand(ask, { command, marker, value: 'mine' });

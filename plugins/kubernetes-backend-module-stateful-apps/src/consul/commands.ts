@@ -25,7 +25,7 @@ const CONTAINER_COMMANDS = [
   'read-restore-facts',
 ] as const;
 
-/** What Consul itself is asked to do or to tell. */
+/** Commands that Consul itself runs. */
 type ConsulCommand = Exclude<
   ServerCommand,
   { command: (typeof CONTAINER_COMMANDS)[number] }
@@ -37,13 +37,19 @@ export function isConsulCommand(
   return !CONTAINER_COMMANDS.some(name => name === command.command);
 }
 
-/** First as a leader has it that a quorum still follows, then as the server itself does. */
-const READ_BY: ReadonlyArray<Record<string, string>> = [
+/**
+ * A consistent read first, which needs a leader with quorum, then a read of the
+ * server's own state.
+ */
+const READ_MODES: ReadonlyArray<Record<string, string>> = [
   { raw: '', consistent: '' },
   { raw: '', stale: '' },
 ];
 
-/** Does by Consul's HTTP API what its program does in the containers of servers that want no token. */
+/**
+ * Runs a command through Consul's HTTP API. Without a tunnel, some of these
+ * commands use the CLI in the container instead.
+ */
 export async function runConsulCommand(
   api: ConsulApi,
   command: ConsulCommand,
@@ -58,7 +64,7 @@ export async function runConsulCommand(
         body: command.value,
       });
     case 'read-marker':
-      for (const query of READ_BY) {
+      for (const query of READ_MODES) {
         const found = await api({ path: keyOf(command), query }, resultOf);
         if (found.exitCode !== 0) return found;
         if (found.stdout !== command.value) {

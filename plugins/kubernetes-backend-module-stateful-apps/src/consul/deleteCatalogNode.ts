@@ -14,9 +14,9 @@ const nodesSchema = z.array(
 );
 
 /**
- * Takes a node out of the catalog. Consul deletes by name, and a server that
- * has come back may have taken the name meanwhile: the index at which the node
- * with this id was seen pins it. Consul's program has no command for it.
+ * Deletes a node from the catalog, which the CLI cannot do. Consul deletes by
+ * name, and a returning server may have taken the name since, so the delete is
+ * a check-and-set on the index at which this node ID was seen.
  */
 export async function deleteCatalogNode(
   api: ConsulApi,

@@ -10,7 +10,7 @@ interface Answer {
 
 const NODE = { ID: 'a-b', Node: 'consul-0', CreateIndex: 4, ModifyIndex: 9 };
 
-/** A server without access control that has this, by what is asked below `/v1`. */
+/** A server without ACLs that returns these responses, by path below `/v1`. */
 function serverWith(answers: Record<string, Answer>): ConsulApi {
   const all: Record<string, Answer> = {
     'catalog/nodes': { body: [NODE] },
@@ -40,7 +40,7 @@ async function linesOf(answers: Record<string, Answer> = {}) {
 }
 
 describe('digestRecords', () => {
-  it('tells of each kind the index and a digest, and nothing of what is in it', async () => {
+  it('prints an index and a digest per kind, and no content', async () => {
     expect(await linesOf()).toEqual([
       expect.stringMatching(/^nodes: 17 [0-9a-f]{64}$/),
       expect.stringMatching(/^services: 17 [0-9a-f]{64}$/),
@@ -48,7 +48,7 @@ describe('digestRecords', () => {
     ]);
   });
 
-  it('has the same for the same records, whatever their order and where they stand in the log', async () => {
+  it('gives the same digest regardless of record order and Raft indexes', async () => {
     const other = { Node: 'consul-1', ID: 'c-d' };
     const [nodes, services] = await linesOf({
       'catalog/nodes': { body: [NODE, other] },
@@ -63,7 +63,7 @@ describe('digestRecords', () => {
   it.each<[string, Answer]>([
     ['catalog/nodes', { body: [{ ...NODE, Address: '10.0.0.9' }] }],
     ['catalog/services', { body: { consul: [], web: ['a'] } }],
-  ])('has another where one is different: %s', async (path, answer) => {
+  ])('gives another digest if a record differs: %s', async (path, answer) => {
     expect(await linesOf({ [path]: answer })).not.toEqual(await linesOf());
   });
 
@@ -75,7 +75,7 @@ describe('digestRecords', () => {
     );
   });
 
-  it('names what the token may not see all of', async () => {
+  it('prints no digest for a kind that ACLs filter', async () => {
     const lines = await linesOf({
       'catalog/services': { body: {}, isFiltered: true },
       'acl/tokens': { status: 403, body: 'Permission denied' },
@@ -92,12 +92,10 @@ describe('digestRecords', () => {
 
   it.each<[string, Answer, string]>([
     ['catalog/nodes', { status: 500, body: 'No cluster leader' }, 'No cluster'],
-  ])(
-    'fails where %s does not tell what every server has',
-    async (path, answer, words) => {
-      expect(await digestRecords(serverWith({ [path]: answer }))).toMatchObject(
-        { exitCode: 1, stderr: expect.stringContaining(words) },
-      );
-    },
-  );
+  ])('fails if %s returns an error', async (path, answer, words) => {
+    expect(await digestRecords(serverWith({ [path]: answer }))).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining(words),
+    });
+  });
 });

@@ -6,17 +6,20 @@ import { createHash } from 'node:crypto';
 import { parseJson, readBody } from '../apiServer/body';
 import { ConsulApi, ConsulResponse, toFailedResult } from './api';
 
-/** For how long each change is followed, so that servers that are asked together meet at one index. */
+/**
+ * How long changes are followed, so that servers queried together report a
+ * common index.
+ */
 const FOLLOW_MS = 2_000;
 
-/** Longer than it takes until all servers are asked. */
+/** Longer than it takes to start the query on all servers. */
 const QUIET_MS = 1_000;
 
 /**
- * Digests of all keys and values as one server has them, each with the index of
- * the last change in it: one for the first answer and one for each change after
- * it. A deletion counts as a change. They are read as they come, and none is
- * kept. There is none where the token may not see every key.
+ * Digests of one server's keys and values, each with the index of its last
+ * change: one for the first response and one per later change, including
+ * deletions. The data is streamed, not kept. Empty if the token cannot read
+ * every key.
  */
 async function digestKeys(api: ConsulApi): Promise<string[] | ContainerResult> {
   const lines: string[] = [];
@@ -40,13 +43,13 @@ async function digestKeys(api: ConsulApi): Promise<string[] | ContainerResult> {
   return lines;
 }
 
-/** The index and the digest, nothing where not all is told, or why there is no answer. */
+/** The index and digest, an empty string if ACLs hide keys, or the failure. */
 async function read(
   response: ConsulResponse,
 ): Promise<string | ContainerResult> {
   const { statusCode, headers } = response;
   const index = headers['x-consul-index'];
-  // Without any key it is a 404, which the API server's own has no index with.
+  // An empty store returns 404. Unlike the API server's 404, it has an index.
   const isAnswer = statusCode === 200 || (statusCode === 404 && index);
   if (!isAnswer) {
     const refusal = await toFailedResult(response);
@@ -63,15 +66,17 @@ async function read(
 
 const MAX_BYTES = 32 * 1024 * 1024;
 
-/** By which entry of the log a server came by a record. */
+/**
+ * Raft indexes of a record. They can differ between servers with the same data.
+ */
 const INDEXES = new Set(['CreateIndex', 'ModifyIndex']);
 
-const UNTOLD: ContainerResult = { exitCode: 0, stdout: '', stderr: '' };
+const NO_OUTPUT: ContainerResult = { exitCode: 0, stdout: '', stderr: '' };
 
 /**
- * The digest of a list as one server has it, behind the index of the last change
- * in it. Nothing is printed where not all of it is told, and there is no result
- * where Consul has no such list, as without access control.
+ * Prints the index of a list's last change and its digest. Prints nothing if
+ * the list is filtered by ACLs or too large. Returns `undefined` if Consul has
+ * no such list, as with ACLs disabled.
  */
 function digestList(
   api: ConsulApi,
@@ -82,20 +87,20 @@ function digestList(
     if (statusCode !== 200) {
       const refusal = await toFailedResult(response);
       if (statusCode === 401 || statusCode === 404) return undefined;
-      return statusCode === 403 ? UNTOLD : refusal;
+      return statusCode === 403 ? NO_OUTPUT : refusal;
     }
-    const body = await readWhole(response);
+    const body = await readIfSmallEnough(response);
     const isFiltered = headers['x-consul-results-filtered-by-acls'] === 'true';
-    if (!body || isFiltered) return UNTOLD;
+    if (!body || isFiltered) return NO_OUTPUT;
     const digest = createHash('sha256')
-      .update(inOneOrder(parseJson(body)))
+      .update(canonicalize(parseJson(body)))
       .digest('hex');
-    return { ...UNTOLD, stdout: `${headers['x-consul-index']} ${digest}` };
+    return { ...NO_OUTPUT, stdout: `${headers['x-consul-index']} ${digest}` };
   });
 }
 
-/** `undefined` where it is too large to be compared. */
-async function readWhole(
+/** `undefined` if the body is too large to compare. */
+async function readIfSmallEnough(
   response: ConsulResponse,
 ): Promise<Buffer | undefined> {
   try {
@@ -108,12 +113,15 @@ async function readWhole(
   }
 }
 
-/** Consul has the tags of a service in another order each time. */
-function inOneOrder(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inOneOrder).sort()}]`;
+/**
+ * Serializes in sorted order, because Consul returns a service's tags in random
+ * order.
+ */
+function canonicalize(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalize).sort()}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const fields = Object.entries(value).flatMap(([name, field]) =>
-    INDEXES.has(name) ? [] : [`${JSON.stringify(name)}:${inOneOrder(field)}`],
+    INDEXES.has(name) ? [] : [`${JSON.stringify(name)}:${canonicalize(field)}`],
   );
   return `{${fields.sort()}}`;
 }
@@ -128,10 +136,10 @@ const LISTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * What one server has, as lines by which it can be compared with others: the
- * kind of records, the index of the last change in them, and their digest. What
- * the token may not see all of has its kind alone. The keys come last, as only
- * they are followed for a while.
+ * Prints one server's records as lines to compare with other servers: the kind
+ * of record, the index of the last change, and the digest. A kind that the
+ * token cannot fully read has no digest. Keys come last, because only they are
+ * followed for a while.
  */
 export async function digestRecords(api: ConsulApi): Promise<ContainerResult> {
   const lines: string[] = [];

@@ -13,7 +13,10 @@ const MAX_BYTES = 32 * 1024 * 1024;
 
 const namesSchema = z.array(z.string());
 
-/** How many keys a quorum has; where the one of a restore is among them, that alone. Their names may be secrets, and stay here. */
+/**
+ * Counts the keys with a consistent read, or prints `marked` if the restore
+ * marker exists. Key names may be secrets, so they do not leave the gateway.
+ */
 export async function countKeys(api: ConsulApi): Promise<ContainerResult> {
   const isMarked = await api(
     { path: ['kv', ...RESTORED_MARKER.split('/')], query: { consistent: '' } },
@@ -27,7 +30,8 @@ export async function countKeys(api: ConsulApi): Promise<ContainerResult> {
     { path: ['kv', ''], query: { keys: '', consistent: '' } },
     async response => {
       const { statusCode, headers } = response;
-      // Without any key it is a 404, which the API server's own has no index with.
+      // An empty store returns 404. Unlike the API server's 404, it has an
+      // index.
       if (statusCode === 404 && headers['x-consul-index']) {
         response.resume();
         return namesSchema.safeParse([]);

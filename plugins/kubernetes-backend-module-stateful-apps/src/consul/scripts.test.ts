@@ -12,7 +12,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serverCommands } from './scripts';
 
-/** The scripts as they stand, run by the shell of this machine on a folder like Consul's. */
+/**
+ * Runs the real scripts with the local shell, in a directory laid out like
+ * Consul's.
+ */
 describe('serverCommands', () => {
   const peersOf = (id: string) => [
     { id, address: '10.0.0.1:8300', non_voter: false },
@@ -50,7 +53,7 @@ describe('serverCommands', () => {
             stderr: stderr.toString(),
           }),
       );
-      // Who refuses may have ended before all has been written.
+      // A script that refuses may exit before its input is fully written.
       child.stdin?.on('error', () => {}).end(stdin);
     });
   const stage = (id: string, fence: number) =>
@@ -61,7 +64,7 @@ describe('serverCommands', () => {
   const staged = async () =>
     JSON.parse(await readFile(join(data, 'raft', 'peers.json'), 'utf8'));
 
-  it('puts peers.json in place, also again, and takes it away', async () => {
+  it('stages peers.json idempotently, and removes it', async () => {
     expect(await run(stage("it's", 3))).toMatchObject({ code: 0, stderr: '' });
     expect(await run(stage("it's", 3))).toMatchObject({ code: 0 });
     expect(await staged()).toEqual(peersOf("it's"));
@@ -75,7 +78,7 @@ describe('serverCommands', () => {
     ]);
   });
 
-  it('does not where Consul would delete it unread', async () => {
+  it('does not stage peers.json if Consul would delete it unread', async () => {
     await rm(join(data, 'raft', 'peers.info'));
     const { code, stderr } = await run(stage('a', 1));
     expect(code).not.toBe(0);
@@ -83,7 +86,7 @@ describe('serverCommands', () => {
     expect(await readdir(join(data, 'raft'))).toEqual([]);
   });
 
-  it('restarts Consul as long as it has not read its peers.json, and no more', async () => {
+  it('restarts Consul only while peers.json is unread', async () => {
     const consul = spawn('sleep', ['60'], { cwd: folder });
     const ended = new Promise(resolve =>
       consul.once('exit', (_, signal) => resolve(signal)),
@@ -96,7 +99,7 @@ describe('serverCommands', () => {
     expect(JSON.parse(stdout.toString())).toEqual(peersOf('a'));
     expect(await ask('restart-server')).toMatchObject({ code: 0 });
     expect(await ended).toBe('SIGQUIT');
-    // As Consul does.
+    // Consul deletes the file after reading it.
     await rm(join(data, 'raft', 'peers.json'));
     for (const command of ['read-peers', 'restart-server'] as const) {
       expect(await ask(command)).toEqual({
@@ -123,8 +126,8 @@ describe('serverCommands', () => {
     expect(await staged()).toEqual(peersOf('young'));
   });
 
-  it('refuses an older executor that has stopped just before the end', async () => {
-    // Says that it is there, and waits until it may go on.
+  it('refuses an older executor that paused just before its last step', async () => {
+    // Signals that it has started, then waits to be released.
     await program(
       'mv',
       `echo there; read go; PATH=${process.env.PATH}; exec mv "$@"`,
@@ -140,7 +143,7 @@ describe('serverCommands', () => {
     expect(await staged()).toEqual(peersOf('young'));
   });
 
-  it('moves data into an empty server, and nothing where they end too early', async () => {
+  it('loads data into an empty server, and nothing from truncated input', async () => {
     await writeFile(join(data, 'raft', 'log'), Buffer.alloc(100_000, 'log'));
     const { stdout } = await run(serverCommands.save.data(data));
     const empty = join(folder, 'empty');
@@ -156,7 +159,7 @@ describe('serverCommands', () => {
     expect(again.stderr).toContain('There are data already');
   });
 
-  it('tells how much room there is, and how much the data take', async () => {
+  it('reports the free space and the data size', async () => {
     await writeFile(join(data, 'raft', 'log'), Buffer.alloc(100_000, 'log'));
     const read = serverCommands.run({ command: 'read-disk' }, data);
     const { stdout } = await run(read);

@@ -1,9 +1,9 @@
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
 
-/** A command as the container gets it, word by word. */
-type Words = readonly string[];
+/** A command and its arguments. */
+type Argv = readonly string[];
 
-/** Those that are answered by Consul's HTTP API are not run in the container. */
+/** Excludes the commands that never run as a single script in the container. */
 type RunCommand = Exclude<
   ServerCommand,
   {
@@ -20,27 +20,28 @@ type RunCommand = Exclude<
   }
 >;
 
-/** The key by which servers are tried; it is deleted after it was read. */
+/** The key that tests the servers. It is deleted after it is read. */
 export const MARKER = 'stateful-apps/repair';
 
-/** The key that comes with what is restored. */
+/** The key that is part of the restored data and marks it as restored. */
 export const RESTORED_MARKER = 'stateful-apps/restored';
 
-/** Which of them a command is about. */
+/** The marker key that a command uses. */
 export function markerOf({ marker }: { marker?: 'restored' }): string {
   return marker ? RESTORED_MARKER : MARKER;
 }
 
-/** The script is always the same text: what comes from outside are its arguments. */
-const sh = (script: string, ...values: string[]): Words => [
+/** Scripts are constants. Outside values are passed only as arguments. */
+const sh = (script: string, ...values: string[]): Argv => [
   ...['sh', '-euc', script, 'sh'],
   ...values,
 ];
 
 /**
- * A directory for each executor that was here. One that is older than another
- * ends, also where it comes between two lines of a younger one: what it is about
- * to move into place lies in its own directory, and is taken away with it.
+ * Fencing: each executor has a directory named by its fence number. An executor
+ * exits if it finds a higher number, and deletes the directories of lower ones.
+ * A paused older executor therefore cannot finish, because the file that it
+ * would move into place is deleted with its directory.
  */
 const FENCE = `for each in repair.*; do
   if [ "\${each#repair.}" -gt "$2" ]; then
@@ -84,9 +85,9 @@ fi
 echo $pids`;
 
 /**
- * Consul does not leave at this signal, and cannot ignore it, also where it is
- * the first process of its container. Where the file is gone, it has started
- * again by it and may lead: its pod may show that late.
+ * Consul does not leave the cluster on SIGQUIT and cannot ignore it, even as
+ * PID 1. If peers.json is gone, Consul has already restarted and may be the
+ * leader, although the pod's status may not show that yet.
  */
 const RESTART_SERVER = `cd "$1/raft"
 mkdir -p "repair.$2"
@@ -139,7 +140,10 @@ const AT_ADDRESS = `if [ -z "\${CONSUL_HTTP_ADDR:-}" ]; then
 fi
 "$@"`;
 
-/** The file is gone before its content leaves: nobody might be there any more to delete it afterwards. */
+/**
+ * Deletes the file before streaming it, because the script may not survive to
+ * delete it afterwards.
+ */
 const saveSnapshot = (save: string) => `file=$(mktemp)
 if ! ${save} "$file" >&2; then
   rm -f "$file"
@@ -153,7 +157,10 @@ code=0
 rm -f "$file"
 exit "$code"`;
 
-/** Whatever breaks off in between leaves no \`raft\` that a server would start with. */
+/**
+ * Moves `raft` into place last, so an interruption leaves no partial data that
+ * a server would start with.
+ */
 const LOAD_DATA = `cd "$1"
 if [ -e raft ]; then
   echo "There are data already in $1." >&2
@@ -167,11 +174,12 @@ mv loading/raft raft
 rm -rf loading`;
 
 /**
- * All that a repair runs in containers. They need a shell, and what busybox and
- * Consul have; Consul's own commands find its API as they would for a person.
+ * Every command that a repair runs in containers. They need only a shell,
+ * busybox tools and Consul. The `consul` CLI finds the API as it would for an
+ * operator.
  */
 export const serverCommands = {
-  run(command: RunCommand, dataPath: string): Words {
+  run(command: RunCommand, dataPath: string): Argv {
     switch (command.command) {
       case 'stage-peers':
         return sh(
@@ -213,47 +221,41 @@ export const serverCommands = {
 
   /** Points the `consul` CLI in a command at the server's API, unless that is at the default address. */
   atAddress(
-    words: Words,
+    argv: Argv,
     { scheme, port }: { scheme: 'http' | 'https'; port: number },
-  ): Words {
-    if (scheme === 'http' && port === 8500) return words;
-    return [
-      'sh',
-      '-euc',
-      AT_ADDRESS,
-      `${scheme}://127.0.0.1:${port}`,
-      ...words,
-    ];
+  ): Argv {
+    if (scheme === 'http' && port === 8500) return argv;
+    return ['sh', '-euc', AT_ADDRESS, `${scheme}://127.0.0.1:${port}`, ...argv];
   },
 
   /** Fails unless the temp directory is writable; prints its `df` line. */
-  checkTemp: (): Words => sh(CHECK_TEMP),
+  checkTemp: (): Argv => sh(CHECK_TEMP),
 
   /** Fails unless the CLI reaches its agent. */
-  checkCli: (): Words => sh(CHECK_CLI),
+  checkCli: (): Argv => sh(CHECK_CLI),
 
   /** Prints the arguments of Consul's processes, each followed by a NUL. */
-  readArguments: (): Words => sh(READ_ARGUMENTS),
+  readArguments: (): Argv => sh(READ_ARGUMENTS),
 
   /** Prints these config files and directories. */
-  readConfig: (paths: readonly string[]): Words => sh(READ_CONFIG, ...paths),
+  readConfig: (paths: readonly string[]): Argv => sh(READ_CONFIG, ...paths),
 
-  /** They write the content to standard output, and everything else to standard error. */
+  /** These write the content to stdout, and everything else to stderr. */
   save: {
-    data: (dataPath: string, nodeId = ''): Words =>
+    data: (dataPath: string, nodeId = ''): Argv =>
       sh(SAVE_DATA, dataPath, nodeId),
-    license: (configuredPath = ''): Words => sh(SAVE_LICENSE, configuredPath),
-    snapshot: (): Words => sh(saveSnapshot('consul snapshot save')),
-    'stale-snapshot': (): Words =>
+    license: (configuredPath = ''): Argv => sh(SAVE_LICENSE, configuredPath),
+    snapshot: (): Argv => sh(saveSnapshot('consul snapshot save')),
+    'stale-snapshot': (): Argv =>
       sh(saveSnapshot('consul snapshot save -stale')),
   },
 
-  /** They read it from standard input, and fail where it ends too early. */
+  /** These read the content from stdin, and fail if it is truncated. */
   load: {
-    data: (dataPath: string): Words => sh(LOAD_DATA, dataPath),
-    license: (dataPath: string): Words =>
+    data: (dataPath: string): Argv => sh(LOAD_DATA, dataPath),
+    license: (dataPath: string): Argv =>
       // As the only command, `cat` would close the exec's output and lose input.
       sh('cat > "$1/consul.hclic" && test -s "$1/consul.hclic"', dataPath),
-    snapshot: (): Words => sh(LOAD_SNAPSHOT),
+    snapshot: (): Argv => sh(LOAD_SNAPSHOT),
   },
 };

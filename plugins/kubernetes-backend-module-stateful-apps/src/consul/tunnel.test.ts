@@ -19,7 +19,7 @@ const LEADER = 'consul-status-leader';
 const FORWARD =
   '/api/v1/namespaces/course/pods/consul-0/portforward?ports=8501';
 
-describe('members that want proof', () => {
+describe('members that require a token or certificate', () => {
   const { ca, server, client } = makeCertificates();
   const other = makeCertificates();
   let api: Awaited<ReturnType<typeof startUpstream>>;
@@ -125,7 +125,7 @@ describe('members that want proof', () => {
     (await ask(...args)).failure;
   const urls = () => api.seen.map(({ url }) => url);
 
-  it('get the token by TLS from end to end, and only where they want one', async () => {
+  it('get the token over end-to-end TLS, and only for requests that need it', async () => {
     expect(await ask('consul')).toMatchObject({
       status: 200,
       text: '"by tunnel"',
@@ -149,7 +149,7 @@ describe('members that want proof', () => {
     }
   });
 
-  it('are asked by tunnel also where global-agent replaces the agent of every request', async () => {
+  it("are reached by tunnel even if global-agent replaces every request's agent", async () => {
     const { request } = http;
     const agent = new http.Agent();
     const replaced = (first: any, second?: any) =>
@@ -166,7 +166,7 @@ describe('members that want proof', () => {
     }
   });
 
-  it('are asked again through the connection that stands', async () => {
+  it('are queried again over the open connection', async () => {
     await ask('consul');
     await ask('consul');
     expect(consul.seen.length).toBe(2);
@@ -188,7 +188,7 @@ describe('members that want proof', () => {
       /ca or clientCertificate of .* cannot be used|not signed by an authority/,
     ],
   ])(
-    'hear nothing where they do not prove who they are (%s)',
+    'get no request if their certificate cannot be verified (%s)',
     async (app, message) => {
       expect(await failure(app)).toMatchObject({
         reason: 'untrusted',
@@ -198,14 +198,14 @@ describe('members that want proof', () => {
     },
   );
 
-  it('hear nothing in the open, unless that is allowed and the way is safe', async () => {
+  it('get no token without TLS, unless that is allowed and the API server is verified', async () => {
     target = plain.url;
     const open = { scheme: 'http', port: '8500' };
     expect(await failure('consul', SELF, open)).toMatchObject({
       reason: 'untrusted',
       message: expect.stringMatching(/Set port of .*; or, .*allowPlainHttp/),
     });
-    // The port is one that speaks no TLS.
+    // This port has no TLS.
     expect(await failure('moved', SELF, open)).toMatchObject({
       reason: 'untrusted',
       message: expect.stringMatching(/Port 8509 .* does not speak TLS/),
@@ -216,12 +216,12 @@ describe('members that want proof', () => {
     expect(plain.seen[0].headers['x-consul-token']).toBe(TOKEN);
   });
 
-  it('are asked by TLS where they have both', async () => {
+  it('are queried over TLS if they serve both HTTP and HTTPS', async () => {
     const both = { scheme: 'http', port: '8500', tlsPort: '8501' };
     expect((await ask('open', SELF, both)).text).toBe('"by tunnel"');
   });
 
-  it('are shown the certificate of a client in every question', async () => {
+  it('get the client certificate with every request', async () => {
     consul.answer = ({ socket }, response) => {
       const tls = socket as TLSSocket;
       response.end(
@@ -234,7 +234,7 @@ describe('members that want proof', () => {
     expect(consul.seen[0].headers['x-consul-token']).toBeUndefined();
   });
 
-  it('are repaired without a token where the configuration has none, once they have proved who they are', async () => {
+  it('are repaired without a token if none is configured, once their certificate is verified', async () => {
     const repair = async (app: string, command: object) => {
       const query = new URLSearchParams({
         ...{ podUid: 'uid-0', dataPath: '/consul/data' },
@@ -252,14 +252,15 @@ describe('members that want proof', () => {
     expect([method, url]).toEqual(['DELETE', '/v1/kv/stateful-apps/repair']);
     expect(headers['x-consul-token']).toBeUndefined();
 
-    // A token that may read is none to repair by.
+    // The read token is not used for repairs.
     const command = { command: 'check-rights', rights: ['key:write'] };
     for (const app of ['consul', 'nobody']) {
       expect(await repair(app, command)).toBe(NO_TOKEN);
     }
     expect(consul.seen).toHaveLength(1);
 
-    // Where access control is on, an authority alone is no token either.
+    // With ACLs enabled, an entry with only a CA also counts as having no
+    // token.
     consul.answer = (_request, response) => response.end('[{"Allow":false}]');
     expect(await repair('free', command)).toBe(NO_TOKEN);
     consul.answer = (_request, response) =>
@@ -267,7 +268,7 @@ describe('members that want proof', () => {
     expect(await repair('free', command)).toBe(1);
   });
 
-  it('say so when they want a certificate and get none', async () => {
+  it('fail with a clear error if the required client certificate is missing', async () => {
     const strict = https.createServer(
       { ...server, ca, requestCert: true, rejectUnauthorized: true },
       (_request, response) => response.end(),
@@ -286,7 +287,7 @@ describe('members that want proof', () => {
     strict.close();
   });
 
-  it('are not asked in the place of another pod', async () => {
+  it('are not queried if the pod was replaced', async () => {
     expect(await failure('consul', SELF, { uid: 'uid-9' })).toMatchObject({
       reason: 'conflict',
       message: expect.stringMatching(/was replaced: .*uid-0, not uid-9/),
@@ -294,7 +295,7 @@ describe('members that want proof', () => {
     expect(consul.seen).toEqual([]);
   });
 
-  it('cannot be reached without the right, or where nothing listens', async () => {
+  it('cannot be reached without the RBAC permission, or on a closed port', async () => {
     const words =
       'pods "consul-0" is forbidden: cannot create resource "pods/portforward"';
     api.upgrade = (_request, socket) => {
@@ -315,7 +316,7 @@ describe('members that want proof', () => {
     });
   });
 
-  it('may answer whatever they like', async () => {
+  it('can return any response', async () => {
     const answers: Array<[http.RequestListener, GatewayError['reason']]> = [
       [(_, response) => response.end('x'.repeat(10_000_000)), 'too-large'],
       [
@@ -336,13 +337,13 @@ describe('members that want proof', () => {
     expect((await ask('consul')).text).toBe('What is <hidden>?');
   });
 
-  it('leave nothing open when they are silent', async () => {
+  it('leave no connection open if they do not respond', async () => {
     consul.answer = () => {};
     expect(await failure('consul', SELF, { timeoutMs: '100' })).toMatchObject({
       reason: 'timeout',
     });
     await eventually(() => consul.openStreams === 0);
-    // Nor while the API server thinks about the upgrade.
+    // The same if the API server never completes the upgrade.
     api.upgrade = (_request, socket) => socket.resume();
     expect(
       await failure('consul', SELF, { timeoutMs: '100', port: '8505' }),
@@ -364,7 +365,7 @@ describe('a token without TLS to the server', () => {
     ['https://127.0.0.1:6443', false],
     ['http://localhost:8001/prefix', true],
     ['http://[::1]:8001', true],
-  ])('goes to %s', (url, verified) => {
+  ])('is sent to %s', (url, verified) => {
     expect(to(url, verified)).not.toThrow();
   });
 
@@ -372,7 +373,7 @@ describe('a token without TLS to the server', () => {
     ['https://10.0.0.1:6443', false],
     ['http://10.0.0.1:8001', true],
     ['http://127.0.0.1.example.com', true],
-  ])('does not go to %s, which may be another', (url, verified) => {
+  ])('is not sent to %s, which is not verified', (url, verified) => {
     expect(to(url, verified)).toThrow(/API server's certificate/);
   });
 });

@@ -71,7 +71,7 @@ describe('a command in a container', () => {
     onExec = socket => {
       socket.send(frame(1, TABLE.slice(0, 20)));
       socket.send(frame(3, '{"status":"Success"}'));
-      // Its streams end each by itself: output may come after the status.
+      // The channels end independently, so output may arrive after the status.
       socket.send(frame(1, TABLE.slice(20)));
       socket.close(1000);
     };
@@ -116,7 +116,7 @@ describe('a command in a container', () => {
   const failure = async (options: Parameters<typeof run>[0] = {}) =>
     (await (await run(options)).json()).error;
 
-  it('runs in the pod that is meant, over TLS, with the token in a header only', async () => {
+  it('runs in the expected pod, over TLS, with the token only in a header', async () => {
     expect(await (await run()).json()).toEqual({
       exitCode: 0,
       stdout: TABLE,
@@ -148,14 +148,14 @@ describe('a command in a container', () => {
     );
   });
 
-  it('lists the peers of raft, too', async () => {
+  it('lists the Raft peers', async () => {
     await run({ operation: 'consul-raft-peers' });
     expect(upstream.seen[1].url).toMatch(
       /&command=consul&command=operator&command=raft&command=list-peers$/,
     );
   });
 
-  it('may fail by itself', async () => {
+  it('returns its own failure as a result', async () => {
     onExec = socket => {
       socket.send(frame(2, 'connection refused'));
       socket.send(
@@ -181,13 +181,16 @@ describe('a command in a container', () => {
     [{ uid: 'uid-0' }, 'conflict', /was replaced: .*uid-1, not uid-0/],
     [{ container: 'other' }, 'not-found', /no container other/],
     [{ container: 'sidecar' }, 'unreachable', /does not run/],
-  ])('is not run in another (%j)', async (options, reason, message) => {
-    expect(await failure(options)).toMatchObject({
-      reason,
-      message: expect.stringMatching(message),
-    });
-    expect(upstream.seen).toHaveLength(1);
-  });
+  ])(
+    'is not run in another pod or container (%j)',
+    async (options, reason, message) => {
+      expect(await failure(options)).toMatchObject({
+        reason,
+        message: expect.stringMatching(message),
+      });
+      expect(upstream.seen).toHaveLength(1);
+    },
+  );
 
   it.each<[string, (socket: WebSocket) => void, string, RegExp]>([
     ['breaks off', socket => socket.close(), 'unreachable', /broke off/],
@@ -234,7 +237,7 @@ describe('a command in a container', () => {
     await eventually(() => sockets.clients.size === 0);
   });
 
-  it('is refused in the words of the API server', async () => {
+  it("fails with the API server's message if it is refused", async () => {
     upstream.upgrade = (_request, socket) => {
       const body = JSON.stringify({ message: 'cannot get pods/exec' });
       socket.end(
@@ -248,13 +251,13 @@ describe('a command in a container', () => {
     });
   });
 
-  it('leaves nothing open when it is slow or nobody waits any more', async () => {
+  it('leaves no connection open after a timeout or a disconnect', async () => {
     onExec = () => {};
     expect(await failure({ timeoutMs: 100 })).toMatchObject({
       reason: 'timeout',
     });
     await eventually(() => sockets.clients.size === 0);
-    // Nor while the API server thinks about the upgrade.
+    // The same if the API server never completes the upgrade.
     let isOpen = true;
     upstream.upgrade = (_request, socket) => {
       socket.on('close', () => {

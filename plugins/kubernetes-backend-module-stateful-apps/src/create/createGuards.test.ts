@@ -19,7 +19,7 @@ const namespaceOf = (name: string) => ({
   metadata: { name },
 });
 
-describe('what keeps the gateway from creating', () => {
+describe('the create routes refuse', () => {
   let rig: GatewayHarness;
   let web: string;
   let container: string;
@@ -63,7 +63,7 @@ describe('what keeps the gateway from creating', () => {
         targetPluginId: 'kubernetes',
       }),
     ],
-  ])('is that the caller is %s', async (_, authorization) => {
+  ])('a caller that is %s', async (_, authorization) => {
     for (const [method, path, body] of [
       ['GET', web],
       ['GET', `${rig.objects}/services?namespace=course&labelSelector=a=b`],
@@ -84,7 +84,7 @@ describe('what keeps the gateway from creating', () => {
     }
   });
 
-  it('is a namespace or a cluster that is not named', async () => {
+  it('a namespace or cluster that is not configured', async () => {
     const elsewhere = {
       ...service,
       metadata: { name: 'web', namespace: 'kube-system' },
@@ -116,14 +116,15 @@ describe('what keeps the gateway from creating', () => {
     });
   });
 
-  it('is a namespace that would have to be created, where that is not allowed', async () => {
+  it('to create a namespace without createNamespaces', async () => {
     expect(
       await apply(`${rig.objects}/namespaces/lab?x=`, namespaceOf('lab')),
     ).toMatchObject({
       reason: 'forbidden',
       message: expect.stringContaining('createNamespaces'),
     });
-    // The guard lets it pass where it is: what is missing is the cluster.
+    // With createNamespaces the check passes, and only the cluster is
+    // unreachable.
     expect(
       await apply(
         '/clusters/nobody/create/objects/namespaces/course?x=',
@@ -132,7 +133,7 @@ describe('what keeps the gateway from creating', () => {
     ).toMatchObject({ reason: 'unreachable' });
   });
 
-  it('is a resource or a verb that is not served', async () => {
+  it('an unsupported resource or verb', async () => {
     for (const resource of ['jobs', 'clusterroles', 'nodes', 'toString']) {
       expect(await get(web.replace('services', resource))).toMatchObject({
         status: 400,
@@ -172,14 +173,14 @@ describe('what keeps the gateway from creating', () => {
     ['apiVersion', { ...service, apiVersion: 'v2' }],
     ['no Kubernetes object', []],
     ['no Kubernetes object', { kind: 'Service' }],
-  ])('is an object whose %s is not that of the path', async (what, object) => {
+  ])('an object whose %s does not match the path', async (what, object) => {
     expect(await apply(web, object)).toMatchObject({
       status: 400,
       message: expect.stringContaining(what),
     });
   });
 
-  it('is a body that is too large or not plain JSON', async () => {
+  it('a body that is too large or not plain JSON', async () => {
     const large = { ...service, data: 'x'.repeat(1.6 * 1024 * 1024) };
     expect(await apply(web, large)).toMatchObject({ reason: 'too-large' });
     const text = JSON.stringify(service);
@@ -195,7 +196,7 @@ describe('what keeps the gateway from creating', () => {
     }
   });
 
-  it('is a segment or parameter that is not a name', async () => {
+  it('an invalid segment or parameter', async () => {
     const hostile = fc.oneof(
       fc.constantFrom(
         '..',
@@ -243,7 +244,7 @@ describe('what keeps the gateway from creating', () => {
   });
 });
 
-describe('the configuration of creating', () => {
+describe('the create config', () => {
   const cluster = {
     name: 'one',
     namespaces: ['course'],
@@ -258,7 +259,7 @@ describe('the configuration of creating', () => {
       'create',
     );
 
-  it('is off unless it is switched on, together with the permission framework', () => {
+  it('is disabled unless both it and the permission framework are enabled', () => {
     expect(read({ clusters: [cluster] }).off).toMatch(
       /set statefulApps.create.enabled/,
     );
@@ -280,11 +281,11 @@ describe('the configuration of creating', () => {
     ],
     [/'a_\*' is not the name/, [{ ...cluster, namespaces: ['a_*'] }]],
     [/namespaces/, [{ ...cluster, namespaces: undefined }]],
-  ])('is refused where it contradicts itself (%s)', (words, clusters) => {
+  ])('is refused if it is invalid (%s)', (words, clusters) => {
     expect(() => read({ enabled: true, clusters })).toThrow(words);
   });
 
-  it('says why nothing is created, and creates nothing through a kubectl proxy', async () => {
+  it('explains why creation is disabled, and creates nothing through a kubectl proxy', async () => {
     const start = (permission: boolean) =>
       startStack({
         clusters: [

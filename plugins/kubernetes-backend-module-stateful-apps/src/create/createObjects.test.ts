@@ -42,7 +42,7 @@ describe('the objects of apps', () => {
   const failureOf = async (response: Promise<Response>) =>
     rig.failure(await response);
 
-  it('are got with the credential for creating', async () => {
+  it('are read with the create credential', async () => {
     const response = await rig.stack.get(web);
     expect(await response.json()).toEqual({ object: { kind: 'Answer' } });
     const [{ url, headers }] = rig.upstream.seen;
@@ -50,7 +50,7 @@ describe('the objects of apps', () => {
     expect(headers.authorization).toBe('Bearer creating');
   });
 
-  it('are told from objects that do not exist and paths that are not served', async () => {
+  it('are reported as absent only if the object is missing, not the path', async () => {
     const notFound = (details: object) => {
       rig.upstream.answer = (_request, response) =>
         response.writeHead(404).end(
@@ -107,7 +107,7 @@ describe('the objects of apps', () => {
     [500, 'failed to create typed patch object (x): .spec.foo', 'invalid'],
     [403, 'User "x" cannot patch', 'forbidden'],
   ])(
-    'fail in the words of the API server (%s, %s)',
+    "fail with the API server's message (%s, %s)",
     async (code, words, reason) => {
       rig.fail(code, words);
       expect(await failureOf(apply(web, service))).toMatchObject({
@@ -118,7 +118,7 @@ describe('the objects of apps', () => {
     },
   );
 
-  it('are not said to be unchanged where nobody knows', async () => {
+  it('are not reported as unchanged if the outcome is unknown', async () => {
     rig.fail(500, 'etcdserver: request timed out');
     expect(await failureOf(apply(web, service))).toMatchObject({
       reason: 'server-error',
@@ -148,7 +148,7 @@ describe('the objects of apps', () => {
     expect(message).not.toMatch(/not known/);
   });
 
-  it('keep their secrets when they are refused', async () => {
+  it("do not leak a Secret's values in errors", async () => {
     const words = `.stringData: expected map, got &{${CANARY}}`;
     const statuses: object[] = [
       { message: words },
@@ -184,7 +184,7 @@ describe('the objects of apps', () => {
     ).not.toContain(CANARY);
   });
 
-  it('name who else manages a field of a Secret', async () => {
+  it("name the other manager of a Secret's field", async () => {
     rig.upstream.answer = (_request, response) =>
       response.writeHead(409).end(
         JSON.stringify({
@@ -209,7 +209,7 @@ describe('the objects of apps', () => {
     });
   });
 
-  it('are deleted by their uid, with all that is asked of a deletion', async () => {
+  it('are deleted with a UID precondition and the full DeleteOptions', async () => {
     const response = await rig.stack.send(
       'DELETE',
       `${web}&uid=abc-1&dryRun=true`,
@@ -231,7 +231,7 @@ describe('the objects of apps', () => {
     );
   });
 
-  it('are gone only where the API server itself says so', async () => {
+  it('count as deleted only if the API server itself reports it', async () => {
     const remove = async (answer: string) => {
       rig.upstream.answer = (_request, response) =>
         response.writeHead(404).end(answer);
@@ -264,7 +264,7 @@ describe('the objects of apps', () => {
     expect(Object.fromEntries(searchParams)).toEqual({ labelSelector: labels });
   });
 
-  it('are preceded by questions for rights', async () => {
+  it('can be checked with access reviews', async () => {
     rig.upstream.answer = (_request, response) =>
       response.end('{"status":{"allowed":false,"reason":"no role"}}');
     const right = {
@@ -287,7 +287,7 @@ describe('the objects of apps', () => {
     });
   });
 
-  it('leave nothing open when nobody waits any more', async () => {
+  it('leave no connection open if the caller disconnects', async () => {
     rig.upstream.answer = () => {};
     const abort = new AbortController();
     const attempts = Array.from({ length: 10 }, (_, index) =>

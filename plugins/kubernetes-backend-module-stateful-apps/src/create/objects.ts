@@ -17,7 +17,9 @@ import {
 import { readJsonBody } from '../http/parameters';
 import { parseObjectParameters } from './parameters';
 
-/** What the audit log says of a request for objects: never what is in them. */
+/**
+ * The audit event of an object request. It never includes the object's content.
+ */
 function objectEvent(
   verb: WritableResourceVerb,
   what: {
@@ -40,7 +42,7 @@ function objectEvent(
   };
 }
 
-/** Throws `forbidden` unless namespaces may be created in the cluster, too. */
+/** Throws `forbidden` unless `createNamespaces` is enabled for the cluster. */
 function requireCreateNamespaces(
   { create }: ClusterSettings,
   name: string,
@@ -84,7 +86,7 @@ export async function serveApply(
           fieldValidation: 'Strict',
           dryRun: what.dryRun ? 'All' : undefined,
         },
-        // JSON is YAML, and every API server knows this type.
+        // JSON is valid YAML, and every API server accepts this content type.
         headers: {
           ...upstream.headers,
           'content-type': 'application/apply-patch+yaml',
@@ -96,7 +98,10 @@ export async function serveApply(
   response.json({ object });
 }
 
-/** Deletes the object with this uid and no other; what depends on it goes in the background. */
+/**
+ * Deletes the object only if it has this UID. Dependents are deleted in the
+ * background.
+ */
 export async function serveDelete(
   context: GatewayContext,
   request: Request,
@@ -120,7 +125,7 @@ export async function serveDelete(
   response.json({});
 }
 
-/** One object, or none. */
+/** Gets one object. The response has no `object` if it does not exist. */
 export async function serveObject(
   context: GatewayContext,
   request: Request,

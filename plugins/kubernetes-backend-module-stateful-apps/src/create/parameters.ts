@@ -9,7 +9,7 @@ import { parameterSchemas, parseRequest } from '../http/parameters';
 
 const { cluster, namespace, objectName, uid, flag: dryRun } = parameterSchemas;
 
-/** A label of ours: `key=value` of characters that labels may have. */
+/** One `key=value` label. */
 const LABEL =
   /^[A-Za-z0-9][\w./-]{0,316}=[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/;
 
@@ -46,7 +46,7 @@ const list = z.object({
 const apply = object.extend({ dryRun });
 const remove = object.extend({ dryRun, uid });
 
-/** Parameters of the routes for objects; throws `InputError` with what is wrong. */
+/** Parses the parameters of the object routes. Throws `InputError`. */
 export const parseObjectParameters = {
   get: (request: Request) => checked(request, get, 'get'),
   list: (request: Request) => checked(request, list, 'list'),
@@ -54,7 +54,10 @@ export const parseObjectParameters = {
   remove: (request: Request) => checked(request, remove, 'delete'),
 };
 
-/** Also that the resource is namespaced or not, and may be treated like this. */
+/**
+ * Also checks that the resource allows the verb, and that a namespace is given
+ * only if it needs one.
+ */
 function checked<
   T extends Pick<z.infer<typeof object>, 'resource' | 'namespace'>,
 >(request: Request, schema: z.ZodType<T>, verb: WritableResourceVerb): T {

@@ -10,7 +10,10 @@ import { serveApply, serveDelete, serveObject, serveObjects } from './objects';
 import { serveAdmission } from './serveAdmission';
 import { serveBackupCheck } from './serveBackupCheck';
 
-/** What each operation runs. It only reads, and takes nothing from outside. */
+/**
+ * The command of each operation. All are read-only and take no outside
+ * arguments.
+ */
 const containerCommands: Readonly<
   Record<ContainerOperation, readonly string[]>
 > = {

@@ -26,7 +26,10 @@ export interface GatewayContext {
   shutdown: AbortSignal;
 }
 
-/** What `action` gives; its event ends with the action's success or failure, which may also be one that the result tells. */
+/**
+ * Runs `action` within an audit event. The event fails if `action` throws or
+ * `failureIn` finds an error in its result.
+ */
 export async function withAudit<T>(
   { auditor }: GatewayContext,
   request: Request,
@@ -51,9 +54,9 @@ export async function withAudit<T>(
 }
 
 /**
- * Aborted as soon as nobody waits for this answer any more: the caller left,
- * its time is over, or the backend shuts down. Everything that is opened for a
- * request hangs on it, so that nothing stays open at the API server.
+ * Aborts when the caller disconnects, the timeout expires or the backend shuts
+ * down. Everything opened for a request uses this signal, so no connection to
+ * the API server leaks.
  */
 export function requestSignal(
   response: Response,

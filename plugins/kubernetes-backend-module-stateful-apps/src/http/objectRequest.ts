@@ -15,8 +15,8 @@ const schema = z.looseObject({
 });
 
 /**
- * Throws `InputError` unless the object is the one that the path names: what
- * was allowed by the path must be what is written.
+ * Throws `InputError` unless the object matches the path, because only the path
+ * was authorized.
  */
 export function checkObject(
   object: unknown,
@@ -59,7 +59,10 @@ export function checkObject(
   }
 }
 
-/** The body of a request that deletes the object with this uid and no other; what depends on it goes in the background. */
+/**
+ * DeleteOptions that delete the object only if it has this UID, and its
+ * dependents in the background.
+ */
 export function deleteOptions(options: {
   uid: string;
   gracePeriodSeconds?: number;
@@ -76,7 +79,7 @@ export function deleteOptions(options: {
   });
 }
 
-/** Time that the API server has for a request; its own limit is about as long. */
+/** About as long as the API server's own request timeout. */
 export const OBJECT_TIMEOUT_MS = 40_000;
 
 /** A request for a collection or one object of it, if the configuration allows it there. */

@@ -16,7 +16,7 @@ const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const SUBDOMAIN =
   /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-/** What parameters of several routes have to be. */
+/** Schemas that several routes share. */
 export const parameterSchemas = {
   cluster: z.string().min(1).max(1024),
   namespace: z.string().regex(LABEL, 'is not a valid namespace name'),
@@ -32,7 +32,7 @@ export const parameterSchemas = {
       .pipe(z.number().min(low).max(high)),
 };
 
-/** Parameters from path and query; throws `InputError` with what is wrong. */
+/** Parses the path and query parameters. Throws `InputError`. */
 export function parseRequest<T>(request: Request, schema: z.ZodType<T>): T {
   const result = schema.safeParse({ ...request.query, ...request.params });
   if (result.success) return result.data;
@@ -116,7 +116,7 @@ const log = z.object({
 
 const node = z.object({ cluster, node: objectName });
 
-/** Parameters of each route, from its path and query; throws `InputError` with what is wrong. */
+/** Parses the parameters of each read route. Throws `InputError`. */
 export const parseParameters = {
   list: (request: Request) => checked(request, list),
   watch: (request: Request) => checked(request, watch),
@@ -135,14 +135,14 @@ function checked<
   return parameters;
 }
 
-/** As much as etcd takes of one object. */
+/** etcd's size limit for one object. */
 const MAX_BYTES = 1.5 * 1024 * 1024;
 
 const parse = express.json({ limit: MAX_BYTES, inflate: false });
 
 /**
- * The request's JSON. Throws `too-large` and `InputError`; neither repeats
- * anything of the body, which may be a Secret.
+ * Parses the JSON body. Throws `too-large` or `InputError`; neither quotes the
+ * body, which may be a Secret.
  */
 export async function readJsonBody(
   request: Request,

@@ -8,7 +8,7 @@ import { Response } from 'express';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 
-/** What the gateway's client is told of a failure. */
+/** Converts any error to one that the gateway's client understands. */
 export function toGatewayError(error: unknown): GatewayError {
   if (error instanceof GatewayError) return error;
   const { message } = toError(error);
@@ -36,7 +36,7 @@ const STATUS: Readonly<Record<GatewayErrorReason, number>> = {
   malformed: 502,
 };
 
-/** Answers with a failure, or breaks off an answer that has begun. */
+/** Sends an error, or aborts the response if it has already started. */
 export function sendFailure(response: Response, error: unknown): void {
   if (response.headersSent) {
     response.destroy();
@@ -54,8 +54,8 @@ export function sendFailure(response: Response, error: unknown): void {
 }
 
 /**
- * Passes a stream on, line by line as it comes. Nothing on its way may hold
- * lines back: compression does, in wait for a block worth compressing.
+ * Streams lines as they arrive. The headers disable compression and proxy
+ * buffering, which would hold lines back.
  */
 export async function sendLines(
   response: Response,

@@ -18,14 +18,17 @@ const attributes = z.strictObject({
   resource: word,
   subresource: word.optional(),
   namespace: namespace.optional(),
-  /** Of a pod's proxy it is `scheme:pod:port`. */
+  /** For `pods/proxy`, the name is `scheme:pod:port`. */
   name: z
     .string()
     .regex(/^[a-z0-9.:-]{1,260}$/, 'is not a valid name')
     .optional(),
 });
 
-/** Whether the credential for one use has one right, in the namespace of the path if that names one. */
+/**
+ * Checks one RBAC permission of a use's credential. A namespace in the path
+ * overrides the body's.
+ */
 export function serveAccessReview(use: WriteUse) {
   return async (
     context: GatewayContext,
@@ -43,7 +46,7 @@ export function serveAccessReview(use: WriteUse) {
         `Access review field '${path.join('.')}': ${message}.`,
       );
     }
-    const right = {
+    const permission = {
       ...parsed.data,
       namespace: where.namespace ?? parsed.data.namespace,
     };
@@ -51,13 +54,13 @@ export function serveAccessReview(use: WriteUse) {
     const target = await writeTarget(context, {
       use,
       cluster: where.cluster,
-      namespace: right.namespace,
+      namespace: permission.namespace,
     });
     response.json(
       await reviewAccess(
         context.client,
         { ...target, headTimeoutMs: TIMEOUT_MS, signal },
-        right,
+        permission,
       ),
     );
   };

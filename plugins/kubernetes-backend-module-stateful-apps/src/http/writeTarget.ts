@@ -5,7 +5,7 @@ import { authProviderOf, ClusterSettings } from '../config/clusterSettings';
 import { WRITE_USES, WriteUse } from '../config/writeSettings';
 import { GatewayContext } from './context';
 
-/** The cluster in which apps are created or repaired, with the credential for it. */
+/** A cluster, and the use that selects its credential. */
 export interface WriteTarget {
   cluster: ClusterDetails;
   settings: ClusterSettings;
@@ -16,14 +16,14 @@ export interface WriteTarget {
 export interface WriteScope {
   use: WriteUse;
   cluster: string;
-  /** Left out for what is in none. */
+  /** Absent for cluster-scoped requests. */
   namespace?: string;
 }
 
 /**
- * The cluster, if the configuration allows this there and, where a namespace is
- * given, in that one, and nobody else can hear what is written. Throws with what
- * to change.
+ * Resolves the cluster. Throws, with the fix, unless the config allows this use
+ * in the cluster and namespace and the connection to the API server is
+ * verified.
  */
 export async function writeTarget(
   { client, directory, off }: GatewayContext,

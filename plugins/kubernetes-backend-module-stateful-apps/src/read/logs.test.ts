@@ -16,7 +16,7 @@ describe('logs', () => {
   });
   afterAll(() => rig.stop());
 
-  it('are read with the credential that looks into pods, line by line as they are written', async () => {
+  it('are streamed line by line with the probe credential', async () => {
     let write: (text: string) => void = () => {};
     rig.upstream.answer = (_request, response) => {
       response.writeHead(200).flushHeaders();
@@ -64,7 +64,7 @@ describe('logs', () => {
 
   it('leave nothing open at the API server when 100 followers leave', async () => {
     rig.upstream.answer = (_request, response) => {
-      // Kubelets before 1.33 say nothing until there is a line.
+      // Kubelets before 1.33 send no headers until there is a line.
       if (rig.upstream.seen.length % 2) response.writeHead(200).write(LINE);
     };
     const leave = new AbortController();
@@ -80,7 +80,7 @@ describe('logs', () => {
     expect(rig.upstream.seen).toHaveLength(100);
   });
 
-  it("are refused in the API server's own words", async () => {
+  it("fail with the API server's message", async () => {
     rig.fail(403, 'cannot get resource "pods/log"');
     expect(await rig.failure(await rig.stack.get(rig.log))).toMatchObject({
       reason: 'forbidden',

@@ -18,7 +18,7 @@ describe('members', () => {
   const ask = async (path = rig.member) =>
     (await outcomesOf(await rig.stack.get(path)))[0];
 
-  it('are asked with a credential of their own, and answer as they like', async () => {
+  it('are queried with the probe credential, and can return any response', async () => {
     rig.upstream.answer = (_request, response) =>
       response
         .writeHead(500, { 'Content-Type': 'text/plain' })
@@ -46,7 +46,7 @@ describe('members', () => {
     );
   });
 
-  it('answer several operations by one request, each or not by itself', async () => {
+  it('run several operations in one request, each with its own outcome', async () => {
     rig.upstream.answer = ({ url }, response) => {
       if (url?.endsWith('/status/leader')) response.end('"10.0.0.1:8300"');
       if (url?.endsWith('/status/peers')) response.end('x'.repeat(101));
@@ -78,7 +78,7 @@ describe('members', () => {
     expect(success).not.toHaveBeenCalled();
   });
 
-  it('are asked again through the connections that stand', async () => {
+  it('are queried again over the open connections', async () => {
     rig.upstream.answer = (_request, response) => response.end('"."');
     const operations = [
       'consul-status-leader',
@@ -99,7 +99,7 @@ describe('members', () => {
     );
   });
 
-  it("are told from the API server's proxy", async () => {
+  it("have their responses distinguished from the proxy's errors", async () => {
     const words = 'error trying to reach service: connection refused';
     rig.fail(503, words);
     expect(await ask()).toMatchObject({
@@ -127,7 +127,7 @@ describe('members', () => {
     expect(await ask()).toMatchObject({ failure: { reason: 'unauthorized' } });
   });
 
-  it('are given up when they are slow or say too much', async () => {
+  it('fail if they are too slow or their response is too large', async () => {
     rig.upstream.answer = () => {};
     const slow = rig.member.replace('timeoutMs=1000', 'timeoutMs=50');
     expect(await ask(slow)).toMatchObject({ failure: { reason: 'timeout' } });
@@ -137,7 +137,7 @@ describe('members', () => {
     await eventually(() => rig.upstream.openStreams === 0);
   });
 
-  it('serve pages without the links that the proxy puts into them', async () => {
+  it("serve pages without the proxy's link prefix", async () => {
     rig.upstream.answer = (_request, response) =>
       response
         .writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' })

@@ -9,7 +9,10 @@ import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parseParameters } from '../http/parameters';
 import { toGatewayError } from '../http/responses';
 
-/** Asks one member some of the known questions, all at once; its answers come back whatever their status. */
+/**
+ * Runs known operations on one member concurrently, and returns its responses
+ * whatever their status.
+ */
 export async function serveMember(
   context: GatewayContext,
   request: Request,
@@ -27,32 +30,33 @@ export async function serveMember(
     request,
     event,
     async () => {
-      const about = {
+      const target = {
         ...member,
         cluster: await directory.get(cluster),
         settings: directory.settingsOf(cluster),
         signal: requestSignal(response, shutdown, member.timeoutMs),
       };
       return Promise.all(
-        operations.map(operation => ask(context, { ...about, operation })),
+        operations.map(operation =>
+          runOperation(context, { ...target, operation }),
+        ),
       );
     },
     results => results.find(result => result instanceof Error),
   );
   response
     .status(200)
-    // To compress what is asked each second costs more than to send it.
+    // Probes run every second, and compressing them costs more than it saves.
     .set('Cache-Control', 'no-store, no-transform')
     .type('application/octet-stream')
     .end(packOutcomes(outcomes));
 }
 
 /**
- * What members tell only to those who prove themselves goes through a tunnel,
- * all else through the API server's proxy, which shows no certificate of a
- * client.
+ * Requests that need a token or client certificate use a tunnel. All others use
+ * `pods/proxy`, which can send neither.
  */
-async function ask(
+async function runOperation(
   { appSecrets, members, tunnels }: GatewayContext,
   question: MemberProxyRequest,
 ): Promise<MemberOutcome> {

@@ -35,7 +35,9 @@ export async function serveNodeLease(
 const STATS_TIMEOUT_MS = 15_000;
 const MAX_BYTES = 16 * 1024 * 1024;
 
-/** The kubelet's summary of one node, where that is switched on. */
+/**
+ * The kubelet's stats summary of one node, if `usage.kubeletStats` is enabled.
+ */
 export async function serveNodeStats(
   { directory, client, shutdown }: GatewayContext,
   request: Request,

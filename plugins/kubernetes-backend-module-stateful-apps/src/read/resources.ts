@@ -5,7 +5,7 @@ import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parseParameters } from '../http/parameters';
 import { sendLines } from '../http/responses';
 
-/** All clusters of plugin-kubernetes, readable or not. */
+/** All clusters of the Kubernetes plugin, readable or not. */
 export async function serveClusters(
   { directory }: GatewayContext,
   _request: Request,
@@ -23,7 +23,9 @@ export async function serveClusters(
 
 const TIMEOUT_MS = 60_000;
 
-/** One page of a list, as the API server gives it, compressed if both sides like. */
+/**
+ * Passes on one page of a list unchanged, compressed if both sides support it.
+ */
 export async function serveList(
   { directory, client, shutdown }: GatewayContext,
   request: Request,
@@ -62,7 +64,7 @@ const HEAD_TIMEOUT_MS = 30_000;
 /** Time that the API server has to end a watch by itself. */
 const GRACE_MS = 30_000;
 
-/** A watch stream, line by line as it comes. */
+/** Streams a watch line by line. */
 export async function serveWatch(
   { directory, client, shutdown }: GatewayContext,
   request: Request,
@@ -99,13 +101,16 @@ export async function serveWatch(
   );
 }
 
-/** What is written once is read well within this time. */
+/** Enough for a log that is not followed. */
 const READ_TIMEOUT_MS = 30_000;
 
-/** Whoever follows longer opens it anew, so that a connection that died in silence does not stay. */
+/**
+ * The client reconnects after this time, so a silently dead connection does not
+ * stay open.
+ */
 const FOLLOW_TIMEOUT_MS = 600_000;
 
-/** Lines of one container's log, each with its instant. */
+/** Streams one container's log, with timestamps. */
 export async function serveLog(
   context: GatewayContext,
   request: Request,
@@ -121,7 +126,8 @@ export async function serveLog(
     eventId: 'stateful-apps-log-read',
     meta: { cluster, namespace, pod, container, follow, previous },
   };
-  // That it was opened is what counts: followed logs end when somebody leaves.
+  // The audit event covers only the opening, because a followed log ends when
+  // the reader leaves.
   const upstream = await withAudit(context, request, event, async () =>
     client.request(
       {
@@ -138,7 +144,7 @@ export async function serveLog(
           ...(previous && { previous: 'true' }),
         },
         headers: { accept: '*/*', 'accept-encoding': 'identity' },
-        // Kubelets before 1.33 answer with the first line, whenever that is written.
+        // Kubelets before 1.33 send no headers until the first line is written.
         headTimeoutMs: timeoutMs,
         signal,
       },

@@ -94,7 +94,10 @@ const TIMEOUT_MS = 75 * 60_000;
 /** Limits a command's output apart from the content; enough for an agent's configuration. */
 const MAX_BYTES = 1024 * 1024;
 
-/** What a request for the content of a server says, and how it is sent on. */
+/**
+ * Parses a request to save or load a server's content, and prepares the
+ * upstream request.
+ */
 export function contentRequest<T extends string>(
   context: GatewayContext,
   request: Request,

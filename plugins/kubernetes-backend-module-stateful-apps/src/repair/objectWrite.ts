@@ -34,8 +34,8 @@ const schema = z.looseObject({
 });
 
 /**
- * Throws `InputError` unless the pod has nothing but its image and room of its
- * own: who may create pods could else reach every Secret and claim of the
+ * Throws `InputError` unless the pod has only an image and emptyDir volumes.
+ * Otherwise creating pods would give access to every Secret and PVC in the
  * namespace.
  */
 function checkRescuePod(pod: unknown): void {
@@ -51,7 +51,10 @@ function checkRescuePod(pod: unknown): void {
 
 const query = { fieldManager: 'stateful-apps' };
 
-/** What is sent to write an object; throws `InputError` where it is not what the path names. */
+/**
+ * Builds the request for a write. Throws `InputError` if the body does not
+ * match the path.
+ */
 export async function objectWrite(
   verb: Exclude<RepairResourceVerb, 'get'>,
   ref: {

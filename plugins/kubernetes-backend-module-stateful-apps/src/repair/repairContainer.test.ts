@@ -11,7 +11,7 @@ async function whole(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(list);
 }
 
-describe('the part for repairs', () => {
+describe('the repair API', () => {
   let rig: RepairHarness;
 
   beforeAll(async () => {
@@ -21,7 +21,7 @@ describe('the part for repairs', () => {
   afterAll(() => rig.stop());
 
   describe('runs a command', () => {
-    it('with its own credential, and says so in the audit log', async () => {
+    it('with the repair credential, and audits it', async () => {
       const command = { command: 'remove-peer', nodeId: 'a-b' };
       const response = await rig.run(command);
       expect(await response.json()).toEqual({
@@ -60,7 +60,7 @@ describe('the part for repairs', () => {
       expect(rig.upstream.seen).toHaveLength(1);
     });
 
-    it('and says that nobody knows where the connection breaks', async () => {
+    it('and reports an unknown outcome if the connection breaks', async () => {
       rig.onExec = socket => socket.terminate();
       const error = await rig.errorOf(
         await rig.run({ command: 'delete-marker' }),
@@ -68,7 +68,7 @@ describe('the part for repairs', () => {
       expect(error.message).toMatch(/broke off.*not known/);
     });
 
-    it('of no other form', async () => {
+    it('only if it matches the schema', async () => {
       const peers = [{ id: 'a', address: '10.0.0.1:8300', non_voter: false }];
       for (const command of [
         {},
@@ -91,7 +91,7 @@ describe('the part for repairs', () => {
     });
   });
 
-  it('takes a node out of the catalog as it was seen, and no other of its name', async () => {
+  it('deletes a catalog node by its ID and index, not another of the same name', async () => {
     const node = { ID: 'old', Node: 'consul-1', ModifyIndex: 7, Address: 'x' };
     rig.upstream.answer = (request, response) =>
       response.end(
@@ -126,7 +126,7 @@ describe('the part for repairs', () => {
     ]);
   });
 
-  describe('gives what a server has', () => {
+  describe("saves a server's content", () => {
     const save = () =>
       rig.stack.get(`${rig.container}/content/data?${rig.pins}`);
     const bytes = Buffer.alloc(3_000_000, Buffer.of(0, 255, 1, 128, 10, 13));
@@ -147,7 +147,7 @@ describe('the part for repairs', () => {
     it.each<[string, (socket: WebSocket) => void]>([
       ['breaks off', socket => socket.close()],
       ['fails', socket => rig.end(socket, 1)],
-    ])('and never a part as the whole where it %s', async (_, end) => {
+    ])('and never passes off a part as complete if it %s', async (_, end) => {
       rig.onExec = socket => {
         rig.write(socket, 1, bytes.subarray(0, 100_000));
         end(socket);
@@ -157,7 +157,7 @@ describe('the part for repairs', () => {
       ).rejects.toThrow();
     });
 
-    it('or the words of the server that gives nothing', async () => {
+    it("or returns the server's error", async () => {
       rig.onExec = socket => {
         rig.write(socket, 2, 'Error saving snapshot: no leader\n');
         rig.end(socket, 1);
@@ -171,14 +171,16 @@ describe('the part for repairs', () => {
     });
   });
 
-  describe('gives a server what was saved', () => {
+  describe('loads saved content into a server', () => {
     const bytes = Buffer.alloc(1_000_000, Buffer.of(0, 255, 1, 128, 10, 13));
     const load = async (content: Buffer) =>
       rig.stack.send('PUT', `${rig.container}/content/data?${rig.pins}`, {
         body: content,
         headers: { 'content-type': 'application/octet-stream' },
       });
-    /** Its input until it ends, or until nobody sends any more. */
+    /**
+     * Collects the command's stdin until it is closed or the connection ends.
+     */
     const reading = () => {
       const input = { bytes: Buffer.alloc(0), hasEnded: false, isGone: false };
       rig.onExec = socket => {
@@ -205,14 +207,14 @@ describe('the part for repairs', () => {
         ),
       );
 
-    it('and tells it where that ends', async () => {
+    it('and closes stdin at the end', async () => {
       const input = reading();
       expect(await (await load(await sent())).json()).toEqual({});
       expect(input.bytes.equals(bytes)).toBe(true);
       expect(rig.upstream.seen.at(-1)!.url).toContain('stdin=true');
     });
 
-    it('and does not where it broke off', async () => {
+    it('and does not close stdin if the input is truncated', async () => {
       const input = reading();
       const error = await rig.errorOf(
         await load((await sent()).subarray(0, -5)),
@@ -222,7 +224,7 @@ describe('the part for repairs', () => {
       expect(input.hasEnded).toBe(false);
     });
 
-    it('unless the API server has no way to say so', async () => {
+    it('unless the API server cannot close stdin', async () => {
       rig.protocol = 'v4.channel.k8s.io';
       const input = reading();
       const error = await rig.errorOf(await load(await sent()));
@@ -231,7 +233,7 @@ describe('the part for repairs', () => {
       expect(input.bytes).toHaveLength(0);
     });
 
-    it('or says why it does not take it', async () => {
+    it("or returns the server's reason for refusing it", async () => {
       rig.onExec = socket => {
         rig.write(socket, 2, 'There are data already in /consul/data.');
         rig.end(socket, 1);

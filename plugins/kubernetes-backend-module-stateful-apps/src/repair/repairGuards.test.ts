@@ -5,7 +5,7 @@ import { startStack } from '../__testUtils__/startStack';
 
 jest.setTimeout(60_000);
 
-describe('the part for repairs keeps out', () => {
+describe('the repair routes refuse', () => {
   let rig: RepairHarness;
 
   beforeAll(async () => {
@@ -37,7 +37,7 @@ describe('the part for repairs keeps out', () => {
     }
   });
 
-  it('users, whatever they may do with plugin-kubernetes, and other plugins', async () => {
+  it('other plugins, and users regardless of their Kubernetes permissions', async () => {
     for (const authorization of [
       mockCredentials.user.header(),
       mockCredentials.service.header({
@@ -55,7 +55,7 @@ describe('the part for repairs keeps out', () => {
     }
   });
 
-  it('every namespace and cluster that is not named', async () => {
+  it('namespaces and clusters that are not configured', async () => {
     for (const [method, path] of every()) {
       for (const [from, to, words] of [
         ['/course', '/kube-system', /'kube-system'.*allows course/],
@@ -125,7 +125,7 @@ describe('the part for repairs keeps out', () => {
     }
   });
 
-  it('what is not done to a resource', async () => {
+  it('verbs that a resource does not allow', async () => {
     for (const [method, path] of [
       ['GET', 'secrets/a'],
       ['GET', 'constructor/a'],
@@ -142,7 +142,7 @@ describe('the part for repairs keeps out', () => {
     }
   });
 
-  it('segments and parameters that are no names', async () => {
+  it('invalid segments and parameters', async () => {
     const hostile = fc
       .string({ unit: 'binary-ascii', minLength: 1 })
       .filter(text => !/^[\w.-]+$/.test(text))
@@ -164,7 +164,7 @@ describe('the part for repairs keeps out', () => {
     );
   });
 
-  it('everybody where the permission framework is off', async () => {
+  it('all callers if the permission framework is disabled', async () => {
     const off = await startStack({
       clusters: [{ name: 'one', url: rig.upstream.url, authProvider: 'test' }],
       config: {

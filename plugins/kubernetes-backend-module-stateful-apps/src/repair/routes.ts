@@ -26,14 +26,17 @@ import { repairSchemas } from './schemas';
 import { serveObject } from './serveObject';
 import { serveLoad, serveSave } from './transfer';
 
-/** Consul itself gives up after some 15 s where there is no leader; a digest reads all records. */
+/**
+ * Without a leader, Consul gives up after about 15 s. A digest takes longer,
+ * because it reads all records.
+ */
 const TIMEOUT_MS = 120_000;
 
 const MAX_BYTES = 64 * 1024;
 
 type Command = z.infer<typeof repairSchemas.command>;
 
-/** Runs one of the known commands in one server's container, or has Consul do it. */
+/** Runs a known command in a server's container or through Consul's API. */
 async function serveCommand(
   context: GatewayContext,
   request: Request,
@@ -117,12 +120,12 @@ async function run(
     case 'check-rights':
       return noToken(upstream, target, command.rights);
     default: {
-      const words = serverCommands.run(command, target.dataPath);
+      const argv = serverCommands.run(command, target.dataPath);
       return runInContainer(client, upstream, {
         ...pod,
         command: isConsulCommand(command)
-          ? serverCommands.atAddress(words, target)
-          : words,
+          ? serverCommands.atAddress(argv, target)
+          : argv,
         maxBytes: MAX_BYTES,
         isWrite: true,
       });

@@ -4,7 +4,7 @@ import { parameterSchemas } from '../http/parameters';
 
 const { whole, ...names } = parameterSchemas;
 
-/** Consul's ids are UUIDs, but nothing keeps a person from choosing others. */
+/** Consul generates UUIDs, but an operator can configure other node IDs. */
 const nodeId = z
   .string()
   .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'is not a valid node ID');
@@ -35,9 +35,9 @@ const keyWrite = z.strictObject({
     ),
 });
 
-/** What the routes for repairs are given. */
+/** Schemas of the repair routes. */
 export const repairSchemas = {
-  /** The container in which something is done. */
+  /** The container that the request addresses. */
   target: z.object({
     cluster: names.cluster,
     namespace: names.namespace,
@@ -61,7 +61,10 @@ export const repairSchemas = {
     nodeId: nodeId.optional(),
   }),
 
-  /** `ServerCommand`, with nothing in its values that a program takes for an option. */
+  /**
+   * `ServerCommand`, restricted so that no value can be parsed as a
+   * command-line option.
+   */
   command: z.discriminatedUnion('command', [
     z.strictObject({
       command: z.literal('stage-peers'),

@@ -25,12 +25,15 @@ const namedObject = z.object({
     )
     .transform(name => REPAIR_RESOURCES[name as keyof typeof REPAIR_RESOURCES]),
   name: objectName,
-  /** Only to delete. */
+  /** Used only by delete. */
   uid: uid.optional(),
   gracePeriodSeconds: whole(0, 3600).optional(),
 });
 
-/** Which object is meant; throws `InputError` where this is not done to objects of its resource. */
+/**
+ * Parses the object reference. Throws `InputError` if its resource does not
+ * allow the verb.
+ */
 function parseObjectRef(request: Request, verb: RepairResourceVerb) {
   const ref = parseRequest(request, namedObject);
   if (!ref.resource.verbs.includes(verb)) {
@@ -62,7 +65,7 @@ export function serveObject(verb: RepairResourceVerb) {
     const object = await withAudit(context, request, event, async () => {
       const upstream = await objectRequest(
         context,
-        // What does not exist yet is sent to its collection.
+        // A create is posted to the collection, without the name.
         {
           ...ref,
           use: 'repair',

@@ -10,7 +10,10 @@ import { serverCommands } from '../consul/scripts';
 import { GatewayContext, withAudit } from '../http/context';
 import { contentRequest, snapshotTunnel } from './consulRoute';
 
-/** Gives a server what was saved; its command is never told that a part was the whole. */
+/**
+ * Loads saved content into a server. Truncated input is never passed on as
+ * complete.
+ */
 export async function serveLoad(
   context: GatewayContext,
   request: Request,
@@ -48,24 +51,28 @@ export async function serveLoad(
         requireSuccess(restored);
         return;
       }
-      const words = serverCommands.load[content](target.dataPath);
+      const argv = serverCommands.load[content](target.dataPath);
       requireSuccess(
         await runInContainer(client, route, {
           ...container,
-          command: isSnapshot ? serverCommands.atAddress(words, target) : words,
+          command: isSnapshot ? serverCommands.atAddress(argv, target) : argv,
           stdin: body,
           isWrite: true,
         }),
       );
     });
   } finally {
-    // What the command has left: the caller hears no answer before all is taken.
+    // Discard unread input: the caller gets no response until its whole body is
+    // consumed.
     request.resume();
   }
   response.json({});
 }
 
-/** What a server has, as it comes. An answer that has begun breaks off where the command fails. */
+/**
+ * Streams a server's content. If the command fails midway, the response is
+ * aborted.
+ */
 export async function serveSave(
   context: GatewayContext,
   request: Request,

@@ -9,12 +9,15 @@ import { createActions } from '../actions/createActions';
 import { Clock } from '../lib/wait';
 import { FakeApps } from './FakeApps';
 
-/** Runs single steps as Anna, with a backend in memory and a clock that jumps. */
+/**
+ * Runs single actions as the user `anna`, with an in-memory backend and a fake
+ * clock.
+ */
 export class ActionHarness {
   readonly apps = new FakeApps();
   readonly lines: string[] = [];
   readonly outputs: Record<string, unknown> = {};
-  /** What a recovered task remembers of the run before. */
+  /** Checkpoints that a recovered task keeps from its previous run. */
   readonly checkpoints = new Map<string, JsonValue>();
   catalog: CatalogService = catalogServiceMock();
   now = 0;
@@ -24,7 +27,10 @@ export class ActionHarness {
   readonly #apps: StatefulAppsService;
   readonly #clock: Clock;
 
-  /** @param apps - a real backend instead of the one in memory, with a clock that takes its time. */
+  /**
+   * @param apps - a real backend instead of the in-memory one. Pass a real
+   * clock with it.
+   */
   constructor(apps?: StatefulAppsService, clock?: Clock) {
     this.#apps = apps ?? (this.apps as unknown as StatefulAppsService);
     this.#clock = clock ?? {

@@ -31,7 +31,7 @@ const ALLOWED: PreflightReport = {
 
 type CallOptions = Parameters<StatefulAppsService['getRepairs']>[1];
 
-/** Answers as the backend does, of objects that it keeps in memory. */
+/** An in-memory stand-in for the backend. */
 export class FakeApps
   implements
     Pick<
@@ -48,14 +48,17 @@ export class FakeApps
       | 'cancelRepair'
     >
 {
-  /** Every call, with on whose behalf it was made. */
+  /** Every call, with the user it was made for. */
   readonly calls: Array<{ name: string; user: unknown; dryRun?: boolean }> = [];
-  /** Answers of `getApp`, one after another; the last one stays. An error is thrown. */
+  /**
+   * Results of `getApp`, in order. The last one repeats, and an error is
+   * thrown.
+   */
   views: Array<AppView | Error> = [];
   members?: ConsulMembersView;
-  /** Answers of `getConsulVoters`, as those of `getApp`. */
+  /** Results of `getConsulVoters`, used like `views`. */
   voters: Array<string[] | Error> = [];
-  /** Changes what `createApp` answers. */
+  /** Overrides fields in the result of `createApp`. */
   createAnswer: Partial<CreateAppResult> = {};
   deleteAnswer: Partial<DeleteAppResult> = {};
   readonly backups = new FakeBackups();
@@ -206,7 +209,7 @@ export class FakeApps
   }
 }
 
-/** One after another; the last one stays. */
+/** Takes the next result. The last one repeats. */
 function nextOf<T>(answers: T[]): T | undefined {
   return answers.length > 1 ? answers.shift() : answers[0];
 }

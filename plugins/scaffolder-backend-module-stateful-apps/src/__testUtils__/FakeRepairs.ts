@@ -13,15 +13,15 @@ import {
   restorePlanView,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 
-/** Repairs as the backend has them; each goes one step on whenever somebody looks at it. */
+/** In-memory repairs. A repair advances one step each time it is read. */
 export class FakeRepairs {
-  /** What plans are made from, one after another; the last one stays. */
+  /** Inputs of successive plans. The last one repeats. */
   inputs: AppInputs[] = [];
   readonly runs: RepairRun[] = [];
   readonly approvals: RepairApproval[] = [];
-  /** What keeps them from being started, where something does. */
+  /** Why repairs cannot be started, if they cannot. */
   off?: Pick<RepairsView, 'off' | 'isOffForAll'>;
-  /** How those end whose steps are all done. */
+  /** The final state of a repair whose steps have all run. */
   end: Pick<RepairRun, 'state' | 'why'> = {
     state: 'done',
     why: 'All steps are done.',

@@ -1,6 +1,6 @@
 import { ResponseError } from '@backstage/errors';
 
-/** What the client of our backend throws where that answers with an error. */
+/** The error that the backend's client throws for an error response. */
 export async function backendError(
   status: number,
   message: string,

@@ -3,7 +3,9 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { ActionHarness } from './ActionHarness';
 import { fixtureView } from './fixtureView';
 
-/** Actions that find every app well, and this component in the catalog. */
+/**
+ * A harness in which every app is healthy and the catalog has this component.
+ */
 export function createHealthyHarness(component: string): ActionHarness {
   const rig = new ActionHarness();
   rig.apps.views = [fixtureView('consul-healthy')];

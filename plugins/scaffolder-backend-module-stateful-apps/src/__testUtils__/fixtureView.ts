@@ -4,7 +4,7 @@ import {
   loadFixture,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 
-/** What the backend says of a recorded cluster. */
+/** The backend's view of a recorded cluster. */
 export function fixtureView(name: FixtureName): AppView {
   return assessApp(loadFixture(name), 1);
 }

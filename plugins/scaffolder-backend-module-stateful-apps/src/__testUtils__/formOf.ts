@@ -1,6 +1,6 @@
 import { JsonValue } from '@backstage/types';
 
-/** What a person fills in who leaves open what may be left open. */
+/** Values for the required fields. */
 const FILLED_IN: Record<string, JsonValue> = {
   name: 'registry',
   owner: 'group:default/guests',
@@ -10,7 +10,7 @@ const FILLED_IN: Record<string, JsonValue> = {
 };
 
 /**
- * What a template's form gives to its steps.
+ * The parameters that a template's form passes to its steps.
  *
  * @param pages - `spec.parameters` of the template.
  */

@@ -1,10 +1,10 @@
 import { JsonValue } from '@backstage/types';
 
 /**
- * Puts values where a template names them, as the scaffolder does: alone, a
- * reference keeps the type of its value, and what has none is left out.
+ * Substitutes references as the scaffolder does: a lone reference keeps its
+ * value's type, and fields without a value are omitted.
  *
- * @param valueOf - told the path of each reference, such as `parameters.name`.
+ * @param valueOf - resolves a reference's path, such as `parameters.name`.
  */
 export function renderTemplateValues(
   template: JsonValue,

@@ -23,13 +23,17 @@ import { PracticeCluster } from 'practice-cluster';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { testKey } from '../../../stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 
-/** The backend plugin with its gateway to a practice cluster, and the client that other plugins have of it. */
+/**
+ * Starts the backend plugin and its gateway against a practice cluster, and
+ * returns the client that other plugins use.
+ */
 export async function startRealApps(
   cluster: PracticeCluster,
 ): Promise<{ apps: StatefulAppsService; stop: () => Promise<void> }> {
   const { url, tokens } = cluster;
   let apps: StatefulAppsService | undefined;
-  // Repairs are refused where their journal would go with the process.
+  // Repairs are refused with an in-memory database, which would lose their
+  // journal.
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-'));
   const backend = await startTestBackend({
     features: [
@@ -38,8 +42,8 @@ export async function startRealApps(
       statefulAppsPlugin,
       catalogServiceMock.factory(),
       mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
-      // The stock strategies load an ES module when they are first asked, which
-      // Jest cannot.
+      // The built-in strategies import an ES module on first use, which Jest
+      // cannot do.
       createBackendModule({
         pluginId: 'kubernetes',
         moduleId: 'practice-strategy',

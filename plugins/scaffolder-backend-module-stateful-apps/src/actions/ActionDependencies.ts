@@ -1,6 +1,6 @@
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 
-/** What every action works with. */
+/** The dependencies that all actions share. */
 export interface ActionDependencies {
   apps: StatefulAppsService;
 }

@@ -49,7 +49,8 @@ describe('the actions on the practice cluster', () => {
       .list(resource, namespace)
       .map(({ metadata }) => metadata.name);
 
-  // In this order: what is deleted at the end is created before.
+  // The order matters: the delete examples remove apps that earlier examples
+  // create.
   it.each(
     [
       ...createNginxExamples,
@@ -67,7 +68,7 @@ describe('the actions on the practice cluster', () => {
     }
   });
 
-  it('has deleted what it was to, and kept the rest', () => {
+  it('has deleted the requested objects, and kept the rest', () => {
     const sets = names('statefulsets', 'course');
     expect(sets).toEqual(expect.arrayContaining(['greetings', 'sites']));
     expect(sets).not.toEqual(expect.arrayContaining(['pages']));
@@ -79,7 +80,7 @@ describe('the actions on the practice cluster', () => {
     );
   });
 
-  it('creates two identities in order, the same when asked twice, each with its page', async () => {
+  it('creates two replicas in order, each with its page, and is idempotent', async () => {
     const input = {
       cluster: 'practice',
       namespace: 'course',
@@ -104,7 +105,7 @@ describe('the actions on the practice cluster', () => {
     expect(rig.outputs.changes).toBe(0);
   });
 
-  it('takes over nothing of somebody else, and names it', async () => {
+  it('does not adopt a foreign object, and names it', async () => {
     await expect(
       rig.run('stateful-apps:consul:create', {
         cluster: 'practice',

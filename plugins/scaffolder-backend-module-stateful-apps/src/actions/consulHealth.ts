@@ -15,7 +15,6 @@ import { requireConsul } from '../lib/requireConsul';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const consulHealthExamples: TemplateExample[] = [
   createExample('Report the status of a Consul cluster', {
     action: 'stateful-apps:consul:health',
@@ -70,7 +69,10 @@ const outputSchema = z.object({
     .describe('The leader; absent if there is none or it is unknown'),
 });
 
-/** `stateful-apps:consul:health`: the present verdict on a Consul cluster. */
+/**
+ * `stateful-apps:consul:health`: reports the current status of a Consul
+ * cluster.
+ */
 export function createConsulHealthAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:consul:health',

@@ -15,7 +15,7 @@ describe('the actions that create apps', () => {
     workspace.clear();
   });
 
-  it('has the app created in the name of the initiator, and tells what was done', async () => {
+  it("creates the app on behalf of the task's user, and logs the changes", async () => {
     const entityRef = 'component:default/Registry';
     await rig.run(CONSUL, { ...consul, entityRef });
     expect(rig.apps.calls).toEqual([
@@ -58,14 +58,14 @@ describe('the actions that create apps', () => {
     expect(rig.outputs.changes).toBe(changes);
   });
 
-  it('writes nothing in a dry run, and remembers nothing of it', async () => {
+  it('writes nothing in a dry run, and stores no checkpoint', async () => {
     await rig.run(CONSUL, consul, { isDryRun: true });
     expect(rig.apps.calls).toMatchObject([{ dryRun: true }]);
     expect(rig.checkpoints.size).toBe(0);
     expect(rig.log).toContain('would be written; nothing was');
   });
 
-  it('tells all findings before it fails over a refusal', async () => {
+  it('logs all findings before it fails on a refusal', async () => {
     rig.apps.createAnswer = {
       outcome: 'refused',
       changes: [],
@@ -95,7 +95,7 @@ describe('the actions that create apps', () => {
     expect(rig.apps.calls).toMatchObject([{ name: 'createApp' }]);
   });
 
-  it('says what exists and how to go on when a write fails', async () => {
+  it('reports what exists and how to continue if a write fails', async () => {
     const object = { apiVersion: 'v1', kind: 'Service', name: 'registry' };
     rig.apps.createAnswer = {
       outcome: 'failed',
@@ -152,17 +152,20 @@ describe('the actions that create apps', () => {
       { mode: 'render', image: 'Not An Image' },
       'image: "Not An Image" is no reference',
     ],
-  ])('refuses %s before it asks anybody', async (_, id, input, message) => {
-    const error = await rig
-      .run(id, { ...place, name: 'pages', ...input })
-      .catch(failure => failure);
-    expect(error.message).toContain(message);
-    expect(error.message).not.toContain('geheim');
-    expect(rig.apps.calls).toEqual([]);
-    expect(rig.log).not.toContain('geheim');
-  });
+  ])(
+    'refuses %s without calling the backend',
+    async (_, id, input, message) => {
+      const error = await rig
+        .run(id, { ...place, name: 'pages', ...input })
+        .catch(failure => failure);
+      expect(error.message).toContain(message);
+      expect(error.message).not.toContain('geheim');
+      expect(rig.apps.calls).toEqual([]);
+      expect(rig.log).not.toContain('geheim');
+    },
+  );
 
-  it('renders files into the workspace and asks nobody', async () => {
+  it('renders files into the workspace without calling the backend', async () => {
     await rig.run(
       CONSUL,
       { ...consul, mode: 'render', targetPath: 'manifests' },

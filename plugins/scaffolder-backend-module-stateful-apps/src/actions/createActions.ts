@@ -24,22 +24,22 @@ export function createActions(
   },
 ) {
   return [
-    tellingPlainly(createNginxAction(dependencies)),
-    tellingPlainly(createConsulAction(dependencies)),
-    tellingPlainly(createWaitReadyAction(dependencies)),
-    tellingPlainly(createConsulHealthAction(dependencies)),
-    tellingPlainly(createDeleteAction(dependencies)),
-    tellingPlainly(createRepairConsulAction(dependencies)),
-    tellingPlainly(createRejoinAction(dependencies)),
-    tellingPlainly(createRemovePeerAction(dependencies)),
-    tellingPlainly(createRestartPodAction(dependencies)),
-    tellingPlainly(createBackupAction(dependencies)),
-    tellingPlainly(createRestoreAction(dependencies)),
-    tellingPlainly(createRehearseAction(dependencies)),
+    withPlainErrors(createNginxAction(dependencies)),
+    withPlainErrors(createConsulAction(dependencies)),
+    withPlainErrors(createWaitReadyAction(dependencies)),
+    withPlainErrors(createConsulHealthAction(dependencies)),
+    withPlainErrors(createDeleteAction(dependencies)),
+    withPlainErrors(createRepairConsulAction(dependencies)),
+    withPlainErrors(createRejoinAction(dependencies)),
+    withPlainErrors(createRemovePeerAction(dependencies)),
+    withPlainErrors(createRestartPodAction(dependencies)),
+    withPlainErrors(createBackupAction(dependencies)),
+    withPlainErrors(createRestoreAction(dependencies)),
+    withPlainErrors(createRehearseAction(dependencies)),
   ];
 }
 
-function tellingPlainly<T extends { handler(ctx: never): Promise<void> }>(
+function withPlainErrors<T extends { handler(ctx: never): Promise<void> }>(
   action: T,
 ): T {
   return {

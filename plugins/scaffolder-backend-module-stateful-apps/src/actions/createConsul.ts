@@ -12,7 +12,6 @@ import { createExample } from './createExample';
 
 const action = 'stateful-apps:consul:create';
 
-/** What stands beside the action in the list of installed actions. */
 export const createConsulExamples: TemplateExample[] = [
   createExample('Create a training cluster: three servers without volumes', {
     action,
@@ -70,7 +69,7 @@ export const createConsulExamples: TemplateExample[] = [
   }),
 ];
 
-/** `stateful-apps:consul:create`: a Consul cluster, written or rendered. */
+/** `stateful-apps:consul:create`: applies or renders a Consul cluster. */
 export function createConsulAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:consul:create',

@@ -2,7 +2,7 @@ import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { JsonObject } from '@backstage/types';
 import { stringify } from 'yaml';
 
-/** An example of one step, as the YAML that stands in a template. */
+/** A one-step example in template YAML, for the list of installed actions. */
 export function createExample(
   description: string,
   step: { action: string; id: string; name: string; input: JsonObject },

@@ -12,7 +12,6 @@ import { createExample } from './createExample';
 
 const action = 'stateful-apps:nginx:create';
 
-/** What stands beside the action in the list of installed actions. */
 export const createNginxExamples: TemplateExample[] = [
   createExample(
     'Create two replicas, each with a generated page that shows its name',
@@ -71,7 +70,10 @@ export const createNginxExamples: TemplateExample[] = [
   }),
 ];
 
-/** `stateful-apps:nginx:create`: nginx with a page of its own for each identity, written or rendered. */
+/**
+ * `stateful-apps:nginx:create`: applies or renders nginx with separate pages
+ * per replica.
+ */
 export function createNginxAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:nginx:create',

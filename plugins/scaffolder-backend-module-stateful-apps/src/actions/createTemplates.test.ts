@@ -42,7 +42,7 @@ import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { formOf } from '../__testUtils__/formOf';
 import { scaffolderModuleStatefulApps } from '../module';
 
-// The scaffolder looks for news of a task once a second.
+// The scaffolder polls a task's events only once a second.
 jest.setTimeout(60_000);
 
 /** Each template with the text that its task ends with. */
@@ -170,7 +170,7 @@ describe('the templates that create apps', () => {
     repositories.clear();
   });
 
-  /** Has a template run to its end with a form that is filled in. */
+  /** Runs a template to completion with a filled-in form. */
   async function run(template: string, more: Record<string, JsonValue>) {
     const templateRef = `template:default/${template}`;
     const { parameters } = entities.get(templateRef)!.spec as {
@@ -192,7 +192,7 @@ describe('the templates that create apps', () => {
   }
 
   it.each(Object.entries(TEMPLATES))(
-    '%s leaves the component to the StatefulSet where no repository is named',
+    '%s describes the component on the StatefulSet if no repository is given',
     async (template, text) => {
       const name = `${template}-alone`;
       const output = await run(template, { name });
@@ -232,7 +232,7 @@ describe('the templates that create apps', () => {
   });
 
   it.each(Object.keys(TEMPLATES))(
-    '%s registers a catalog-info.yaml with our annotations where one is, and does so once',
+    '%s registers a catalog-info.yaml with the annotations once if a repository is given',
     async template => {
       const name = `${template}-kept`;
       const repository = `course/${name}`;

@@ -11,7 +11,6 @@ import { runOnce } from '../lib/runOnce';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const deleteAppExamples: TemplateExample[] = [
   createExample('Delete an app and keep its PVCs and Secrets', {
     action: 'stateful-apps:delete',
@@ -61,7 +60,7 @@ const outputSchema = z.object({
     ),
 });
 
-/** `stateful-apps:delete`: deletes an app that was created through here. */
+/** `stateful-apps:delete`: deletes an app that this plugin created. */
 export function createDeleteAction({ apps }: ActionDependencies) {
   return createTemplateAction({
     id: 'stateful-apps:delete',

@@ -38,18 +38,18 @@ function at(values: JsonObject, path: string): JsonValue | undefined {
 
 const CONSUL = 'templates/consul-cluster/template.yaml';
 
-describe('steps of templates as they are written down', () => {
+describe('template steps in the documentation', () => {
   const workspace = createMockDirectory();
 
   beforeEach(() => workspace.clear());
 
-  /** Runs the steps that are ours, and gives what each of them gave. */
+  /** Runs this module's steps, and returns their outputs. */
   async function run(steps: Step[], parameters: JsonObject) {
     const outputs: JsonObject = {};
     // Later steps use the backups that earlier steps took.
     const { backups } = createHealthyHarness('registry').apps;
     for (const { id, action, input } of steps) {
-      // The others belong to Backstage, or look and are no actions of this module.
+      // Skip Backstage's actions and the backend's read-only actions.
       if (!/^stateful-apps:(?!.*-stateful-app)/.test(action)) continue;
       const rig = createHealthyHarness('registry');
       Object.assign(rig.apps, { backups });
@@ -63,7 +63,7 @@ describe('steps of templates as they are written down', () => {
     return outputs;
   }
 
-  it('run as the page on actions has them', async () => {
+  it('run as written in actions.md', async () => {
     const samples = stepsOf('docs/actions.md');
     const ours = samples.flat().map(({ action }) => action);
     expect(ours).toEqual(
@@ -72,7 +72,7 @@ describe('steps of templates as they are written down', () => {
         'stateful-apps:wait-ready',
       ]),
     );
-    // Later samples go on with what the first one has created.
+    // Later samples use the app that the first one created.
     await run(samples.flat(), {});
   });
 

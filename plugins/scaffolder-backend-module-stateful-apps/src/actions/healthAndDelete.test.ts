@@ -6,7 +6,7 @@ const DELETE = 'stateful-apps:delete';
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };
 
 describe('stateful-apps:consul:health', () => {
-  it('gives the verdict to later steps', async () => {
+  it('outputs the status for later steps', async () => {
     const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-healthy')];
     await rig.run(HEALTH, { ...input, failWhenWorseThan: 'healthy' });
@@ -18,7 +18,7 @@ describe('stateful-apps:consul:health', () => {
     });
   });
 
-  it('fails when the cluster is worse than is borne, with its outputs given', async () => {
+  it('sets its outputs, then fails if the state is worse than allowed', async () => {
     const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-quorum-lost-survivor-has-data')];
     await rig.run(HEALTH, input);
@@ -28,7 +28,7 @@ describe('stateful-apps:consul:health', () => {
     ).rejects.toThrow('is needs-person, which is worse than unknown: ');
   });
 
-  it('refuses what is no Consul cluster', async () => {
+  it('refuses an app that is not Consul', async () => {
     const rig = new ActionHarness();
     rig.apps.views = [fixtureView('web-two-identities')];
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
@@ -46,7 +46,7 @@ describe('stateful-apps:consul:health', () => {
     expect(refused.stack).toBe(`InputError: ${refused.message}`);
   });
 
-  it('says what the backend said', async () => {
+  it("passes on the backend's message", async () => {
     const rig = new ActionHarness();
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
       /The health of practice\/course\/consul is not known: .*There is no/,
@@ -83,7 +83,7 @@ describe('stateful-apps:delete', () => {
     expect(rig.apps.calls).toHaveLength(2);
   });
 
-  it('says where it ended and how to go on', async () => {
+  it('reports the object that failed and how to continue', async () => {
     const rig = new ActionHarness();
     rig.apps.deleteAnswer = {
       outcome: 'failed',

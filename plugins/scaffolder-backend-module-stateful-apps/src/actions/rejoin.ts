@@ -11,7 +11,6 @@ import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const rejoinExamples: TemplateExample[] = [
   createExample('Wait until new servers are voters, and remove stale peers', {
     action: 'stateful-apps:consul:rejoin',
@@ -48,7 +47,7 @@ const outputSchema = z.object({
   members: z.string().describe('The output of consul members'),
 });
 
-/** `stateful-apps:consul:rejoin`: follows new servers until they vote. */
+/** `stateful-apps:consul:rejoin`: waits until all servers are voters. */
 export function createRejoinAction({
   apps,
   clock,

@@ -13,7 +13,6 @@ import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const removePeerExamples: TemplateExample[] = [
   createExample('Remove all stale Raft peers', {
     action: 'stateful-apps:consul:remove-peer',
@@ -49,7 +48,7 @@ const outputSchema = z.object({
     .describe('Node IDs of the removed peers; empty in a dry run'),
 });
 
-/** `stateful-apps:consul:remove-peer`: takes voters out of raft that exist no more. */
+/** `stateful-apps:consul:remove-peer`: removes stale Raft peers. */
 export function createRemovePeerAction({
   apps,
   clock,
@@ -73,10 +72,10 @@ export function createRemovePeerAction({
       requireConsul(view);
       const context = { apps, clock, credentials, ctx, logger, signal };
       const removed: string[] = [];
-      for (const ghost of nodeId ? [nodeId] : stalePeerIds(view)) {
-        const request = { repair: 'remove-peer', nodeId: ghost } as const;
+      for (const peerId of nodeId ? [nodeId] : stalePeerIds(view)) {
+        const request = { repair: 'remove-peer', nodeId: peerId } as const;
         if (await runRepair(view, request, reason, context))
-          removed.push(ghost);
+          removed.push(peerId);
       }
       if (removed.length > 0) {
         logger.info(

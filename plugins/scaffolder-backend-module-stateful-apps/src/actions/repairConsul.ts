@@ -20,7 +20,6 @@ import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const repairConsulExamples: TemplateExample[] = [
   createExample(
     'Recover from quorum loss, after an operator approves the plan',
@@ -62,14 +61,17 @@ const outputSchema = z.object({
   report: z.string().describe('What was done and what was lost, as Markdown'),
 });
 
-/** `stateful-apps:consul:repair`: plans the repair of a lost quorum, has a person approve it, and follows it. */
+/**
+ * `stateful-apps:consul:repair`: plans a quorum repair, waits for its approval,
+ * and follows it.
+ */
 export function createRepairConsulAction({
   apps,
   clock,
   appUrl,
 }: ActionDependencies & {
   clock: Clock;
-  /** Where Backstage's pages are: only whole addresses are links in a task's log. */
+  /** Base URL of the frontend. A task's log links only absolute URLs. */
   appUrl: string;
 }) {
   return createTemplateAction({
@@ -95,7 +97,7 @@ export function createRepairConsulAction({
         `The repairs of ${appId} could not be listed`,
         () => apps.getRepairs(ref, { credentials, signal }),
       );
-      // A task that is recovered still knows which approval is a new one.
+      // Checkpointed, so that a recovered task still recognizes a new approval.
       const before = await runOnce(ctx, `repair.${appId}.before`, async () =>
         repairs.filter(({ state }) => state !== 'running').map(({ id }) => id),
       );
@@ -104,7 +106,7 @@ export function createRepairConsulAction({
         view,
         QUORUM,
         context,
-        // Where nobody can approve the plan, no proof is worth waiting for.
+        // If no user can approve the plan, do not wait for pending prechecks.
         isOffForAll ? 0 : undefined,
       );
       if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {

@@ -30,7 +30,7 @@ function renderTemplateValues(value: string): string {
 }
 
 describe('the template Repair a Consul cluster', () => {
-  it('has steps that its actions take, and shows what they give', async () => {
+  it('passes valid input to its actions, and shows their output', async () => {
     const rig = new ActionHarness();
     rig.apps.views = [fixtureView('consul-healthy')];
     rig.apps.repairs.inputs = [loadFixture('consul-healthy')];

@@ -20,7 +20,7 @@ beforeEach(() => {
 describe('stateful-apps:pod:restart', () => {
   const RESTART = 'stateful-apps:pod:restart';
 
-  it('tells the plan and each step, in the name of whoever started the task', async () => {
+  it("logs the plan and each step, and runs as the task's user", async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     await rig.run(RESTART, { ...ref, ordinal: 1, reason });
@@ -54,7 +54,7 @@ describe('stateful-apps:pod:restart', () => {
     }
   });
 
-  it('does nothing where the quorum would go', async () => {
+  it('changes nothing if quorum would be lost', async () => {
     rig.apps.views = [fixtureView('consul-ghost-peer')];
     rig.apps.repairs.inputs = [loadFixture('consul-ghost-peer')];
     await expect(
@@ -63,7 +63,7 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.apps.repairs.runs).toEqual([]);
   });
 
-  it('shows the plan in a dry run, and goes on with the same repair in a recovered task', async () => {
+  it('shows the plan in a dry run, and resumes the same repair in a recovered task', async () => {
     rig.apps.views = [fixtureView('web-two-identities')];
     rig.apps.repairs.inputs = [loadFixture('web-two-identities')];
     const input = { ...ref, ordinal: 1, reason };
@@ -75,7 +75,7 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.apps.repairs.runs).toHaveLength(1);
   });
 
-  it('ends what it began when the task is cancelled', async () => {
+  it('cancels its repair when the task is cancelled', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     const abort = new AbortController();
@@ -90,7 +90,7 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.apps.repairs.runs[0]).toMatchObject({ state: 'stopped' });
   });
 
-  it('looks again where the backend is away, and ends where it may not look', async () => {
+  it('retries while the backend is unavailable, and fails if permission is denied', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     jest
@@ -103,7 +103,7 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.log).toContain('It is starting. Asking again.');
   });
 
-  it('begins another in a task that is tried again after one that ended early', async () => {
+  it('starts another repair if the task is retried after a stopped one', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     rig.apps.repairs.end = { state: 'stopped', why: 'A node was away.' };
@@ -114,7 +114,7 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.outputs.repairId).toBe('run-2');
   });
 
-  it('fails where a person has to go on', async () => {
+  it('fails if the repair requires manual action', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     rig.apps.repairs.end = { state: 'needs-person', why: 'It took too long.' };
@@ -127,14 +127,14 @@ describe('stateful-apps:pod:restart', () => {
 describe('stateful-apps:consul:remove-peer', () => {
   const REMOVE = 'stateful-apps:consul:remove-peer';
 
-  it('takes every voter out that exists no more', async () => {
+  it('removes every stale peer', async () => {
     rig.apps.views = [fixtureView('consul-ghost-peer')];
     rig.apps.repairs.inputs = [loadFixture('consul-ghost-peer')];
     await rig.run(REMOVE, { ...ref, reason });
     expect(rig.outputs.removed).toEqual([GHOST]);
   });
 
-  it('changes nothing where all are there, and refuses one that runs', async () => {
+  it('changes nothing without stale peers, and refuses a running server', async () => {
     rig.apps.views = [fixtureView('consul-healthy')];
     rig.apps.repairs.inputs = [loadFixture('consul-healthy')];
     await rig.run(REMOVE, { ...ref, reason });
@@ -149,7 +149,7 @@ describe('stateful-apps:consul:remove-peer', () => {
 describe('stateful-apps:consul:rejoin', () => {
   const REJOIN = 'stateful-apps:consul:rejoin';
 
-  it('follows new servers until they vote, and removes what is in their way', async () => {
+  it('waits until new servers are voters, and removes stale peers', async () => {
     rig.apps.views = [
       fixtureView('consul-leave-cut-short'),
       fixtureView('consul-ghost-peer'),
@@ -162,7 +162,7 @@ describe('stateful-apps:consul:rejoin', () => {
     expect(rig.lines.at(-1)).toBe('  Node  Address');
   });
 
-  it('gives up in time, and says what is missing', async () => {
+  it('times out, and reports what is missing', async () => {
     rig.apps.views = [fixtureView('consul-leave-cut-short')];
     await expect(
       rig.run(REJOIN, { ...ref, reason, timeoutSeconds: 30 }),
@@ -194,7 +194,7 @@ describe('stateful-apps:consul:repair', () => {
     });
   }
 
-  it('waits for the proofs and for a person, follows the repair and ends with its report', async () => {
+  it('waits for prechecks and approval, follows the repair and outputs its report', async () => {
     loseQuorum();
     approve();
     const [former] = rig.apps.repairs.runs;
@@ -215,13 +215,13 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.log).toMatch(/What is lost: consul-0 has everything up to/);
     expect(rig.outputs).toMatchObject({ repaired: true, repairId: 'run-2' });
     expect(rig.outputs.report).toMatch(/^# Repair of/);
-    // Only the person on the page has consented.
+    // The action never approves the plan itself.
     expect(rig.apps.calls.map(({ name }) => name)).not.toContain(
       'approveRepair',
     );
   });
 
-  it('has the link to the page of an app that no entity claims', async () => {
+  it("links to the app's own page if it has no entity", async () => {
     loseQuorum();
     rig.apps.views = rig.apps.views.map(it => ({ ...it, entityRefs: [] }));
     rig.onSleep = () => {
@@ -248,7 +248,7 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.outputs.repairId).toBe('run-2');
   });
 
-  it('does not fail after a good repair, and tells what is left to be verified', async () => {
+  it('succeeds after a repair, and reports what remains to be verified', async () => {
     loseQuorum();
     const why = 'Not verified, as no repairToken is set. By hand: consul kv';
     rig.apps.repairs.end = { state: 'done', why };
@@ -260,7 +260,7 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.outputs.report).toContain('Not verified, as no repairToken');
   });
 
-  it('ends at once where repairs are off, as nobody can approve it', async () => {
+  it('fails at once if repairs are disabled for everyone', async () => {
     loseQuorum();
     const off = 'Repairs are switched off.';
     rig.apps.repairs.off = { off, isOffForAll: true };
@@ -270,7 +270,7 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.now).toBe(0);
   });
 
-  it('waits for somebody else where only its user may not approve it', async () => {
+  it("waits for another approver if only the task's user lacks permission", async () => {
     loseQuorum();
     const off = 'The permission does not cover it.';
     rig.apps.repairs.off = { off, isOffForAll: false };
@@ -296,7 +296,7 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.apps.repairs.runs).toEqual([]);
   });
 
-  it('changes nothing where the quorum is there, with repairs on or off', async () => {
+  it('changes nothing if quorum is intact, whether or not repairs are enabled', async () => {
     rig.apps.views = [fixtureView('consul-healthy')];
     rig.apps.repairs.inputs = [loadFixture('consul-healthy')];
     for (const isOffForAll of [false, true]) {

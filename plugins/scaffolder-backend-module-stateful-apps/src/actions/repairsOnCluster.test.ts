@@ -17,7 +17,8 @@ describe('actions on the practice cluster', () => {
   let rig: ActionHarness;
 
   beforeAll(async () => {
-    // At its own speed: what has started in the future has not answered yet.
+    // Real-time speed: a pod with a start time in the future would count as not
+    // having responded yet.
     cluster = await startPracticeCluster();
     backend = await startRealApps(cluster);
     rig = new ActionHarness(backend.apps, systemClock);
@@ -50,7 +51,7 @@ describe('actions on the practice cluster', () => {
     expect(rig.outputs.removed).toEqual([]);
   });
 
-  it('finds no lost quorum where there is none', async () => {
+  it('repairs nothing if quorum is intact', async () => {
     await rig.run('stateful-apps:consul:repair', ref);
     expect(rig.outputs.repaired).toBe(false);
   });
@@ -105,7 +106,7 @@ describe('actions on the practice cluster', () => {
     expect(rig.outputs.safetyBackupId).toEqual(expect.any(String));
   });
 
-  it('tells who votes in a new cluster that hides it', async () => {
+  it('lists the voters of a new cluster with ACLs', async () => {
     const guarded = { ...ref, name: 'guarded' };
     const choices = { preset: 'course', acls: true };
     await rig.run('stateful-apps:consul:create', { ...guarded, ...choices });

@@ -11,7 +11,6 @@ import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const restartPodExamples: TemplateExample[] = [
   createExample('Restart one server of a Consul cluster', {
     action: 'stateful-apps:pod:restart',
@@ -48,7 +47,7 @@ const outputSchema = z.object({
     .describe("ID of the restart on the app's tab; absent in a dry run"),
 });
 
-/** `stateful-apps:pod:restart`: replaces one pod where the forecast bears it. */
+/** `stateful-apps:pod:restart`: deletes one pod if the app tolerates it. */
 export function createRestartPodAction({
   apps,
   clock,

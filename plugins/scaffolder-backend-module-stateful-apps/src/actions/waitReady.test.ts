@@ -7,7 +7,7 @@ const WAIT = 'stateful-apps:wait-ready';
 const input = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const healthy = fixtureView('consul-healthy');
 
-/** The same cluster before one of its servers is there. */
+/** The same cluster before one of its servers exists. */
 function without(ordinal: number) {
   const waiting = fixtureView('consul-healthy');
   const identity = waiting.identities[ordinal];
@@ -29,7 +29,7 @@ describe('stateful-apps:wait-ready', () => {
     };
   });
 
-  it('tells each step of each identity once, in order, and why one waits', async () => {
+  it('logs each step of each replica once, in order, with the reason for waiting', async () => {
     rig.apps.views = [without(2), without(2), healthy];
     await rig.run(WAIT, input);
     const steps = rig.lines.filter(line =>
@@ -59,11 +59,12 @@ describe('stateful-apps:wait-ready', () => {
     expect(rig.outputs.members).toContain('10.0.0.1:8301');
   });
 
-  it('ends with the members as they were seen where the command cannot run', async () => {
+  it("falls back to the backend's view of the members if the command cannot run", async () => {
     rig.apps.members = undefined;
     rig.apps.views = [healthy];
     await rig.run(WAIT, input);
-    // A cluster that is just forming gets some time for it.
+    // The command is retried for a while, because the cluster may still be
+    // forming.
     expect(rig.now).toBe(31_000);
     expect(rig.log).toContain(
       'could not be run: Error: No pod of it is ready.',
@@ -71,7 +72,7 @@ describe('stateful-apps:wait-ready', () => {
     expect(rig.outputs.members).toMatch(/^Node.*\nconsul-headless-0 .*alive/);
   });
 
-  it('survives reads that fail, and tells each failure that lasts once', async () => {
+  it('survives failed reads, and logs each lasting failure once', async () => {
     const passing = new Error('The app is just being read.');
     const lasting = new Error('The cluster does not answer.');
     rig.apps.views = [passing, lasting, lasting, lasting, healthy];
@@ -82,7 +83,7 @@ describe('stateful-apps:wait-ready', () => {
     expect(rig.outputs.state).toBe('healthy');
   });
 
-  it('tells what cannot be known in its place among the steps', async () => {
+  it('logs an unknown step in its place among the steps', async () => {
     const hidden = fixtureView('probing-off');
     rig.apps.views = [hidden];
     await rig.run(WAIT, input);
@@ -97,7 +98,7 @@ describe('stateful-apps:wait-ready', () => {
     ]);
   });
 
-  describe('who votes, where access control hides it', () => {
+  describe('the list of voters, if ACLs hide it,', () => {
     const linesOfVoter = () =>
       rig.lines.filter(line => /^ {2}acl-0 .*\bvoter\b/.test(line));
 
@@ -121,30 +122,30 @@ describe('stateful-apps:wait-ready', () => {
         1_000,
       ],
       ['is never told', async () => new Error('No cluster leader'), 31_000],
-    ])('is not known where it %s', async (_, failure, givenUp) => {
+    ])('stays unknown if it %s', async (_, failure, givenUp) => {
       rig.apps.voters = [await failure()];
       await rig.run(WAIT, input);
       expect(linesOfVoter().at(-1)).toBe(
         '  acl-0  voter: not known. Access control hides members from those who ask without a token.',
       );
-      // What is not known by then gets 15 s more to settle.
+      // An app whose state is still unknown gets 15 s more to settle.
       expect(rig.now).toBe(givenUp + 15_000);
     });
 
-    it('keeps nobody waiting when time is up', async () => {
+    it('is not waited for beyond the deadline', async () => {
       await rig.run(WAIT, { ...input, timeoutSeconds: 10 });
       expect(linesOfVoter().at(-1)).toContain('voter: not known.');
       expect(rig.now).toBe(10_000);
     });
   });
 
-  it('fails at once where the app may not be read', async () => {
+  it('fails at once if permission to read the app is denied', async () => {
     rig.apps.views = [await backendError(403, 'You may not read it.')];
     await expect(rig.run(WAIT, input)).rejects.toThrow('You may not read it.');
     expect(rig.apps.calls).toHaveLength(1);
   });
 
-  it('bears with a refusal until the component that gives the right is in the catalog', async () => {
+  it('tolerates a 403 until the component that grants access is in the catalog', async () => {
     const refused = await backendError(403, 'You may not read it.');
     const whole = { ...input, entityRef: 'component:default/consul' };
     rig.apps.views = [refused, refused, healthy];
@@ -165,7 +166,7 @@ describe('stateful-apps:wait-ready', () => {
     expect(never.now).toBe(120_000);
   });
 
-  it('gives up in time, and says who waits for what and how to go on', async () => {
+  it('times out, and reports what each replica waits for and how to continue', async () => {
     rig.apps.views = [without(2)];
     await expect(
       rig.run(WAIT, { ...input, timeoutSeconds: 60 }),

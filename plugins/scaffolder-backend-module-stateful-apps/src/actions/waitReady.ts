@@ -15,7 +15,6 @@ import { waitForApp } from '../lib/waitForApp';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
-/** What stands beside the action in the list of installed actions. */
 export const waitReadyExamples: TemplateExample[] = [
   createExample('Wait for an app', {
     action: 'stateful-apps:wait-ready',
@@ -72,7 +71,7 @@ const outputSchema = z.object({
     .describe('The output of consul members; absent for other apps'),
 });
 
-/** `stateful-apps:wait-ready`: follows an app until it is ready. */
+/** `stateful-apps:wait-ready`: waits until an app is ready. */
 export function createWaitReadyAction({
   apps,
   catalog,

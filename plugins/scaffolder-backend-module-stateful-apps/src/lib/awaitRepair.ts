@@ -20,8 +20,8 @@ const APPROVAL_POLL_MS = 3_000;
 /**
  * Waits until a user has approved a matching repair on the app's page.
  *
- * @param before - ids of the repairs that there were when the task began.
- * @throws Error when time is up.
+ * @param before - IDs of the repairs that had ended when the task began.
+ * @throws Error on timeout.
  */
 export async function awaitApproval(
   { ref }: AppView,
@@ -36,7 +36,7 @@ export async function awaitApproval(
   const counts = ({ id, state, endedAt }: RepairRun) =>
     state === 'running' ||
     (!before.includes(id) &&
-      // In a task that is tried again, what failed the last time is over.
+      // A retried task ignores the repair that failed in its previous attempt.
       (state === 'done' || Date.parse(endedAt ?? '') >= since));
   const approved = await pollUntil(
     async () => {
@@ -56,7 +56,9 @@ export async function awaitApproval(
 
 const VOTERS_POLL_MS = 1_000;
 
-/** Whether each server that is wanted votes, and nobody else. */
+/**
+ * Whether there is a leader and the voters are exactly the desired replicas.
+ */
 function allVote(view: AppView): boolean {
   const wanted = view.identities.filter(({ role }) => role === 'replica');
   return (
@@ -67,10 +69,10 @@ function allVote(view: AppView): boolean {
 }
 
 /**
- * Follows the servers of a Consul cluster until all of them vote. Voters that
- * exist no more are removed once the verdict says that Consul does not do it.
+ * Waits until all servers of a Consul cluster are voters. Removes stale peers
+ * once the status reports that Consul does not remove them itself.
  *
- * @throws Error when time is up, with what is missing.
+ * @throws Error on timeout, with the app's status.
  */
 export async function awaitVoters(
   ref: AppRef,
@@ -92,9 +94,9 @@ export async function awaitVoters(
       requireConsul(last);
       log.log(describeProgress(last));
       if (allVote(last)) return last;
-      const ghosts =
+      const stalePeers =
         last.verdict.reason === 'GhostPeer' ? stalePeerIds(last) : [];
-      for (const nodeId of ghosts.filter(it => !removed.includes(it))) {
+      for (const nodeId of stalePeers.filter(it => !removed.includes(it))) {
         const request = { repair: 'remove-peer', nodeId } as const;
         await runRepair(last, request, reason, context);
         removed.push(nodeId);

@@ -19,7 +19,7 @@ import { callApps } from './errors';
 import { countChanges, logChanges, logPreflight, objectName } from './log';
 import { runOnce } from './runOnce';
 
-/** What creating an app uses of a step's context. */
+/** The parts of an action's context that creating an app uses. */
 type CreateContext = Pick<
   ActionContext<JsonObject>,
   | 'checkpoint'
@@ -30,7 +30,7 @@ type CreateContext = Pick<
   | 'workspacePath'
 >;
 
-/** What both create actions give to later steps. */
+/** The output of both create actions. */
 export const createOutput = z.object({
   cluster: z.string().describe('Cluster of the app'),
   namespace: z.string().describe('Namespace of the app'),
@@ -68,11 +68,10 @@ export const createOutput = z.object({
 type CreateOutput = z.infer<typeof createOutput>;
 
 /**
- * Has the backend create the app on behalf of the initiator and tells all of it
- * in the log.
+ * Creates the app on behalf of the task's user, and logs the result.
  *
  * @returns how many objects were created or changed, or would be in a dry run.
- * @throws Error that says what exists and how to go on.
+ * @throws Error that states what exists and how to continue.
  */
 async function applyApp(
   ctx: CreateContext,
@@ -82,24 +81,24 @@ async function applyApp(
   const appId = stringifyAppRef(request.ref);
   const dryRun = ctx.isDryRun === true;
   const credentials = await ctx.getInitiatorCredentials();
-  // The number alone is kept for a task that is recovered: differences are long.
+  // The checkpoint stores only the count, because diffs are long.
   return runOnce(ctx, `create.${appId}`, async () => {
-    const answer = await callApps(whatItMeans(appId, dryRun), () =>
+    const answer = await callApps(failurePrefix(appId, dryRun), () =>
       apps.createApp(request, { credentials, dryRun, signal: ctx.signal }),
     );
-    tell(ctx, appId, answer);
+    logResult(ctx, appId, answer);
     return countChanges(answer.changes);
   });
 }
 
-function whatItMeans(appId: string, dryRun: boolean): string {
+function failurePrefix(appId: string, dryRun: boolean): string {
   return dryRun
     ? `The dry run of ${appId} failed`
     : `The creation of ${appId} was not confirmed. Run the task again, which keeps existing objects, or remove the app with stateful-apps:delete. Cause`;
 }
 
-/** @throws Error unless all objects are as asked for. */
-function tell(
+/** @throws Error if the preflight refused the app or a write failed. */
+function logResult(
   { logger }: CreateContext,
   appId: string,
   { preflight, changes, notes, outcome, failure, dryRun }: CreateAppResult,
@@ -164,10 +163,10 @@ async function renderApp(
 }
 
 /**
- * One step that creates an app, whatever its kind: writes it to its cluster or
- * renders its files, and gives later steps its outputs.
+ * The shared body of the create actions: applies the app or renders its files,
+ * and sets the outputs.
  *
- * @param request - as `parseConsulInput` or `parseNginxInput` made it.
+ * @param request - from `parseConsulInput` or `parseNginxInput`.
  */
 export async function createStep(
   ctx: Omit<ActionContext<JsonObject, CreateOutput>, 'input'>,

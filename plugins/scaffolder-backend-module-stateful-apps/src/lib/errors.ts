@@ -1,15 +1,15 @@
 import { InputError, ResponseError, stringifyError } from '@backstage/errors';
 
-/** What went wrong as the backend said it, without the words of HTTP around it. */
+/** The backend's error message, without the HTTP wrapper. */
 export function explainError(error: unknown): string {
   if (error instanceof ResponseError) return error.cause.message;
   return stringifyError(error);
 }
 
 /**
- * Asks the backend.
+ * Calls the backend.
  *
- * @throws Error that begins with what the failure means for the reader and goes on with what the backend said.
+ * @throws Error whose message is `failure` followed by the backend's message.
  */
 export async function callApps<T>(
   failure: string,
@@ -23,9 +23,9 @@ export async function callApps<T>(
 }
 
 /**
- * The scaffolder logs the stack of what a step throws. Of an error that is
- * meant for a reader the sentence is all there is to know; any other, such as
- * a TypeError, keeps its stack.
+ * The scaffolder logs the stack of an error that a step throws. Removes it from
+ * errors written for users. Other errors, such as a TypeError, keep their
+ * stack.
  *
  * @returns the same error.
  */
@@ -40,7 +40,9 @@ function isPlain(error: unknown): error is Error {
   return error instanceof Error && error.name === 'Error';
 }
 
-/** Whether it may be otherwise in a moment: the app or the way to it is not ready. */
+/**
+ * Whether a retry may succeed: the backend was unreachable or returned a 5xx.
+ */
 export function isTransient(error: unknown): boolean {
   return !(error instanceof ResponseError) || error.statusCode >= 500;
 }

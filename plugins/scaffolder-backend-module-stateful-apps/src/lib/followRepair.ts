@@ -4,7 +4,7 @@ import { explainError, isTransient } from './errors';
 import { RepairContext } from './repair';
 import { pollUntil } from './wait';
 
-/** Tells each step of a repair once when it begins, and what was seen and done since. */
+/** Logs each step of a repair once when it starts, and then its new notes. */
 class RunLog {
   readonly #logger: LoggerService;
   #begun = 0;
@@ -22,8 +22,8 @@ class RunLog {
         const { sentence } = plan.steps[index];
         this.#logger.info(`  ${index + 1}/${steps.length} ${sentence}`);
       }
-      const told = this.#notes.get(index) ?? 0;
-      for (const { text } of notes.slice(told)) {
+      const logged = this.#notes.get(index) ?? 0;
+      for (const { text } of notes.slice(logged)) {
         this.#logger.info(`      ${text}`);
       }
       this.#notes.set(index, notes.length);
@@ -33,14 +33,16 @@ class RunLog {
 
 const INTERVAL_MS = 1_000;
 
-/** Each step gives up by itself before; this ends a task whose backend is gone. */
+/**
+ * Repair steps time out earlier. This limit ends a task whose backend is gone.
+ */
 const LONGEST_MS = 2 * 3_600_000;
 
 /**
- * Tells a repair as it goes, until it has ended. A read that fails is told and
- * tried again.
+ * Logs a repair's progress until it ends. Transient read errors are logged and
+ * retried.
  *
- * @throws Error where it may not be read, or does not end.
+ * @throws Error if reading fails permanently, or the repair does not end.
  */
 export async function followRepair(
   ref: AppRef,

@@ -12,7 +12,7 @@ function dnsLabel(message: string) {
     .refine(text => DNS_LABEL.test(text), message);
 }
 
-/** The fields that name an app which exists. */
+/** The fields that identify an existing app. */
 export const appRefShape = {
   cluster: z
     .string()
@@ -30,7 +30,7 @@ export const appRefShape = {
   ),
 };
 
-/** The field that says why something is repaired. */
+/** The field for the reason of a repair. */
 export const reasonShape = {
   reason: z
     .string()
@@ -44,11 +44,11 @@ export const reasonShape = {
 };
 
 /**
- * Reads the input of an action once more by its zod schema: the scaffolder
- * knows it as JSON schema, which cannot say all of it (an odd number, a field
- * that goes with another).
+ * Validates an action's input with its zod schema. The scaffolder checks only
+ * the derived JSON schema, which cannot express every rule, such as an odd
+ * number or dependent fields.
  *
- * @throws InputError that names every field that is wrong.
+ * @throws InputError that names every invalid field.
  */
 export function parseInput<TSchema extends z.ZodTypeAny>(
   schema: TSchema,

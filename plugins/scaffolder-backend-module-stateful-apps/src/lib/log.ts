@@ -16,12 +16,12 @@ import { explainError, isTransient } from './errors';
 import { SERVER_COMMAND_TIMEOUT_MS } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
-/** `StatefulSet course/web`, as a person reads it. */
+/** Formats an object as `StatefulSet course/web`. */
 export function objectName({ kind, namespace, name }: ObjectRef): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
 }
 
-/** How many objects are not as they were. */
+/** Counts the objects that were created, changed or deleted. */
 export function countChanges(changes: ObjectChange[]): number {
   return changes.filter(
     ({ change }) => change !== 'unchanged' && change !== 'kept',
@@ -30,7 +30,7 @@ export function countChanges(changes: ObjectChange[]): number {
 
 const CHANGE_WIDTH = 'unchanged'.length;
 
-/** Tells what happens to each object, with its diff below. */
+/** Logs each object's change, followed by its diff. */
 export function logChanges(
   changes: ObjectChange[],
   logger: LoggerService,
@@ -51,7 +51,10 @@ const SEVERITY_WIDTH = Math.max(
   ...Object.values(SEVERITY_LABELS).map(word => word.length),
 );
 
-/** Tells every finding, a line each, so that all can be mended at once. */
+/**
+ * Logs every finding on its own line, so that the user can fix all of them at
+ * once.
+ */
 export function logPreflight(
   report: PreflightReport,
   logger: LoggerService,
@@ -72,8 +75,8 @@ export function logPreflight(
 }
 
 /**
- * Tells the members of a Consul cluster as `consul members` prints them in one
- * of its pods, or as the backend sees them where that cannot be run.
+ * Logs the output of `consul members` from one pod. If the command cannot run,
+ * logs the backend's view of the members instead.
  *
  * @returns the table.
  */

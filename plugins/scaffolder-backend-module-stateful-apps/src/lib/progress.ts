@@ -13,20 +13,26 @@ import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { isTransient } from './errors';
 import { WaitOptions } from './wait';
 
-const AS: Partial<Record<ProgressStep, string>> = {
+const PENDING_LABELS: Partial<Record<ProgressStep, string>> = {
   'volume bound': 'bound to its volume',
   voter: 'a voter',
 };
 
-/** What an identity is while a step is still to come: `not yet ready`. */
+/** Describes a step that a replica has not reached, such as `not yet ready`. */
 export function describePendingStep(step: ProgressStep): string {
-  return `not yet ${AS[step] ?? step}`;
+  return `not yet ${PENDING_LABELS[step] ?? step}`;
 }
 
-/** For how long a command in a server may fail: a new cluster takes its tokens in within seconds of its first election. */
+/**
+ * How long a command in a server may keep failing. A new cluster accepts its
+ * tokens only some seconds after its first election.
+ */
 export const SERVER_COMMAND_TIMEOUT_MS = 30_000;
 
-/** Tells each step of each identity once, and why an identity waits whenever that changes. */
+/**
+ * Logs each step of each replica once, and the reason for waiting whenever it
+ * changes.
+ */
 export class ProgressLog {
   readonly #logger: LoggerService;
   readonly #logged = new Set<string>();
@@ -36,7 +42,7 @@ export class ProgressLog {
     this.#logger = logger;
   }
 
-  /** @param progress - its identities in the order of their ordinals. */
+  /** @param progress - with the replicas sorted by ordinal. */
   log({ identities }: AppProgress): void {
     for (const identity of identities) {
       this.#logReached(identity);
@@ -48,7 +54,7 @@ export class ProgressLog {
     const open = steps.findIndex(({ state }) => state === 'waiting');
     steps.forEach(({ step, state, why }, index) => {
       if (state === 'passed') this.#logOnce(`  ${name}  ${step}`);
-      // What is not known of a later step may well be once that step is due.
+      // A later step that is unknown now may be known by the time it is due.
       else if (state === 'unknown' && (open < 0 || index < open)) {
         this.#logOnce(`  ${name}  ${step}: unknown. ${reason(why)}`);
       }
@@ -65,7 +71,7 @@ export class ProgressLog {
     const open = steps.find(({ state }) => state === 'waiting');
     if (!open) return;
     const why = reason(open.why);
-    // A reason whose numbers alone differ, such as an age, is the same one.
+    // Reasons that differ only in numbers, such as an age, count as the same.
     const key = `${open.step} ${why.replace(/\d+/g, '#')}`;
     if (this.#waits.get(name) === key) return;
     this.#waits.set(name, key);
@@ -77,7 +83,7 @@ function reason(why: string | undefined): string {
   return why ?? 'No reason was reported.';
 }
 
-/** Each answer takes a command in a server, and a line in the audit log. */
+/** Each poll runs a command in a server and writes an audit event. */
 const POLL_INTERVAL_MS = 5_000;
 
 type ReaderOptions = WaitOptions & {
@@ -86,16 +92,15 @@ type ReaderOptions = WaitOptions & {
 };
 
 /**
- * Tells how far an app is. Where access control hides who votes, it is read in
- * one of the pods, which have a token; where that cannot be done, it stays
- * unknown.
+ * Reads an app's progress. If ACLs hide the voters, it lists them from inside a
+ * pod, which has a token. If that fails too, they stay unknown.
  */
 export class ProgressReader {
   readonly #options: ReaderOptions;
-  /** `undefined` once it is given up. */
+  /** `undefined` after giving up. */
   #voters: readonly string[] | undefined = [];
   #nextPollAt = 0;
-  /** Left out while the servers answer. */
+  /** Unset while the servers respond. */
   #giveUpAt?: number;
 
   constructor(options: ReaderOptions) {
@@ -112,7 +117,8 @@ export class ProgressReader {
   async #fetchVoters({ ref }: AppView): Promise<void> {
     const { apps, clock, credentials, deadline, signal } = this.#options;
     const now = clock.now();
-    // When time is up it has to be known whether it can be told.
+    // At the deadline, poll regardless of the interval, to get a result or give
+    // up.
     if (!this.#voters || now < Math.min(this.#nextPollAt, deadline)) return;
     this.#nextPollAt = now + POLL_INTERVAL_MS;
     try {

@@ -21,7 +21,9 @@ import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { callApps } from './errors';
 import { Clock, pollUntil } from './wait';
 
-/** What a step needs to plan and follow repairs in the name of whoever started the task. */
+/**
+ * What a step needs to plan and follow repairs on behalf of the task's user.
+ */
 export interface RepairContext {
   apps: StatefulAppsService;
   credentials: BackstageCredentials;
@@ -31,8 +33,8 @@ export interface RepairContext {
 }
 
 /**
- * Where a person reads the plan of a repair and approves it: the tab of the
- * app's entity, or the app's own page where it belongs to none.
+ * The page on which an operator reviews and approves a plan: the entity's tab,
+ * or the app's own page if it has no entity.
  */
 export function repairPath(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
@@ -53,14 +55,14 @@ export function repairPath(
   return `${path}?${query}`;
 }
 
-/** Raft's ids of the voters that are no server of now. */
+/** Node IDs of the Raft peers that match no current server. */
 export function stalePeerIds(view: AppView): string[] {
   return offerRepairs(view).flatMap(request =>
     request.repair === 'remove-peer' ? [request.nodeId] : [],
   );
 }
 
-/** @throws Error that says how a repair ended, unless all of it was done. */
+/** @throws Error with the reason, unless the repair completed. */
 export function requireDone({ ref, state, why }: RepairRun): void {
   if (state === 'done') return;
   const app = stringifyAppRef(ref);
@@ -72,14 +74,17 @@ export function requireDone({ ref, state, why }: RepairRun): void {
 }
 
 const INTERVAL_MS = 5_000;
-/** Proofs take their time: that a lost pod has ended about a minute and a half. */
+/**
+ * Some prechecks need time. Proving that a lost pod has stopped takes about 90
+ * seconds.
+ */
 const PLAN_TIMEOUT_MS = 5 * 60_000;
 
 /**
- * The plan of a repair, once all that time alone can prove is proven.
+ * Plans a repair, and waits while the blocking precheck is still unknown.
  *
- * @param patienceMs - how long to wait for these proofs; 0 takes the plan as it is.
- * @returns the plan with the guard that refuses it, where one does.
+ * @param patienceMs - how long to wait; 0 returns the first plan.
+ * @returns the plan, and the precheck that blocks it, if any.
  */
 export async function plannedRepair(
   { ref }: AppView,
@@ -87,7 +92,7 @@ export async function plannedRepair(
   { apps, clock, credentials, logger, signal }: RepairContext,
   patienceMs = PLAN_TIMEOUT_MS,
 ): Promise<{ plan: RepairPlanView; refusal?: GuardResult }> {
-  let told: string | undefined;
+  let loggedGuard: string | undefined;
   let last: { plan: RepairPlanView; refusal?: GuardResult } | undefined;
   const found = await pollUntil(
     async () => {
@@ -98,9 +103,9 @@ export async function plannedRepair(
       last = { plan, ...(refusal && { refusal }) };
       if (refusal?.outcome !== 'unknown') return last;
       const guard = refusal.guard;
-      if (guard !== told)
+      if (guard !== loggedGuard)
         logger.info(`Waiting for a precheck: ${refusal.sentence}`);
-      told = guard;
+      loggedGuard = guard;
       return undefined;
     },
     {
@@ -120,7 +125,7 @@ const GUARD_LABELS: Record<GuardResult['outcome'], string> = {
 };
 const WIDTH = Math.max(...Object.values(GUARD_LABELS).map(word => word.length));
 
-/** Tells a plan: what has to hold, what is done in which order, and what is lost. */
+/** Logs a plan's prechecks, steps and data loss. */
 export function logPlan(
   ref: AppRef,
   request: RepairRequest,

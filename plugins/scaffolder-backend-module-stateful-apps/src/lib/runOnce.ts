@@ -2,11 +2,11 @@ import { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { JsonObject, JsonValue } from '@backstage/types';
 
 /**
- * Writes within a checkpoint, so that a task which is recovered after a
- * restart of the scaffolder does not write again. A dry run writes nothing and
- * has nothing to recover.
+ * Runs a write in a checkpoint, so that a task recovered after a scaffolder
+ * restart does not repeat it. A dry run writes nothing, so it skips the
+ * checkpoint.
  *
- * @param write - throws when it did not come to its end; then it runs again.
+ * @param write - runs again on recovery if it threw.
  */
 export async function runOnce<TResult>(
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>,

@@ -18,12 +18,12 @@ interface TaskContext extends RepairContext {
 }
 
 /**
- * Has a repair that loses nothing carried out for whoever started the task, and
- * follows it to its end. In a dry run it tells the plan.
+ * Runs a repair that loses no data on behalf of the task's user, and follows it
+ * until it ends. A dry run only logs the plan.
  *
  * @returns `undefined` for a dry run.
- * @throws Error where it is refused, does not come to its end, or loses
- * something: that a person accepts on its page, and nobody else.
+ * @throws Error if the repair is refused, does not complete, or would lose
+ * data, which only an operator can accept on the app's page.
  */
 export async function runRepair(
   view: AppView,
@@ -81,7 +81,7 @@ export async function runRepair(
     return run;
   } catch (error) {
     if (signal?.aborted) {
-      // The task is gone; what it began ends before its next step.
+      // The task was cancelled, so stop its repair before the next step.
       await apps.cancelRepair(ref, id, { credentials }).catch(() => undefined);
     }
     throw error;
@@ -89,9 +89,8 @@ export async function runRepair(
 }
 
 /**
- * Begins a repair, or finds the one that this task began before. One that ended
- * early has changed nothing that is left half done: a task that is tried again
- * begins another.
+ * Starts a repair, or finds the one that this task started earlier. A stopped
+ * repair leaves nothing half done, so a retried task starts another.
  */
 async function beginOnce(
   key: string,

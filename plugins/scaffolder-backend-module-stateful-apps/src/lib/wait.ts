@@ -2,7 +2,7 @@ import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { setTimeout } from 'node:timers/promises';
 
-/** Time as waiting knows it, so that a test can step it. */
+/** An injectable clock, so that tests can step time. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
@@ -10,34 +10,34 @@ export interface Clock {
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** The clock of the machine. */
+/** The real clock. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   sleep: async (ms, signal) => setTimeout(ms, undefined, { signal }),
 };
 
-/** How waiting goes on and when it ends. */
+/** The polling interval, and when to stop. */
 export interface WaitOptions {
   clock: Clock;
   intervalMs: number;
-  /** Instant at which it is given up. */
+  /** When to give up, in milliseconds since the epoch. */
   deadline: number;
   signal?: AbortSignal;
 }
 
 /**
- * Looks again and again until something is there.
+ * Polls until `poll` returns a value.
  *
- * @returns what `look` found; `undefined` if the deadline came first.
- * @throws what `look` throws, and the reason of the signal.
+ * @returns that value, or `undefined` at the deadline.
+ * @throws what `poll` throws, or the signal's reason.
  */
 export async function pollUntil<T>(
-  look: () => Promise<T | undefined>,
+  poll: () => Promise<T | undefined>,
   { clock, intervalMs, deadline, signal }: WaitOptions,
 ): Promise<T | undefined> {
   for (;;) {
     signal?.throwIfAborted();
-    const found = await look();
+    const found = await poll();
     if (found !== undefined) return found;
     const left = deadline - clock.now();
     if (left <= 0) return undefined;
@@ -48,7 +48,7 @@ export async function pollUntil<T>(
 /**
  * Waits until the catalog has an entity.
  *
- * @throws Error when time is up, with what usually keeps it away.
+ * @throws Error on timeout, with the usual fixes.
  */
 export async function waitForEntity(
   entityRef: string,

@@ -14,22 +14,25 @@ import { explainError } from './errors';
 import { describePendingStep, ProgressLog, ProgressReader } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
-/** What the step before has just changed is in view by then. */
+/** Time for the backend's watch to see the previous step's changes. */
 const SEEN_MS = 1_000;
-/** Members are asked for the first time, and agree. */
+/** Time for the first probes, and for the members to agree. */
 const SETTLE_MS = 15_000;
-/** A pod counts as available up to 30 s after it is ready; only then is its app healthy. */
+/**
+ * A pod becomes available up to 30 s after it is ready, and only then is its
+ * app healthy.
+ */
 const HEAL_MS = 60_000;
 
-/** Within this time a new component reaches the catalog, and its owners their rights. */
+/** Time for a new component to reach the catalog and give its owners access. */
 const OWNED_WITHIN_MS = 120_000;
 
 /**
- * Follows an app until all of its identities are ready, and tells how they
- * come up. A read that fails is told and tried again.
+ * Waits until all replicas of an app are ready, and logs their progress.
+ * Transient read errors are logged and retried.
  *
- * @throws Error when time is up, with what each identity waits for, and at once
- * where the app may not be read.
+ * @throws Error on timeout, with what each replica waits for, or immediately if
+ * permission is denied.
  */
 export async function waitForApp(
   ref: AppRef,
@@ -37,7 +40,10 @@ export async function waitForApp(
     apps: StatefulAppsService;
     credentials: BackstageCredentials;
     logger: LoggerService;
-    /** The component that gives its owners the right to read the app; it may not be in the catalog yet. */
+    /**
+     * The component that gives its owners read access. It may not be in the
+     * catalog yet.
+     */
     entityRef?: string;
   },
 ): Promise<AppView> {
@@ -48,7 +54,7 @@ export async function waitForApp(
   const reader = new ProgressReader(options);
   let progress: AppProgress | undefined;
   let failure: string | undefined;
-  let told: string | undefined;
+  let loggedFailure: string | undefined;
 
   await clock.sleep(SEEN_MS, signal);
   const view = await pollUntil(async () => {
@@ -61,10 +67,10 @@ export async function waitForApp(
       if (isFinal(error) && !(isForbidden(error) && clock.now() < ownedBy)) {
         throw new Error(message, { cause: error });
       }
-      // A new app is not in view for a moment: one failure is no news yet.
-      if (message === failure && message !== told) {
+      // A new app is briefly invisible, so log a failure only if it repeats.
+      if (message === failure && message !== loggedFailure) {
         logger.warn(`  ${message} Retrying.`);
-        told = message;
+        loggedFailure = message;
       }
       failure = message;
       return undefined;
@@ -72,7 +78,7 @@ export async function waitForApp(
     failure = undefined;
     progress = await reader.read(read);
     log.log(progress);
-    // Pods of the revision before may all be ready while a new one rolls out.
+    // During a rollout, the pods of the previous revision may all be ready.
     return progress.done && !read.set.rollout ? read : undefined;
   }, options);
 
@@ -86,10 +92,10 @@ export async function waitForApp(
 }
 
 /**
- * Gives an app that has just come up the seconds in which its members are
- * asked for the first time and agree.
+ * Gives a newly ready app time for its first probes, and for its members to
+ * agree.
  *
- * @returns its last view, whatever it says.
+ * @returns the last view, whatever its state.
  */
 async function settle(
   view: AppView,
@@ -105,9 +111,9 @@ async function settle(
     async () => {
       const { state } = last.verdict;
       if (state === 'healthy') return last;
-      // What is not known by then stays so.
+      // Only a healing app is worth waiting for beyond SETTLE_MS.
       if (state !== 'healing' && clock.now() >= settled) return last;
-      // It is ready by now; a read that fails takes nothing of that back.
+      // The app is already ready, so a failed read must not fail the step.
       last = await apps
         .getApp(view.ref, { credentials, signal })
         .catch(() => last);
@@ -121,7 +127,7 @@ async function settle(
   return last;
 }
 
-/** Whether asking again cannot help: the caller may not, or asks for what cannot be. */
+/** Whether retrying cannot help: the request is invalid or not permitted. */
 function isFinal(error: unknown): boolean {
   return (
     error instanceof ResponseError && [400, 401, 403].includes(error.statusCode)

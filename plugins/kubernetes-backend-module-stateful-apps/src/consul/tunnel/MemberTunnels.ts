@@ -30,16 +30,19 @@ import {
   TunnelRequestOptions,
 } from './TunnelAgent';
 
-/** Until a connection to a member stands, whoever waits for it. */
+/**
+ * Timeout for opening a connection, independent of the request that waits for
+ * it.
+ */
 const OPEN_TIMEOUT_MS = 10_000;
 
-/** Stands where a member says the token back. */
+/** Replaces the token if a member echoes it. */
 const HIDDEN = '<hidden>';
 
-/** Of Consul's own datacenter and domain, where nothing is said of them. */
+/** The certificate name for Consul's default datacenter and domain. */
 const SERVER_NAME = 'server.dc1.consul';
 
-/** A server, by its API. */
+/** The API of one server. */
 export interface TunnelTarget
   extends Omit<MemberProxyRequest, 'app' | 'operation' | 'maxBytes'> {
   /** The Kubernetes credential that opens the port-forward. Default: `probe`. */
@@ -47,17 +50,16 @@ export interface TunnelTarget
 }
 
 interface Route extends TunnelEndpoints {
-  /** Left out where the server has no TLS. */
+  /** Absent if the server has no TLS. */
   identity?: TlsIdentity;
   /** The connection carries no token or client certificate. */
   isAnonymous?: boolean;
 }
 
 /**
- * Asks members with a token or a client's certificate, neither of which the API
- * server's proxy passes on: through Kubernetes' port-forward, by TLS from here
- * to the server itself. The server has to prove who it is before it is told
- * anything.
+ * Sends requests with a token or client certificate, neither of which
+ * `pods/proxy` passes on. It uses port-forward with end-to-end TLS, and
+ * verifies the server before it sends anything.
  */
 export class MemberTunnels {
   readonly #agent = new TunnelAgent();
@@ -177,7 +179,9 @@ export class MemberTunnels {
     { method = 'GET', path, query, body }: ConsulRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
-    const way = as.access ? await routeTo(end, as.access) : anonymousWay(end);
+    const route = as.access
+      ? await routeTo(end, as.access)
+      : anonymousRoute(end);
     const options: TunnelRequestOptions = {
       method,
       agent: as.agent,
@@ -191,25 +195,25 @@ export class MemberTunnels {
       },
       signal: end.signal,
       tunnel: {
-        key: keyOf(end, way),
-        open: () => this.#open(end, way),
+        key: keyOf(end, route),
+        open: () => this.#open(end, route),
       },
     };
-    // Not `http.request`: where a company has a proxy, `global-agent` replaces
-    // that by one which would send the token there.
+    // Not `http.request`: behind a corporate proxy, `global-agent` replaces
+    // that function and would send the token to the proxy.
     const open = () => {
-      const url = buildUrl(`http://${way.serverName}`, path, query);
+      const url = buildUrl(`http://${route.serverName}`, path, query);
       return new http.ClientRequest({ ...urlToHttpOptions(url), ...options });
     };
     try {
       const response = await beforeAbort(
         end.signal,
-        // The signal ends it before.
+        // Only a backstop: the signal aborts the request earlier.
         exchange(open, 2 * OPEN_TIMEOUT_MS + end.timeoutMs, body),
       );
       return await take(response);
     } catch (error) {
-      throw explainFailure(error, way);
+      throw explainFailure(error, route);
     }
   }
 
@@ -217,15 +221,15 @@ export class MemberTunnels {
     this.#agent.destroy();
   }
 
-  #open(question: TunnelTarget, way: Route): Promise<Duplex> {
+  #open(question: TunnelTarget, route: Route): Promise<Duplex> {
     const { cluster, settings, namespace, pod, use = 'probe' } = question;
     const target = { cluster, settings, use };
     return this.client.connected(target, async connection => {
-      if (!way.identity && !way.isAnonymous)
-        requireSecureTransport(connection, way);
+      if (!route.identity && !route.isAnonymous)
+        requireSecureTransport(connection, route);
       const stream = await openPodStream(
         connection,
-        { cluster, namespace, pod, port: way.port, use },
+        { cluster, namespace, pod, port: route.port, use },
         OPEN_TIMEOUT_MS,
       );
       const timer = setTimeout(
@@ -239,8 +243,8 @@ export class MemberTunnels {
         OPEN_TIMEOUT_MS,
       );
       try {
-        // Now that the connection stands: if its pod had been replaced before,
-        // it would break with it.
+        // Check the UID after connecting: if the pod is replaced later, the
+        // connection breaks with it.
         await requirePod(
           this.client,
           {
@@ -251,10 +255,12 @@ export class MemberTunnels {
           question,
         );
         if (stream.errored) throw stream.errored;
-        return way.identity ? await secureStream(stream, way.identity) : stream;
+        return route.identity
+          ? await secureStream(stream, route.identity)
+          : stream;
       } catch (error) {
         stream.destroy();
-        throw explainFailure(error, way);
+        throw explainFailure(error, route);
       } finally {
         clearTimeout(timer);
       }
@@ -296,7 +302,7 @@ async function routeTo(
   };
 }
 
-function anonymousWay({ pod, port, scheme }: TunnelTarget): Route {
+function anonymousRoute({ pod, port, scheme }: TunnelTarget): Route {
   return {
     pod,
     port,
@@ -318,15 +324,15 @@ function isUnknownToken({ status, body }: MemberProxyResponse): boolean {
 /** Connections that were opened with different checks or credentials are never shared. */
 function keyOf(
   { cluster, namespace, uid, use = 'probe' }: TunnelTarget,
-  way: Route,
+  route: Route,
 ): string {
   const identity = createHash('sha256')
-    .update(JSON.stringify([way.identity, way.isAnonymous, use]))
+    .update(JSON.stringify([route.identity, route.isAnonymous, use]))
     .digest('hex');
-  return `${cluster.name} ${namespace} ${uid} ${way.port} ${identity}`;
+  return `${cluster.name} ${namespace} ${uid} ${route.port} ${identity}`;
 }
 
-/** A request that has no connection yet does not heed its signal. */
+/** A request that has no connection yet ignores its signal. */
 function beforeAbort<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const onAbort = () => reject(signal.reason);
@@ -338,7 +344,7 @@ function beforeAbort<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   });
 }
 
-/** Whatever a member says back. */
+/** Masks the token in a member's response. */
 function withoutToken(body: Buffer, token: string): Buffer {
   return body.includes(token)
     ? Buffer.from(body.toString('utf8').replaceAll(token, HIDDEN))

@@ -15,11 +15,11 @@ const ERROR = 1;
 const PORT_BYTES = 2;
 
 /**
- * A connection to a port of a pod, over the WebSocket of Kubernetes'
- * port-forward; with what Node's HTTP agent wants of a socket besides.
+ * A connection to a pod's port over the port-forward WebSocket, with the socket
+ * methods that Node's HTTP agent calls.
  */
 class PodStream extends Duplex {
-  /** Bytes of each channel that are not yet data. */
+  /** Bytes of the port-number prefix that remain to be skipped, per channel. */
   readonly #head = new Map([
     [DATA, PORT_BYTES],
     [ERROR, PORT_BYTES],
@@ -32,11 +32,11 @@ class PodStream extends Duplex {
     socket.on('message', data => this.#receive(frameToBuffer(data)));
     socket.on('error', error => this.destroy(error));
     socket.on('close', () => this.push(null));
-    // It may break while nobody reads yet; `errored` tells.
+    // The stream may fail before it has a reader. Callers check `errored`.
     this.on('error', () => {});
   }
 
-  /** Tells with `timeout` that so much time has passed; 0 ends it. */
+  /** Emits `timeout` after `ms`. 0 cancels the timer. */
   setTimeout(ms: number): this {
     clearTimeout(this.#idle);
     if (ms > 0) this.#idle = setTimeout(() => this.emit('timeout'), ms);
@@ -68,7 +68,7 @@ class PodStream extends Duplex {
   }
 
   override _final(done: (error?: Error | null) => void): void {
-    // The protocol has no end of one direction alone.
+    // The protocol has no half-close.
     this.socket.close();
     done();
   }
@@ -90,8 +90,8 @@ class PodStream extends Duplex {
     this.#head.set(channel, Math.max(0, head - (frame.length - 1)));
     if (data.length === 0) return;
     if (channel === ERROR) {
-      const words = truncateMessage(data.toString('utf8'));
-      this.destroy(new GatewayError('unreachable', `${words}`));
+      const message = truncateMessage(data.toString('utf8'));
+      this.destroy(new GatewayError('unreachable', `${message}`));
     } else if (!this.push(data)) {
       this.socket.pause();
     }
@@ -99,7 +99,7 @@ class PodStream extends Duplex {
 }
 
 const PROTOCOL = 'v4.channel.k8s.io';
-/** Above what TLS and Kubernetes put into one frame. */
+/** Larger than any frame that TLS and Kubernetes produce. */
 const MAX_FRAME_BYTES = 1024 * 1024;
 
 /** A port of a pod. */
@@ -113,9 +113,8 @@ export interface PodPort {
 }
 
 /**
- * Opens Kubernetes' port-forward to one port. client-node's `PortForward`
- * cannot be told to give up a handshake, and keeps to itself why the API server
- * refuses one.
+ * Opens a port-forward to one port. client-node's `PortForward` cannot abort a
+ * handshake, and hides why the API server refused one.
  */
 export function openPodStream(
   connection: Connection,

@@ -6,8 +6,8 @@ import { Connection, isTlsVerified } from '../../apiServer/connection';
 import { TunnelEndpoints } from './explainFailure';
 
 /**
- * Without TLS to the server itself, a token is as safe as the way to the API
- * server. Throws `untrusted` where that one may be listened to.
+ * Without TLS to the server, only the connection to the API server protects a
+ * token. Throws `untrusted` if that connection is not verified.
  */
 export function requireSecureTransport(
   connection: Connection,
@@ -20,9 +20,9 @@ export function requireSecureTransport(
   );
 }
 
-/** Whom to trust, and how to prove oneself. */
+/** The CA to trust and the client certificate to present. */
 export interface TlsIdentity {
-  /** The name that the server's certificate has to have. */
+  /** The name that the server's certificate must have. */
   serverName: string;
   ca?: string;
   cert?: string;
@@ -31,7 +31,7 @@ export interface TlsIdentity {
   skipVerify?: boolean;
 }
 
-/** TLS within a stream; it is there once the server has proven who it is. */
+/** Starts TLS over a stream. Resolves when the handshake has succeeded. */
 export function secureStream(
   stream: Duplex,
   { serverName, skipVerify, ...identity }: TlsIdentity,
@@ -41,22 +41,25 @@ export function secureStream(
       socket: stream,
       servername: serverName,
       ...identity,
-      // Whatever NODE_TLS_REJECT_UNAUTHORIZED says.
+      // Set explicitly, so that NODE_TLS_REJECT_UNAUTHORIZED has no effect.
       rejectUnauthorized: !skipVerify,
       ALPNProtocols: ['http/1.1'],
     });
-    // Kept for good: what breaks later is told to whoever uses it.
+    // Never removed, so that a later error is not uncaught. The socket's user
+    // handles it.
     socket.on('error', reject);
     socket.once('secureConnect', () => resolve(socket));
   });
 }
 
-/** Longer than the 10 s in which the servers of a watched app are asked again. */
+/**
+ * Longer than the 10 s probe interval, so that probes reuse their connections.
+ */
 const IDLE_MS = 15_000;
-/** As many as questions to one server go out at once. */
+/** The number of concurrent requests in one probe of a server. */
 const MAX_IDLE = 5;
 
-/** A way to one member; requests with the same key share its connections. */
+/** A route to one member. Requests with the same key share connections. */
 export interface Tunnel {
   key: string;
   open(): Promise<Duplex>;
@@ -67,7 +70,7 @@ export interface TunnelRequestOptions extends http.RequestOptions {
   tunnel: Tunnel;
 }
 
-/** Sends HTTP through tunnels, and keeps them open between questions that follow each other. */
+/** Sends HTTP through tunnels, and keeps them open between requests. */
 export class TunnelAgent extends http.Agent {
   constructor() {
     super({ keepAlive: true, maxFreeSockets: MAX_IDLE, timeout: IDLE_MS });
@@ -90,7 +93,7 @@ export class TunnelAgent extends http.Agent {
   }
 }
 
-/** Node hands the options of a request on as they are. */
+/** Node passes a request's options to its agent unchanged. */
 function tunnelOf(options: object | undefined): Tunnel {
   return (options as TunnelRequestOptions).tunnel;
 }

@@ -2,7 +2,7 @@ import { isError, toError } from '@backstage/errors';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { TLSSocket } from 'node:tls';
 
-/** OpenSSL's names for what has to be changed where. */
+/** OpenSSL error codes, grouped by their fix. */
 const NOT_TLS = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST/;
 const WANTS_CERTIFICATE = /ALERT_(CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE)/;
 const REFUSES_CERTIFICATE = /ALERT_|TLSV1_ALERT/;
@@ -10,7 +10,9 @@ const UNKNOWN_AUTHORITY = /SELF_SIGNED|UNABLE_TO_|SIGNATURE_FAILURE/;
 const OUT_OF_DATE = /CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/;
 const UNREADABLE = /OSSL|PEM|ERR_CRYPTO|KEY_VALUES_MISMATCH/;
 
-/** What a request through a tunnel failed of, and what to change; never what was sent. */
+/**
+ * Explains a failed tunnel request and its fix. Never includes what was sent.
+ */
 export function explainFailure(
   error: unknown,
   { pod, port, at, serverName }: TunnelEndpoints,
@@ -19,8 +21,8 @@ export function explainFailure(
   // An aborted request fails with the signal's reason as its cause.
   if (isError(error) && error.cause instanceof GatewayError) return error.cause;
   const { code = '', message }: NodeJS.ErrnoException = toError(error);
-  const untrusted = (words: string) =>
-    new GatewayError('untrusted', words, { cause: error });
+  const untrusted = (text: string) =>
+    new GatewayError('untrusted', text, { cause: error });
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = certificateOf(error)?.subjectaltname;
     return untrusted(
@@ -66,7 +68,7 @@ export function explainFailure(
   );
 }
 
-/** Both ends of a tunnel, as a person would look for them. */
+/** Identifies a tunnel in error messages. */
 export interface TunnelEndpoints {
   pod: string;
   port: number;

@@ -173,7 +173,7 @@ describe('a restore', () => {
     );
   });
 
-  it('does not take the approval of another restore for its own', async () => {
+  it('ignores the approval of a different restore', async () => {
     rig.onSleep = () => {
       rig.onSleep = undefined;
       const request = { repair: 'restore', backup: 'newest', prefix: 'a/' };
