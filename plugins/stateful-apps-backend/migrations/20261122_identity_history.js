@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * What stood behind each identity, and when it gave way to what. Instants are
- * ISO 8601 texts, which sort as time does, in every database alike.
+ * The pod behind each replica, and when it was replaced. Timestamps are ISO
+ * 8601 strings, which sort by time in every database.
  *
  * @param {import('knex').Knex} knex
  */
@@ -24,7 +24,7 @@ exports.up = async function up(knex) {
       .text('to_incarnation')
       .notNullable()
       .comment('IdentityIncarnation as JSON');
-    // Two replicas of the backend see the same change; it is kept once.
+    // Two backend replicas can see the same change; the key stores it once.
     table.primary(
       ['cluster', 'set_uid', 'ordinal', 'to_pod_uid'],
       'identity_changes_pk',

@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * How far the raft of each app ever got, and which servers were in it. It tells
- * a cluster that was made anew, and is empty, from the one that was lost.
+ * The highest Raft index of each app, and its servers. This distinguishes a
+ * new, empty Consul cluster from the cluster that was lost.
  *
  * @param {import('knex').Knex} knex
  */

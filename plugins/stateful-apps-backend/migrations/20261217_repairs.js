@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * The journal of repairs, and the data that they save. Instants are ISO 8601
- * texts, which sort as time does, in every database alike.
+ * The repair journal and repair backups. Timestamps are ISO 8601 strings, which
+ * sort by time in every database.
  *
  * @param {import('knex').Knex} knex
  */
@@ -40,7 +40,7 @@ exports.up = async function up(knex) {
     );
     table.index(['approved_at'], 'repairs_approved_at_idx');
   });
-  // At most one at a time.
+  // Allows only one running repair per StatefulSet.
   await knex.raw(
     `create unique index repairs_running_idx on repairs (cluster, set_uid) where state = 'running'`,
   );

@@ -1,9 +1,9 @@
 // @ts-check
 
 /**
- * What happened to each app. Apps are known by name here, so that who deleted
- * one and who made it again stand on the same axis. Instants are ISO 8601
- * texts, which sort as time does, in every database alike.
+ * The timeline of each app. Rows are keyed by name, so a deletion and a later
+ * creation share one timeline. Timestamps are ISO 8601 strings, which sort by
+ * time in every database.
  *
  * @param {import('knex').Knex} knex
  */

@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * What the owners of apps were told and is not over yet.
+ * Unresolved problems that owners were notified of.
  *
  * @param {import('knex').Knex} knex
  */
@@ -13,7 +13,7 @@ exports.up = async function up(knex) {
     table.string('name', 253).notNullable();
     table.string('at', 32).notNullable();
     table.string('told', 255).notNullable().comment('State and reason');
-    // Of several replicas of the backend one tells.
+    // The key lets only one backend replica send the notification.
     table.primary(['cluster', 'namespace', 'name'], 'verdict_notices_pk');
   });
 };

@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * An app that was made again under its name is another one, whose owners were
- * told nothing yet.
+ * Adds the StatefulSet's UID: an app that was recreated under the same name is
+ * a new app, whose owners have not been notified.
  *
  * @param {import('knex').Knex} knex
  */

@@ -83,7 +83,11 @@ export function createAppAccess(options: {
   return { owners, matches, authorizer };
 }
 
-/** What reads and what writes, each with its decorators, from the outside in: audit, permission, answers. What writes is recorded in between. */
+/**
+ * Builds the services with their decorators, outermost first: audit,
+ * authorization, implementation. Creation is also recorded, after
+ * authorization.
+ */
 export function createService(options: {
   store: AppStore;
   clusters: ClusterDirectory;
@@ -105,7 +109,7 @@ export function createService(options: {
   clock: Clock;
   logger: LoggerService;
   permissions: PermissionsService;
-  /** Whether a policy is asked at all. */
+  /** Whether `permission.enabled` is true. */
   isPolicyAsked: boolean;
   access: AppAccess;
 }): {

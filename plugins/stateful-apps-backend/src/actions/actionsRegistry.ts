@@ -1,4 +1,4 @@
-// The registry is still alpha; it is known in this file only.
+// The actions registry is an alpha API, so only this file imports it.
 export {
   type ActionsRegistryService,
   actionsRegistryServiceRef,

@@ -5,8 +5,8 @@ import { registerGetApp } from './registerGetApp';
 import { registerListApps } from './registerListApps';
 import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
-/** Entries of the timeline that an explanation tells. */
-const LATELY = 10;
+/** How many timeline entries an explanation includes. */
+const RECENT_ENTRIES = 10;
 
 /** The action `explain-stateful-app`. */
 function registerExplainApp(
@@ -44,7 +44,7 @@ function registerExplainApp(
       const [view, advice, timeline] = await Promise.all([
         service.getApp(input, caller),
         service.getAdvice(input, caller),
-        service.getTimeline({ ref: input, limit: LATELY }, caller),
+        service.getTimeline({ ref: input, limit: RECENT_ENTRIES }, caller),
       ]);
       const { state, reason } = view.verdict;
       const explanation = explainApp({
@@ -57,7 +57,10 @@ function registerExplainApp(
   });
 }
 
-/** What others can ask of apps by actions: templates, and assistants by MCP. They may read what their user may. */
+/**
+ * Registers the actions for templates and MCP clients. They run with their
+ * user's permissions.
+ */
 export function registerActions(
   registry: ActionsRegistryService,
   service: StatefulAppsService,

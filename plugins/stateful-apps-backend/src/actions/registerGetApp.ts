@@ -95,7 +95,7 @@ export function registerGetApp(
         input: { cluster: 'production', namespace: 'consul', name: 'consul' },
       },
     ],
-    // The schema takes what it names out of the view.
+    // The output schema strips the view's other fields.
     action: async ({ input, credentials }) => ({
       output: await service.getApp(input, { credentials }),
     }),

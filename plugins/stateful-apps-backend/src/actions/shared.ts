@@ -17,7 +17,6 @@ export function appRefShape(z: typeof Zod) {
   };
 }
 
-/** What all of these actions are: they look, and change nothing. */
 export const READ_ONLY_ATTRIBUTES = {
   readOnly: true,
   destructive: false,

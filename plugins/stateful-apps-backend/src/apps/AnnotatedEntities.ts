@@ -12,22 +12,22 @@ import { Clock } from '../lib/clock';
 import { AppRecord } from '../state/AppStore';
 import { candidateOf } from './entitySelection';
 
-/** Who adds an annotation to an entity sees it told after about so long. */
+/** Cache lifetime: a new annotation shows up within about this time. */
 const MAX_AGE_MS = 30_000;
 
-/** Anybody may register entities that claim an app; an answer has to stay small. */
-const MAX_CLAIMS = 20;
+/** Anyone can register entities that name an app, so responses need a limit. */
+const MAX_ENTITIES_PER_APP = 20;
 
-/** What one reading of the catalog has told. */
-interface Reading {
+/** The result of one catalog query. */
+interface CatalogResult {
   entities: Entity[];
-  /** Entities that claim an app, by its name; filled as apps are asked for. */
+  /** Entity references by app, filled on demand. */
   byApp: Map<string, string[]>;
 }
 
 /**
- * The entities whose annotations name an app. The catalog is read once for all
- * who ask, and what it said is kept for a moment. A claim gives nobody a right.
+ * Finds the entities whose annotations name an app. All callers share one
+ * cached catalog query. Such an annotation grants no permissions.
  */
 export class AnnotatedEntities {
   readonly #catalog: CatalogService;
@@ -35,8 +35,8 @@ export class AnnotatedEntities {
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   #readAt = -Infinity;
-  /** The last that has ended, or the first of all. */
-  #reading?: Promise<Reading>;
+  /** The last completed query, or the first one while it is pending. */
+  #reading?: Promise<CatalogResult>;
 
   constructor(options: {
     catalog: CatalogService;
@@ -50,14 +50,14 @@ export class AnnotatedEntities {
     this.#logger = options.logger;
   }
 
-  /** References of the entities that claim each of the apps. */
+  /** For each app, the references of the entities that name it. */
   async of(records: readonly AppRecord[]): Promise<string[][]> {
     const now = this.#clock.elapsed();
     if (this.#readAt + MAX_AGE_MS <= now) {
       this.#readAt = now;
       const next = this.#read();
       this.#reading ??= next;
-      // Only whoever comes first waits for the catalog.
+      // Only the first query is awaited. Later ones refresh in the background.
       next.then(
         () => {
           this.#reading = next;
@@ -80,7 +80,7 @@ export class AnnotatedEntities {
     return names.map(name => byApp.get(name) ?? []);
   }
 
-  async #read(): Promise<Reading> {
+  async #read(): Promise<CatalogResult> {
     const credentials = await this.#auth.getOwnServiceCredentials();
     const entities: Entity[] = [];
     const pages = this.#catalog.streamEntities(
@@ -108,20 +108,20 @@ function isAnnotated(
   return { [`metadata.annotations.${name}`]: { $exists: true } };
 }
 
-/** Each entity's annotations are read once for all the apps. */
+/** Matches all apps together, so each entity's annotations are parsed once. */
 function match(
   entities: readonly Entity[],
   records: readonly AppRecord[],
-  byApp: Reading['byApp'],
+  byApp: CatalogResult['byApp'],
 ): void {
   if (records.length === 0) return;
   for (const { view } of records) byApp.set(stringifyAppRef(view.ref), []);
   const candidates = records.map(candidateOf);
   for (const entity of entities) {
     for (const ref of selectAppsForEntity(entity, candidates).refs) {
-      const claims = byApp.get(stringifyAppRef(ref));
-      if (claims && claims.length < MAX_CLAIMS) {
-        claims.push(stringifyEntityRef(entity));
+      const entityRefs = byApp.get(stringifyAppRef(ref));
+      if (entityRefs && entityRefs.length < MAX_ENTITIES_PER_APP) {
+        entityRefs.push(stringifyEntityRef(entity));
       }
     }
   }

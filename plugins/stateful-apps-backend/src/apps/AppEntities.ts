@@ -12,19 +12,19 @@ import { principalKey } from '../lib/http';
 import { AppRecord } from '../state/AppStore';
 import { AnnotatedEntities } from './AnnotatedEntities';
 
-/** What a reader sees of the catalog is asked for anew after so long. */
+/** Cache lifetime of the entities that a reader can see. */
 const MAX_AGE_MS = 30_000;
 
-/** Nobody waits longer for the catalog than for the app itself. */
+/** A slow catalog must not delay the app's own response for longer. */
 const LIMIT_MS = 2_000;
 
-/** Whether a reader sees an entity, by its reference. */
-type Sight = Map<string, Promise<boolean>>;
+/** Whether a reader can see an entity, by entity reference. */
+type Visibility = Map<string, Promise<boolean>>;
 
 /**
- * The entities of apps, as a reader may know them: those that claim an app and
- * those that its StatefulSet points back at, where the catalog has them. Only
- * the latter give rights; see `AppOwners`.
+ * Finds the entities of apps that a reader can see in the catalog: those that
+ * name an app, and those that its StatefulSet links to. Only linked entities
+ * grant permissions; see `AppOwners`.
  */
 export class AppEntities {
   readonly #catalog: CatalogService;
@@ -34,7 +34,7 @@ export class AppEntities {
   readonly #logger: LoggerService;
   readonly #settings: CreateSettings;
   readonly #usesPolicy: boolean;
-  readonly #readers = new Map<string, { since: number; sight: Sight }>();
+  readonly #readers = new Map<string, { since: number; sight: Visibility }>();
 
   constructor(options: {
     catalog: CatalogService;
@@ -42,7 +42,7 @@ export class AppEntities {
     clock: Clock;
     logger: LoggerService;
     settings: CreateSettings;
-    /** Without a policy everybody sees the same of the catalog. */
+    /** Without a permission policy, all readers see the same entities. */
     isPolicyAsked: boolean;
   }) {
     this.#catalog = options.catalog;
@@ -54,7 +54,10 @@ export class AppEntities {
     this.#usesPolicy = options.isPolicyAsked;
   }
 
-  /** References for each of the apps, those that claim it first: they have its board. */
+  /**
+   * Entity references for each app. Those that name the app come first, because
+   * they show its board.
+   */
   async of(
     records: readonly AppRecord[],
     credentials: BackstageCredentials,
@@ -105,7 +108,8 @@ export class AppEntities {
   ): Promise<string[][]> {
     const claims = await this.#claims.of(records);
     const named = records.map(({ view }, index) => [
-      // Anybody may claim an app; whom it points back at as well comes first.
+      // Any entity can name an app, so those that the app also links to come
+      // first.
       ...new Set([
         ...claims[index].filter(ref => view.entityRefs.includes(ref)),
         ...claims[index],
@@ -114,13 +118,13 @@ export class AppEntities {
     ]);
     const seen = await this.#seen(new Set(named.flat()), credentials);
     return records.map((record, index) => {
-      // The catalog reads it from the StatefulSet in a moment.
+      // A described component counts before the catalog has ingested it.
       const described = describedComponent(record, this.#settings)?.entityRef;
       return named[index].filter(ref => seen.has(ref) || ref === described);
     });
   }
 
-  /** Those of the entities that the catalog has and shows to the reader. */
+  /** The entities that exist in the catalog and are visible to the reader. */
   async #seen(
     refs: ReadonlySet<string>,
     credentials: BackstageCredentials,
@@ -144,7 +148,7 @@ export class AppEntities {
     return new Set([...refs].filter((_, index) => seen[index]));
   }
 
-  #visibilityOf(credentials: BackstageCredentials): Sight {
+  #visibilityOf(credentials: BackstageCredentials): Visibility {
     const now = this.#clock.elapsed();
     for (const [key, { since }] of this.#readers) {
       if (since + MAX_AGE_MS <= now) this.#readers.delete(key);

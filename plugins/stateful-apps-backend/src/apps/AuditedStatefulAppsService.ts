@@ -29,7 +29,7 @@ import {
   WatchLogsRequest,
 } from './StatefulAppsService';
 
-/** Records who reads what. A stream counts as one reading, when it is opened. */
+/** Audits reads. A stream counts as one read, when it opens. */
 export class AuditedStatefulAppsService implements StatefulAppsService {
   readonly #inner: StatefulAppsService;
   readonly #auditor: AuditorService;

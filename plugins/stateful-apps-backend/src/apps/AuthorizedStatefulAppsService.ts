@@ -45,13 +45,15 @@ import {
 
 /** What a caller may see. */
 interface ReaderScope {
-  /** Whether that is everything. */
+  /** Whether the caller may read all apps. */
   whole: boolean;
   readable: AppFilter;
   mayKnow: ClusterFilter;
 }
 
-/** Lets callers see the apps that they may read and their clusters, and no others. */
+/**
+ * Limits callers to the apps that they may read, and to those apps' clusters.
+ */
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #inner: StatefulAppsService;
   readonly #authorizer: AppAuthorizer;
@@ -68,9 +70,14 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   constructor(options: {
     inner: StatefulAppsService;
     authorizer: AppAuthorizer;
-    /** Whether a policy is asked at all: without one the framework allows everything. */
+    /**
+     * Whether `permission.enabled` is true. Otherwise the framework allows
+     * everything.
+     */
     isPolicyAsked: boolean;
-    /** Applies a decision to one app, as `createConditionAuthorizer` makes it. */
+    /**
+     * Applies a decision to one app. Comes from `createConditionAuthorizer`.
+     */
     matches: (
       decision: PolicyDecision,
       resource: AppResource | undefined,
@@ -249,7 +256,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     return this.#authorizer.require(permission, ref, credentials);
   }
 
-  /** @throws NotAllowedError where no app at all may be read. */
+  /** @throws NotAllowedError if the caller may not read any app. */
   async #scope(options: CallOptions): Promise<ReaderScope> {
     const decision = await this.#authorizer.decide(
       statefulAppsAppReadPermission,
@@ -276,7 +283,10 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     };
   }
 
-  /** A cluster in which an app may be read, or any app at all that it may have. */
+  /**
+   * A cluster is visible if the caller may read one of its apps, or any app
+   * that it could have.
+   */
   #mayKnow(
     cluster: string | undefined,
     decision: PolicyDecision,

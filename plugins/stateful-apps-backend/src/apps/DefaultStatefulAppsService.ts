@@ -61,10 +61,12 @@ import {
 } from './StatefulAppsService';
 import { streamApp, streamFleet, streamLogs } from './streams';
 
-/** Where a page of a timeline ends: instant and number of an entry. */
+/** A timeline cursor: the timestamp and ID of the page's last entry. */
 const entrySchema = z.tuple([z.string().max(32), z.number().int()]);
 
-/** Answers from the store; who may ask is decided around it. */
+/**
+ * Serves requests from the store. Decorators handle authorization and auditing.
+ */
 export class DefaultStatefulAppsService implements StatefulAppsService {
   readonly #store: AppStore;
   readonly #clusters: ClusterDirectory;
@@ -113,20 +115,22 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   ): Promise<AppListView> {
     const { entityRef, states, readable, mayKnow } = request;
     const all = [...this.#store.records()].filter(it => readable?.(it) ?? true);
-    // The catalog takes its time, and what changes meanwhile is not among the rows.
+    // Taken before the catalog call, because the rows lack changes made during
+    // it.
     const moment = {
       revision: this.#store.revision,
       asOf: this.#clusters.asOf(),
       ...(this.#clusters.isLoading() && { loading: true }),
     };
     const clusters = visibleClusters(this.#clusters, mayKnow);
-    // Pods are no apps; who may see only some apps is not told of them.
+    // Bare pods are not apps, so they are hidden from callers with limited
+    // access.
     const pods = mayKnow?.() ?? true ? unownedPods(this.#fleet) : [];
-    const isWhole = !moment.loading && clusters.problems.length === 0;
+    const isComplete = !moment.loading && clusters.problems.length === 0;
     const among = {
       all,
       pods,
-      ...(isWhole && { clusters: clusters.statuses }),
+      ...(isComplete && { clusters: clusters.statuses }),
     };
     const { records, problems } = entityRef
       ? await selectForEntity(this.#catalog, credentials, entityRef, among)
@@ -210,7 +214,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
 
   async getServerViews(ref: AppRef): Promise<ServerViewsView> {
     const inputs = this.#apps.inputsOf(ref);
-    // Servers that somebody looks at are asked more often.
+    // Servers are probed more often while someone views the app.
     this.#viewers.touch(ref);
     const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
     return { ...compareServerViews(inputs), asOf };

@@ -22,29 +22,30 @@ import {
 import { Request } from 'express';
 import { AppRecord } from '../state/AppStore';
 
-/** On whose behalf something is asked. */
+/** Identifies the caller. */
 export interface CallOptions {
   credentials: BackstageCredentials;
   /** The HTTP request behind it, for the audit log. */
   request?: Request;
 }
 
-/** Which apps the caller may read; set by the authorizing decorator alone. */
+/** Which apps the caller may read. Only the authorizing decorator sets it. */
 export type AppFilter = (record: AppRecord) => boolean;
 
 /**
- * Which clusters the caller may know of, their states and messages; without a
- * name: whether what concerns all of them. Set by the authorizing decorator alone.
+ * Which clusters' states and messages the caller may see. Without a name:
+ * whether the caller may see information about all clusters. Only the
+ * authorizing decorator sets it.
  */
 export type ClusterFilter = (cluster?: string) => boolean;
 
-/** What `listApps` is asked. Values of one field are alternatives; fields narrow each other. */
+/** An app must match every field, and any one of a field's values. */
 export interface ListAppsRequest {
   clusters?: string[];
   namespaces?: string[];
   kinds?: AppKindName[];
   states?: HealthState[];
-  /** Part of a name, namespace, cluster or sentence; letter case does not count. */
+  /** Part of a name, namespace, cluster or status message. Case-insensitive. */
   search?: string;
   /** Only the apps of this entity. */
   entityRef?: string;
@@ -56,68 +57,64 @@ export interface ListAppsRequest {
   sort?: AppSortKey;
   /** Default: `asc`. */
   order?: 'asc' | 'desc';
-  /** Rows of one page, 1 to 200. */
+  /** Page size, 1 to 200. */
   limit: number;
   cursor?: string;
   readable?: AppFilter;
   mayKnow?: ClusterFilter;
 }
 
-/** Of whom `listEntities` tells. */
 export interface ListEntitiesRequest {
   readable?: AppFilter;
   mayKnow?: ClusterFilter;
 }
 
-/** What `getTimeline` is asked. */
 export interface TimelineRequest {
   ref: AppRef;
-  /** Entries of one page, 1 to 200. */
+  /** Page size, 1 to 200. */
   limit: number;
   cursor?: string;
 }
 
-/** What `getForecast` is asked. */
 export interface ForecastRequest {
   ref: AppRef;
   question: ForecastQuestion;
 }
 
-/** What `watchApp` is asked. */
 export interface WatchAppRequest {
   ref: AppRef;
-  /** The revision that the reader has; a view follows at once unless it is the present one. */
+  /**
+   * The client's revision. A view is sent at once unless this is the current
+   * revision.
+   */
   after?: number;
   /** Ends the stream. */
   signal: AbortSignal;
 }
 
-/** What `watchFleet` is asked. */
 export interface WatchFleetRequest {
-  /** The revision that the reader has; left out, only later changes follow. */
+  /** The client's revision. Default: only later changes are sent. */
   after?: number;
   signal: AbortSignal;
   readable?: AppFilter;
   mayKnow?: ClusterFilter;
 }
 
-/** Which logs of an app are meant. */
 export interface LogsRequest {
   ref: AppRef;
-  /** What its containers wrote before their last restart. */
+  /** Selects the logs from before each container's last restart. */
   previous: boolean;
 }
 
-/** What `watchLogs` is asked. */
 export interface WatchLogsRequest extends LogsRequest {
-  /** The revision that the reader has; left out, all comes that is kept. */
+  /** The client's revision. Default: all buffered lines are sent. */
   after?: number;
   signal: AbortSignal;
 }
 
 /**
- * What the API can do. Failures are errors of `@backstage/errors`, whose
- * messages name the object and the next step.
+ * The read API. It throws `@backstage/errors`, whose messages name the object
+ * and the next step.
  */
 export interface StatefulAppsService {
   listApps(
@@ -129,7 +126,7 @@ export interface StatefulAppsService {
 
   getHistory(ref: AppRef, options: CallOptions): Promise<HistoryView>;
 
-  /** What happened to an app, also to one that is gone. */
+  /** The app's timeline, even if the app was deleted. */
   getTimeline(
     request: TimelineRequest,
     options: CallOptions,
@@ -137,10 +134,10 @@ export interface StatefulAppsService {
 
   getAdvice(ref: AppRef, options: CallOptions): Promise<AdviceView>;
 
-  /** What each server of an app says of the others and of raft. */
+  /** Each server's view of the other members and of Raft. */
   getServerViews(ref: AppRef, options: CallOptions): Promise<ServerViewsView>;
 
-  /** What would happen to an app if ... Changes nothing. */
+  /** Simulates a what-if scenario. Changes nothing. */
   getForecast(
     request: ForecastRequest,
     options: CallOptions,
@@ -149,25 +146,27 @@ export interface StatefulAppsService {
   getDrainOrder(ref: AppRef, options: CallOptions): Promise<DrainOrderView>;
 
   /**
-   * The app's views as they change, with heartbeats between them. Whoever reads
-   * slowly skips views and gets the newest. Rejects before the first message
-   * as `getApp` does.
+   * Streams the app's views, with heartbeats between them. A slow client skips
+   * to the newest view. Rejects like `getApp` before the first message.
    */
   watchApp(
     request: WatchAppRequest,
     options: CallOptions,
   ): Promise<AsyncIterable<AppStreamMessage>>;
 
-  /** The end of the logs of all containers of an app, by time. */
+  /** The last log lines of all of an app's containers, sorted by time. */
   getLogs(request: LogsRequest, options: CallOptions): Promise<LogsView>;
 
-  /** What the containers write, as they write it, with heartbeats between. */
+  /** Streams new log lines, with heartbeats between them. */
   watchLogs(
     request: WatchLogsRequest,
     options: CallOptions,
   ): Promise<AsyncIterable<LogStreamMessage>>;
 
-  /** The components that StatefulSets describe, of the apps that the caller may read. */
+  /**
+   * The components that StatefulSets describe, for the apps that the caller may
+   * read.
+   */
   listEntities(
     request: ListEntitiesRequest,
     options: CallOptions,

@@ -15,7 +15,10 @@ import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
 import { FleetWatcher } from '../watch/types';
 
-/** Pods that run and that nobody controls, in every cluster, as the annotations of entities select them. */
+/**
+ * Running pods without a controller in all clusters, as candidates for entity
+ * annotations.
+ */
 export function* unownedPods(
   fleet: Pick<FleetWatcher, 'clusters'>,
 ): Generator<StatefulSetCandidate> {
@@ -28,7 +31,7 @@ export function* unownedPods(
   }
 }
 
-/** An app as the annotations of entities select it. */
+/** An app as a candidate for entity annotations. */
 export function candidateOf({
   view,
   statefulSet,
@@ -39,11 +42,11 @@ export function candidateOf({
 const MAX_NAMES = 5;
 
 /**
- * The apps that an entity's annotations name, the entity read as the caller may
- * read it. What is wrong with the annotations is said beside them, and also
- * what they name in vain, or that they select nothing but Pods without a controller.
+ * Selects the apps that an entity's annotations name, reading the entity with
+ * the caller's credentials. `problems` reports invalid annotations, names
+ * without a match, and a selection of only pods without a controller.
  *
- * @param among - `clusters` is left out while more apps may become known.
+ * @param among - `clusters` is absent while more apps may still be found.
  * @throws InputError, NotFoundError
  */
 export async function selectForEntity(
@@ -94,10 +97,9 @@ function normalize(entityRef: string): string {
 }
 
 /**
- * Whether every StatefulSet that may describe a component is known, and has
- * become an app. Only those of clusters in which apps are created do. One of
- * these that is not listed may be back in a moment; how others are read changes
- * nothing.
+ * Whether every StatefulSet that can describe a component has been read and
+ * assessed. Only clusters with app creation count. If one of those is not
+ * listed, it may return in a moment, so the fleet is incomplete.
  */
 export function isFleetComplete(
   clusters: ClusterDirectory,

@@ -6,21 +6,24 @@ import { Clock } from '../lib/clock';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
-/** How often an open stream is authorized anew; a heartbeat comes more often. */
+/**
+ * How often an open stream is reauthorized. Heartbeats are more frequent, so
+ * idle streams are checked too.
+ */
 const RECHECK_MS = 60_000;
 
 interface Guard<T> {
   clock: Clock;
-  /** When the reader's credentials end. */
+  /** When the client's credentials expire. */
   expiresAt: Date | undefined;
-  /** Throws when the reader may read no more. */
+  /** Throws if the client has lost access. */
   recheck: () => Promise<T>;
 }
 
-/** The last message of a stream that ends before its time. */
+/** The last message of a stream that is terminated early. */
 type StreamError = { type: 'error'; revision: number; message: string };
 
-/** Ends the stream of an app when its reader may read it no more, with a last message that says why. */
+/** Ends an app's stream with an error message when the client loses access. */
 export async function* guardAppStream<T extends { revision: number }>(
   messages: AsyncIterable<T>,
   guard: Guard<void>,
@@ -36,7 +39,10 @@ export async function* guardAppStream<T extends { revision: number }>(
   }
 }
 
-/** The same for the fleet. When the reader may read other apps than before, the list has to be asked for again. */
+/**
+ * Guards the fleet stream likewise, and sends `resync` when the set of readable
+ * apps changes.
+ */
 export async function* guardFleetStream(
   messages: AsyncIterable<FleetStreamMessage>,
   guard: Guard<boolean>,
@@ -61,18 +67,24 @@ export async function* guardFleetStream(
 /** What a reader may see. */
 interface Scope {
   readable: AppFilter;
-  /** Looks at every app where none of the cluster can be read. */
+  /** Expensive: it checks every app if none in the cluster is readable. */
   mayKnow: ClusterFilter;
 }
 
-/** The apps that the reader of a stream may read and their clusters, and whether that changes. */
+/**
+ * Tracks which apps and clusters a stream's client may read, and detects
+ * changes.
+ */
 export class ReadableApps {
   readonly #store: AppStore;
   #scope: Scope;
-  /** What the scope said of each app when it was last asked. */
-  readonly #said = new Map<string, boolean>();
-  /** What it said of each cluster since an app last came, went or was judged otherwise. */
-  readonly #known = new Map<string | undefined, boolean>();
+  /** The scope's last decision for each app. */
+  readonly #appDecisions = new Map<string, boolean>();
+  /**
+   * Cached decisions by cluster. Cleared when an app is added, is removed or
+   * gets another decision.
+   */
+  readonly #clusterDecisions = new Map<string | undefined, boolean>();
 
   constructor(store: AppStore, scope: Scope) {
     this.#store = store;
@@ -80,29 +92,34 @@ export class ReadableApps {
     for (const record of store.records()) this.mayRead(record);
   }
 
-  /** To be asked of each app that changes or goes. */
+  /** Must be called for each app that changes or is removed. */
   mayRead(record: AppRecord): boolean {
     const { ref } = record.view;
     const key = stringifyAppRef(ref);
     const readable = this.#scope.readable(record);
     const isGone = !this.#store.get(ref);
-    if (isGone || this.#said.get(key) !== readable) this.#known.clear();
-    if (isGone) this.#said.delete(key);
-    else this.#said.set(key, readable);
+    if (isGone || this.#appDecisions.get(key) !== readable)
+      this.#clusterDecisions.clear();
+    if (isGone) this.#appDecisions.delete(key);
+    else this.#appDecisions.set(key, readable);
     return readable;
   }
 
   mayKnow(cluster?: string): boolean {
-    const known = this.#known.get(cluster) ?? this.#scope.mayKnow(cluster);
-    this.#known.set(cluster, known);
+    const known =
+      this.#clusterDecisions.get(cluster) ?? this.#scope.mayKnow(cluster);
+    this.#clusterDecisions.set(cluster, known);
     return known;
   }
 
-  /** Whether the new scope judges an app that the reader knows of otherwise. */
+  /**
+   * Switches to a new scope. Returns whether the decision changed for a known
+   * app.
+   */
   replace(scope: Scope): boolean {
-    const before = new Map(this.#said);
-    this.#said.clear();
-    this.#known.clear();
+    const before = new Map(this.#appDecisions);
+    this.#appDecisions.clear();
+    this.#clusterDecisions.clear();
     this.#scope = scope;
     let changed = false;
     for (const record of this.#store.records()) {

@@ -13,13 +13,13 @@ import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
 import { ClusterFilter, ListAppsRequest } from './StatefulAppsService';
 
-/** The cursor by which a page is asked for that follows a position. */
+/** Encodes the position after which the next page starts. */
 export function encodeCursor(position: readonly unknown[]): string {
   return Buffer.from(JSON.stringify(position)).toString('base64url');
 }
 
 /**
- * The position that `encodeCursor` made a cursor of.
+ * Reverses `encodeCursor`.
  *
  * @throws InputError
  */
@@ -41,7 +41,7 @@ export function countStates(rows: AppSummary[]): Record<HealthState, number> {
   return counts;
 }
 
-/** The filters of a list on the app itself, all but the one on its state. */
+/** Applies the query's filters on the app itself, except the state filter. */
 export function matchesQuery(
   { view, summary }: AppRecord,
   query: ListAppsRequest,
@@ -72,7 +72,10 @@ type Position = [
 
 const DEFAULT_SORTING = 'state asc';
 
-/** One page of apps. The cursor names the last row shown, so that rows which come and go meanwhile shift nothing. */
+/**
+ * One page of apps. The cursor names the last row, so added or removed rows do
+ * not shift later pages.
+ */
 export function pageOfRows(
   records: AppRecord[],
   request: Pick<ListAppsRequest, 'limit' | 'cursor' | 'sort' | 'order'>,
@@ -125,7 +128,7 @@ function compare(a: Position, b: Position, direction: number): number {
   return 0;
 }
 
-/** What the caller may know of the clusters, and of why they cannot be listed. */
+/** The cluster statuses and listing problems that the caller may see. */
 export function visibleClusters(
   clusters: ClusterDirectory,
   mayKnow: ClusterFilter = () => true,

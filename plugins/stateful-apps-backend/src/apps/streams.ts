@@ -13,12 +13,12 @@ import { ClusterDirectory } from '../state/sources';
 import { visibleClusters } from './query';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
-/** A stream that has nothing to tell says so this often. */
+/** An idle stream sends a heartbeat this often. */
 const HEARTBEAT_MS = 10_000;
 
 /**
- * The views of one app. Nothing is queued: each turn reads the store, so that
- * a slow reader costs no memory and gets the newest view.
+ * Streams the views of one app. Each iteration reads the store instead of a
+ * queue, so a slow client costs no memory and gets the newest view.
  */
 export async function* streamApp(options: {
   store: AppStore;
@@ -26,7 +26,7 @@ export async function* streamApp(options: {
   ref: AppRef;
   after?: number;
   signal: AbortSignal;
-  /** The instant of the data that the store holds of this app. */
+  /** The timestamp of the app's data in the store. */
   asOf: () => string;
   /** Which of these entities the reader may not see. */
   hidden: (entityRefs: string[]) => Promise<ReadonlySet<string>>;
@@ -50,8 +50,8 @@ export async function* streamApp(options: {
         return;
       }
       const { revision } = record.view;
-      // Any other revision counts, also a lower one: a reader that comes from
-      // another replica may have counted further.
+      // A lower revision counts too: a client that comes from another backend
+      // replica may have a higher one.
       if (revision !== sent) {
         sent = revision;
         const view = { ...record.view, asOf: asOf() };
@@ -77,8 +77,8 @@ export async function* streamApp(options: {
 const FLEET_BATCH_MS = 250;
 
 /**
- * The rows of the fleet. As in `streamApp` nothing is queued: each turn asks
- * the store what changed since the last.
+ * Streams the fleet's rows. As in `streamApp`, nothing is queued: each
+ * iteration reads the store's changes since the previous one.
  */
 export async function* streamFleet(options: {
   store: AppStore;
@@ -94,11 +94,11 @@ export async function* streamFleet(options: {
   const { store, clusters, clock, after, signal, readable, mayKnow } = options;
   const wakeup = new Wakeup(clock, signal);
   let sent = after === undefined ? store.revision : store.resumeAt(after);
-  let told: string | undefined;
-  const endings = [
+  let sentClusters: string | undefined;
+  const unsubscribers = [
     store.subscribe(() => wakeup.notify()),
     clusters.subscribe(() => {
-      told = undefined;
+      sentClusters = undefined;
       wakeup.notify();
     }),
   ];
@@ -115,14 +115,16 @@ export async function* streamFleet(options: {
           'The changes since that revision are no longer available.';
         yield { type: 'resync', revision, reason };
       } else {
-        const mine = (record: AppRecord) => !readable || readable(record);
-        const rows = changes.changed.filter(mine).map(it => it.summary);
-        const removed = changes.removed.filter(mine).map(it => it.view.ref);
+        const isReadable = (record: AppRecord) => !readable || readable(record);
+        const rows = changes.changed.filter(isReadable).map(it => it.summary);
+        const removed = changes.removed
+          .filter(isReadable)
+          .map(it => it.view.ref);
         const { statuses, problems } = visibleClusters(clusters, mayKnow);
-        // With an app that can be read its cluster comes into sight.
+        // A cluster becomes visible when one of its apps becomes readable.
         const names = statuses.map(({ name }) => name).join();
-        const news = names === told ? undefined : statuses;
-        told = names;
+        const newStatuses = names === sentClusters ? undefined : statuses;
+        sentClusters = names;
         const hidden = await options.hidden(
           rows.flatMap(row => row.entityRefs ?? []),
         );
@@ -134,7 +136,7 @@ export async function* streamFleet(options: {
               }
             : row,
         );
-        if (changed.length || removed.length || news) {
+        if (changed.length || removed.length || newStatuses) {
           yield {
             type: 'changes',
             revision,
@@ -142,8 +144,8 @@ export async function* streamFleet(options: {
             sentAt,
             changed,
             removed,
-            ...(news && { clusters: news }),
-            ...(news && problems.length && { problems }),
+            ...(newStatuses && { clusters: newStatuses }),
+            ...(newStatuses && problems.length && { problems }),
           };
         } else if (quiet) {
           yield { type: 'heartbeat', revision, asOf, sentAt };
@@ -153,7 +155,7 @@ export async function* streamFleet(options: {
       if (!quiet) await wakeup.pause(FLEET_BATCH_MS);
     }
   } finally {
-    for (const end of endings) end();
+    for (const end of unsubscribers) end();
   }
 }
 
@@ -161,9 +163,9 @@ export async function* streamFleet(options: {
 const LOG_BATCH_MS = 100;
 
 /**
- * What an app's containers write. As in `streamApp` nothing is queued: a reader
- * is a position in what is kept for all, and whoever is too slow is told how
- * many lines were left out.
+ * Streams an app's logs. As in `streamApp`, nothing is queued: each client has
+ * a position in a shared buffer, and a slow client gets the number of lines
+ * that it missed.
  */
 export async function* streamLogs(options: {
   log: AppLog;
@@ -175,7 +177,7 @@ export async function* streamLogs(options: {
   const wakeup = new Wakeup(clock, signal);
   const unsubscribe = log.subscribe(() => wakeup.notify());
   let position = after ?? log.start;
-  let toldSources = 0;
+  let sentSourcesVersion = 0;
   let quiet = true;
   try {
     if (!log.hasSeen(position)) {
@@ -192,8 +194,8 @@ export async function* streamLogs(options: {
       }
       const { entries, leftOut, next } = log.read(position);
       const sources =
-        log.sourcesVersion === toldSources ? undefined : log.sources();
-      toldSources = log.sourcesVersion;
+        log.sourcesVersion === sentSourcesVersion ? undefined : log.sources();
+      sentSourcesVersion = log.sourcesVersion;
       position = next;
       if (entries.length > 0 || sources) {
         yield {

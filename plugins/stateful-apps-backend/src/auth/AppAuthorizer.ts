@@ -32,7 +32,7 @@ export type AppMatcher = (
   resource: AppResource | undefined,
 ) => boolean;
 
-/** Registers apps as what policies can decide on. */
+/** Registers apps as a resource type with the permission framework. */
 export function registerApps(options: {
   store: AppStore;
   owners: AppOwners;
@@ -59,7 +59,7 @@ export function registerApps(options: {
   );
 }
 
-/** A permission that is decided on for each app. */
+/** A permission that is evaluated per app. */
 export type AppPermission = ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 >;
@@ -100,10 +100,11 @@ export class AppAuthorizer {
   }
 
   /**
-   * Why a caller may not, in a sentence; `undefined` where they may.
+   * The error message if the caller is denied, otherwise `undefined`.
    *
-   * @param setUid - of the StatefulSet that is meant, where that may be an
-   * earlier one of its name: who owns the present one has no right to it.
+   * @param setUid - the target StatefulSet, if it can be an earlier one of the
+   * same name. Owning the current StatefulSet gives no access to an earlier
+   * one.
    */
   async refusalOf(
     permission: AppPermission,
@@ -118,8 +119,8 @@ export class AppAuthorizer {
     }
     const isEarlier =
       record && setUid !== undefined && record.statefulSet.uid !== setUid;
-    // An app that does not exist is judged as if nobody owned it, so that the
-    // answer does not tell whether it exists.
+    // A missing app is treated as unowned, so the response does not reveal
+    // whether it exists.
     const owners = isEarlier ? [] : this.#owners.of(record);
     if (this.#matches(decision, { ref, owners })) return undefined;
     const verb =
@@ -148,7 +149,10 @@ export class AppAuthorizer {
     };
   }
 
-  /** Asks the policy once, for apps whose owners the caller of this method knows. */
+  /**
+   * Queries the policy once, and returns a matcher for apps whose owners are
+   * already known.
+   */
   async matcher(
     permission: AppPermission,
     credentials: BackstageCredentials,

@@ -6,14 +6,14 @@ import {
 import { JsonObject } from '@backstage/types';
 import { Request } from 'express';
 
-/** How a call ended that was answered. */
+/** The outcome of a call that did not throw. */
 export interface Outcome {
   meta: JsonObject;
-  /** Why it did not come about. */
+  /** Set if the operation failed nevertheless. */
   error?: Error;
 }
 
-/** Records calls of users, with who made them and how they ended. */
+/** Audits calls, with their initiator and outcome. */
 export class CallAuditor {
   readonly #auditor: AuditorService;
   readonly #auth: AuthService;

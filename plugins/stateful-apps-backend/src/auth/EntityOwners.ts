@@ -9,9 +9,9 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import { AppRef, ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 
-/** Ownership changes seldom; who lost it keeps an app in sight for so long at most. */
+/** Cache lifetime: a former owner keeps access for at most this long. */
 const MAX_AGE_MS = 60_000;
-/** Entities that nobody has asked for as long are forgotten. */
+/** Entities that were not requested for this long are evicted. */
 const FORGET_MS = 5 * MAX_AGE_MS;
 const BATCH = 500;
 
@@ -25,7 +25,7 @@ export interface CatalogEntry {
   location: string;
 }
 
-/** Who owns the entities that StatefulSets point back at, as the catalog says it. */
+/** Caches the catalog owners of the entities that StatefulSets link to. */
 export class EntityOwners {
   readonly #catalog: CatalogService;
   readonly #auth: AuthService;
@@ -49,7 +49,7 @@ export class EntityOwners {
     this.#logger = options.logger;
   }
 
-  /** Owners of the entities; of those that were not loaded, none. */
+  /** The owners of these entities. An entity that was not loaded has none. */
   of(entityRefs: readonly string[]): string[] {
     return entityRefs.flatMap(
       ref => this.#owners.get(ref)?.entry?.owners ?? [],
@@ -68,8 +68,8 @@ export class EntityOwners {
   }
 
   /**
-   * Sees to it that the owners of these entities are known as of the last
-   * minute. Where the catalog does not answer nobody counts as an owner.
+   * Ensures that the owners of these entities are at most a minute old. If the
+   * catalog does not respond, the entities have no owners.
    */
   async load(entityRefs: Iterable<string>): Promise<void> {
     const wanted = [...new Set(entityRefs)];
@@ -96,7 +96,8 @@ export class EntityOwners {
         );
         for (const [index, ref] of batch.entries()) {
           const entity = items[index];
-          // One that is not in the catalog yet may be there a moment later.
+          // A missing entity may appear at any moment, so the next load retries
+          // it.
           if (entity)
             this.#owners.set(ref, {
               entry: entryOf(entity),

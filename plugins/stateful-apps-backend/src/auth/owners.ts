@@ -15,9 +15,9 @@ import { EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
 
 /**
- * The component that the StatefulSet of an app describes. It counts only where
- * apps are created: elsewhere whoever may write a StatefulSet could give any
- * component any owner, and ownership gives rights.
+ * The component that an app's StatefulSet describes. It only counts in
+ * namespaces with app creation. Otherwise anyone who can write a StatefulSet
+ * could give any component any owner, and ownership grants permissions.
  */
 export function describedComponent(
   { view: { ref }, statefulSet }: OwnedApp,
@@ -64,7 +64,9 @@ export class AppOwners {
     this.#store = options.store;
   }
 
-  /** Sees to it that `of` knows the owners of these apps as of the last minute. */
+  /**
+   * Ensures that `of` has owners for these apps that are at most a minute old.
+   */
   async load(records: Iterable<OwnedApp | undefined>): Promise<void> {
     const links = [...records].flatMap(it => (it ? this.#linksOf(it) : []));
     await this.#entities.load(links.map(link => link.entityRef));
@@ -109,7 +111,7 @@ export class AppOwners {
     return [...new Set(recipients)];
   }
 
-  /** Entity references of those who own the app; none of one that does not exist. */
+  /** The entity references of the app's owners. A missing app has none. */
   of(record: OwnedApp | undefined): string[] {
     if (!record) return [];
     const { creationTimestamp } = record.statefulSet;
@@ -127,7 +129,7 @@ export class AppOwners {
   }
 
   /**
-   * Those who own what is left of an app.
+   * The owners of the objects that a deleted app left behind.
    *
    * @param createdAt - when the remaining object was created, if known.
    */

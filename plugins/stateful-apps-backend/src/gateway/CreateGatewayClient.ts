@@ -12,23 +12,23 @@ import { malformedResponseError } from './errors';
 import { GatewayConnection, withTimeout } from './GatewayConnection';
 import { parseContainerResult, reviewAccess } from './sharedRequests';
 
-/** How long the gateway may take; its own limits are below. */
+/** Longer than the gateway's own timeouts. */
 const TIMEOUT_MS = 75_000;
 
-/** What a command's answer may take longer on its way back. */
+/** Extra time for a command's result to travel back. */
 const CONTAINER_GRACE_MS = 5_000;
 
-/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+/** An object is at most 1.5 MB, but responses add its managed fields. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 const MAX_OBJECTS_BYTES = 16 * 1024 * 1024;
 
-/** Of a command's answer, what is around its output. */
+/** Size limit of a command's result, without its output. */
 const MAX_RESULT_BYTES = 64 * 1024;
 
-/** Of an answer that repeats `maxBytes` of output as JSON, each byte of which may be escaped as six. */
+/** JSON can escape each byte of a command's output as six bytes. */
 const CONTAINER_FACTOR = 6;
 
-/** Speaks HTTP to the gateway module's part for creating. */
+/** HTTP client for the gateway's routes that create and delete apps. */
 export class CreateGatewayClient implements CreateGateway {
   readonly #connection: GatewayConnection;
 

@@ -15,29 +15,35 @@ import { truncatedResponseError } from './errors';
 import { GatewayConnection, withTimeout } from './GatewayConnection';
 import { readBytes, readLines } from './streams';
 
-/** How long the gateway may take; its own limits are below. */
+/** Longer than the gateway's own timeouts. */
 const TIMEOUT_MS = 75_000;
 
-/** A plan waits for it. */
+/** Short, because a repair plan waits for the Lease. */
 const LEASE_TIMEOUT_MS = 7_000;
 
-/** What a member's answers may take longer on their way back. */
+/** Extra time for a member's responses to travel back. */
 const MEMBER_GRACE_MS = 2_000;
 
-/** Of what the gateway says of a member's answers besides. */
+/** Size limit of the metadata that the gateway adds to a member's responses. */
 const MAX_HEAD_BYTES = 256 * 1024;
 
 const MAX_LIST_BYTES = 64 * 1024 * 1024;
 const MAX_STATS_BYTES = 16 * 1024 * 1024;
 const MAX_LEASE_BYTES = 4 * 1024 * 1024;
 
-/** etcd takes no object above 1.5 MB unless told to; ten times that as JSON is no object of ours. */
+/**
+ * By default etcd limits an object to 1.5 MB, so its JSON stays well below
+ * this.
+ */
 const MAX_LINE_BYTES = 12 * 1024 * 1024;
 
-/** 4 kB of text, which in UTF-8 is three times as much at most, and the instant before it. */
+/** 4,096 characters of up to three UTF-8 bytes each, plus the timestamp. */
 const MAX_LOG_LINE_BYTES = 3 * 4096 + 64;
 
-/** Speaks HTTP to the gateway module, as the plugin itself and nobody else. */
+/**
+ * HTTP client for the gateway's read routes. It uses the plugin's own
+ * credentials, never a user's.
+ */
 export class GatewayClient implements Gateway {
   readonly #connection: GatewayConnection;
 

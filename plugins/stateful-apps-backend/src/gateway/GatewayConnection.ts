@@ -15,7 +15,7 @@ import {
 } from './errors';
 import { readBytes } from './streams';
 
-/** Aborted by the caller, or when the time is over. */
+/** A signal that aborts with `signal` or after the timeout. */
 export function withTimeout(
   signal: AbortSignal | undefined,
   timeoutMs: number,
@@ -26,24 +26,31 @@ export function withTimeout(
 
 const MAX_ERROR_BYTES = 64 * 1024;
 
-/** Tokens of plugins are good for an hour. One for each request would have to be signed thirty times a second while ten Consul clusters change. */
+/**
+ * How long a plugin token, which is valid for an hour, is reused. A token per
+ * request would take thirty signatures a second while ten Consul clusters
+ * change.
+ */
 const TOKEN_MS = 60_000;
 
 /** One request to the gateway. */
 export interface GatewayCall {
-  /** `GET` if left out. */
+  /** Default: `GET`. */
   method?: 'GET' | 'PUT' | 'PATCH' | 'DELETE' | 'POST';
   /** Segments below the gateway's path, not encoded. */
   path: string[];
   query?: Record<string, string | number | boolean | undefined>;
   /** Sent as JSON. */
   body?: object;
-  /** Sent as it comes, in place of JSON. */
+  /** A streamed body, instead of JSON. */
   content?: AsyncIterable<Uint8Array>;
   signal: AbortSignal;
 }
 
-/** HTTP to the gateway module, as the plugin itself and nobody else. */
+/**
+ * Sends HTTP requests to the gateway with the plugin's own credentials, never a
+ * user's.
+ */
 export class GatewayConnection {
   readonly #discovery: DiscoveryService;
   readonly #auth: AuthService;
@@ -61,7 +68,7 @@ export class GatewayConnection {
     return new GatewayConnection(options.discovery, options.auth);
   }
 
-  /** The JSON object of a successful answer. */
+  /** The JSON object of a successful response. */
   async requestObject(
     call: GatewayCall,
     maxBytes: number,
@@ -73,7 +80,7 @@ export class GatewayConnection {
     return value as Record<string, unknown>;
   }
 
-  /** The JSON of a successful answer and its size, of at most `maxBytes`. */
+  /** The JSON and size of a successful response of at most `maxBytes`. */
   async requestJson(
     call: GatewayCall,
     maxBytes: number,
@@ -87,7 +94,10 @@ export class GatewayConnection {
     }
   }
 
-  /** A successful answer. Only what reads is sent again where the connection broke. */
+  /**
+   * A successful response. Only GET requests are retried after a connection
+   * reset.
+   */
   async request(call: GatewayCall): Promise<Response> {
     const { method = 'GET', body, content, signal } = call;
     const url = await this.#url(call);
@@ -102,7 +112,7 @@ export class GatewayConnection {
       body: content
         ? (ReadableStream.from(content) as BodyInit)
         : body && JSON.stringify(body),
-      // What is sent as it comes has to say so.
+      // fetch requires this for a streamed body.
       duplex: 'half',
       redirect: 'manual',
       signal,
@@ -119,13 +129,13 @@ export class GatewayConnection {
           gatewayUnreachableError(error, Boolean(content)),
         );
       });
-    const isOfGateway = response.headers.has(GATEWAY_HEADER);
-    if (response.ok && isOfGateway) return response;
-    const words = await readBytes(response, MAX_ERROR_BYTES).catch(() =>
+    const isFromGateway = response.headers.has(GATEWAY_HEADER);
+    if (response.ok && isFromGateway) return response;
+    const errorBody = await readBytes(response, MAX_ERROR_BYTES).catch(() =>
       Buffer.alloc(0),
     );
-    const failure = toGatewayError(response, words.toString('utf8'));
-    throw isOfGateway || response.status < 500
+    const failure = toGatewayError(response, errorBody.toString('utf8'));
+    throw isFromGateway || response.status < 500
       ? failure
       : afterSending(call, failure);
   }
@@ -165,7 +175,7 @@ function parseJson(body: Buffer): unknown {
   try {
     return JSON.parse(body.toString('utf8'));
   } catch {
-    // The parser's own words quote what it read, which may be a Secret.
+    // The parser's error quotes its input, which may be a Secret.
     throw new GatewayError(
       'malformed',
       'The response is not JSON. Check for a proxy that alters responses between the API server and this backend.',
@@ -173,7 +183,10 @@ function parseJson(body: Buffer): unknown {
   }
 }
 
-/** A failure of which the gateway itself says nothing: of a write, nobody knows whether it was done. What is sent with POST only asks. */
+/**
+ * Handles a failure that the gateway did not report itself: the outcome of a
+ * write is then unknown. POST requests write nothing.
+ */
 function afterSending(
   { method = 'GET' }: GatewayCall,
   failure: GatewayError,

@@ -19,12 +19,12 @@ import {
 import { parseContainerResult, reviewAccess } from './sharedRequests';
 import { TracedBytes } from './streams';
 
-/** How long the gateway may take for an object; its own limits are below. */
+/** Longer than the gateway's own timeouts. */
 const OBJECT_TIMEOUT_MS = 75_000;
 const COMMAND_TIMEOUT_MS = 150_000;
 const CONTENT_TIMEOUT_MS = 76 * 60_000;
 
-/** An object has at most 1.5 MB; on its way back it has its managed fields with it. */
+/** An object is at most 1.5 MB, but responses add its managed fields. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 const MAX_RESULT_BYTES = 1024 * 1024;
 
@@ -32,7 +32,7 @@ interface Options {
   signal?: AbortSignal;
 }
 
-/** Speaks HTTP to the gateway module's part for repairs. */
+/** HTTP client for the gateway's repair routes. */
 export class RepairGatewayClient implements RepairGateway {
   readonly #connection: GatewayConnection;
 

@@ -5,7 +5,7 @@ import {
   gatewayErrorOf,
 } from '@stateful-apps/backstage-plugin-node';
 
-/** The error of a request whose time was over; undefined for every other. */
+/** Converts a timeout. Returns `undefined` for other errors. */
 function asTimeoutError(error: unknown): GatewayError | undefined {
   return isError(error) && error.name === 'TimeoutError'
     ? new GatewayError('timeout', 'The gateway did not respond in time.', {
@@ -14,7 +14,7 @@ function asTimeoutError(error: unknown): GatewayError | undefined {
     : undefined;
 }
 
-/** An answer that began and did not end. */
+/** The error for a response that started but did not finish. */
 export function truncatedResponseError(error: unknown): GatewayError {
   if (error instanceof GatewayError) return error;
   return (
@@ -27,14 +27,17 @@ export function truncatedResponseError(error: unknown): GatewayError {
   );
 }
 
-/** A request that the gateway did not answer at all; `isLong` if it may take minutes to send. */
+/**
+ * The error for a request without any response. `isLong` if it can take minutes
+ * to send.
+ */
 export function gatewayUnreachableError(
   error: unknown,
   isLong: boolean,
 ): GatewayError {
   const { cause, message } = toError(error);
   const detail = isError(cause) ? cause.message : message;
-  // Its 408 is often lost with the connection.
+  // The server's 408 is often lost when it closes the connection.
   const limit = isLong
     ? ', and that its backend.server.requestTimeout is long enough for the data'
     : '';
@@ -48,7 +51,7 @@ export function gatewayUnreachableError(
   );
 }
 
-/** An answer of the gateway that is not what the protocol says. */
+/** The error for a response that violates the gateway's protocol. */
 export function malformedResponseError(what: string): GatewayError {
   return new GatewayError(
     'malformed',
@@ -59,7 +62,10 @@ export function malformedResponseError(what: string): GatewayError {
 const NEXT_STEP =
   "Add @stateful-apps/backstage-plugin-kubernetes-backend-module to the backend that runs the Kubernetes plugin, with a 'kubernetes' section in its config. If another module replaces the Kubernetes plugin's router, mount createGatewayRouter in that module.";
 
-/** What an answer says that is not the gateway's success; `body` is its text, as far as it was read. */
+/**
+ * Converts any response other than a success from the gateway. `body` is as
+ * much of its text as was read.
+ */
 export function toGatewayError(response: Response, body: string): GatewayError {
   const { status, headers } = response;
   const parsed = parseObject(body);
@@ -99,7 +105,7 @@ export function toGatewayError(response: Response, body: string): GatewayError {
   );
 }
 
-/** The object that a JSON text or value is; one without fields where it is none. */
+/** Reads JSON text or a value as an object. Returns `{}` for anything else. */
 function parseObject(value: unknown): Record<string, unknown> {
   if (typeof value === 'string') {
     try {

@@ -12,7 +12,7 @@ import { CreateGatewayClient } from './CreateGatewayClient';
 import { GatewayClient } from './GatewayClient';
 import { RepairGatewayClient } from './RepairGatewayClient';
 
-/** The plugin's one road to clusters. */
+/** The plugin reads clusters only through this service. */
 export const gatewayServiceRef = createServiceRef<Gateway>({
   id: 'stateful-apps.gateway',
   defaultFactory: async service =>
@@ -23,7 +23,7 @@ export const gatewayServiceRef = createServiceRef<Gateway>({
     }),
 });
 
-/** The part of the road to clusters that creates and deletes apps. */
+/** Cluster access for creating and deleting apps. */
 export const createGatewayServiceRef = createServiceRef<CreateGateway>({
   id: 'stateful-apps.create-gateway',
   defaultFactory: async service =>
@@ -34,7 +34,7 @@ export const createGatewayServiceRef = createServiceRef<CreateGateway>({
     }),
 });
 
-/** The part of the road to clusters that repairs apps. */
+/** Cluster access for repairs. */
 export const repairGatewayServiceRef = createServiceRef<RepairGateway>({
   id: 'stateful-apps.repair-gateway',
   defaultFactory: async service =>

@@ -5,7 +5,7 @@ import {
 import { malformedResponseError } from './errors';
 import { GatewayConnection, withTimeout } from './GatewayConnection';
 
-/** How a command ended, as the gateway says; throws `malformed`. */
+/** Validates the gateway's result of a command. Throws `malformed`. */
 export function parseContainerResult({
   exitCode,
   stdout,
@@ -21,12 +21,12 @@ export function parseContainerResult({
   return { exitCode, stdout, stderr };
 }
 
-/** The gateway's own limit is below. */
+/** Longer than the gateway's own timeout. */
 const TIMEOUT_MS = 75_000;
 
 const MAX_BYTES = 64 * 1024;
 
-/** @param path - below which the gateway answers for one of its credentials. */
+/** @param path - the gateway route of the credential to review. */
 export async function reviewAccess(
   connection: GatewayConnection,
   path: readonly string[],

@@ -1,6 +1,8 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 
-/** The whole body, decoded, if it has at most `maxBytes`; else throws `too-large` and lets go of it. */
+/**
+ * Reads the decoded body. Above `maxBytes`, cancels it and throws `too-large`.
+ */
 export async function readBytes(
   response: Response,
   maxBytes: number,
@@ -22,20 +24,19 @@ export async function readBytes(
 
 /** Limits of {@link readLines}. */
 export interface ReadLinesOptions {
-  /** Bytes of the longest line that is taken. */
+  /** Maximum line length in bytes. */
   maxBytes: number;
-  /** Whether the beginning of a line that is longer is taken, instead of nothing. */
+  /** Truncates longer lines instead of skipping them. */
   cut?: boolean;
-  /** Told the size of each line that is left out, once it has passed. */
+  /** Called with the size of each skipped line, after its end. */
   onSkippedLine?: (bytes: number) => void;
 }
 
 const NEWLINE = 10;
 
 /**
- * Lines of a byte stream, without their newlines; empty ones are left out. Of
- * a line that is too long no more is held than is taken. What follows the last
- * newline is a line that broke off, and is left out too.
+ * Splits a byte stream into lines, without newlines. It never buffers more than
+ * `maxBytes` of a line. Empty lines and an unterminated last line are dropped.
  */
 export async function* readLines(
   chunks: AsyncIterable<Uint8Array>,
@@ -72,7 +73,10 @@ export async function* readLines(
   }
 }
 
-/** Remembers why the bytes themselves broke off: a request only says that it did. */
+/**
+ * Keeps the error of a request body's source, because fetch only reports that
+ * the request failed.
+ */
 export class TracedBytes implements AsyncIterable<Uint8Array> {
   error: unknown;
 

@@ -33,10 +33,13 @@ interface RaftRow extends SetKey {
   record: string;
 }
 
-/** `seen_at` of an identity that does not change is the start of the backend. */
+/**
+ * Long, because an unchanged replica's `seen_at` is only updated when the
+ * backend starts.
+ */
 const YEAR_MS = 365 * 24 * 3_600_000;
 
-/** History in Backstage's own database, SQLite and PostgreSQL alike. */
+/** Stores history in the plugin's SQLite or PostgreSQL database. */
 export class DatabaseHistoryStore implements HistoryStore {
   readonly #knex: Knex;
   readonly #writes: CommitGroup;
@@ -44,7 +47,7 @@ export class DatabaseHistoryStore implements HistoryStore {
     readRows(this.#knex, sets),
   );
 
-  /** @param knex - as `openDatabase` gives it. */
+  /** @param knex - from `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
     this.#writes = new CommitGroup(knex);
@@ -95,7 +98,7 @@ export class DatabaseHistoryStore implements HistoryStore {
           .onConflict(['cluster', 'set_uid', 'ordinal'])
           .merge(['seen_at', 'incarnation']);
       }
-      // When a change was first seen stays; what stood behind it may be known better.
+      // Keep the time at which a change was first seen, but update its details.
       for (const rows of chunkRows(changes)) {
         await tx<ChangeRow>('identity_changes')
           .insert(rows)
@@ -147,7 +150,10 @@ export class DatabaseHistoryStore implements HistoryStore {
   }
 }
 
-/** The rows of each StatefulSet. They are not parsed here, so that a damaged one fails its own set alone. */
+/**
+ * The rows of each StatefulSet, unparsed, so that a damaged row only fails its
+ * own StatefulSet.
+ */
 async function readRows(knex: Knex, sets: readonly SetKey[]) {
   const batch = new KeyBatch(knex, SET_KEY, sets);
   const identities = batch.split<IdentityRow>(await batch.from('identities'));
@@ -160,7 +166,7 @@ async function readRows(knex: Knex, sets: readonly SetKey[]) {
   }));
 }
 
-/** Of each StatefulSet no more than `MAX_CHANGES`, newest first. */
+/** At most `MAX_CHANGES` per StatefulSet, newest first. */
 async function lastChanges(
   knex: Knex,
   sets: readonly SetKey[],

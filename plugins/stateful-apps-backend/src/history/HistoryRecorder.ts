@@ -9,48 +9,50 @@ import {
 import { OutageLog } from '../lib/database/OutageLog';
 import { AppHistory, HistoryStore, MAX_CHANGES } from './HistoryStore';
 
-/** What an assessment is told of before. */
+/** The history that an assessment receives. */
 export type PriorAppState = Pick<
   AppInputs,
   'history' | 'incarnations' | 'raft'
 >;
 
-/** An index grows all the time; what was seen of it is saved this often. */
+/** The Raft index grows constantly, so it is only saved this often. */
 const RAFT_INTERVAL_MS = 60_000;
 
-interface KeptHistory {
+interface TrackedHistory {
   ref: AppRef;
-  /** Left out until it is loaded. */
+  /** Absent until loaded. */
   known?: AppHistory;
   loading: boolean;
   onLoaded: () => void;
-  /** Whether all that is known is to be saved with the next observation. */
+  /** Whether the next observation saves the full history. */
   saveAll: boolean;
   /** When the raft record was last saved, ISO 8601. */
   raftSavedAt?: string;
-  /** Savings of one app go one after the other. */
+  /** Serializes the app's saves. */
   saving: Promise<void>;
 }
 
 /**
- * Follows the identities of the apps of one cluster. What was remembered is
- * loaded once for each; until then nothing counts as a change. A database that
- * does not answer costs the memory, never the view.
+ * Records the replica history of one cluster's apps. Each app's history is
+ * loaded once; until then no change is detected. A database outage can lose
+ * history, but never blocks the view.
  */
 export class HistoryRecorder {
   readonly #store: HistoryStore;
   readonly #outage: OutageLog;
-  readonly #apps = new Map<string, KeptHistory>();
+  readonly #apps = new Map<string, TrackedHistory>();
 
   constructor(options: { store: HistoryStore; logger: LoggerService }) {
     this.#store = options.store;
     this.#outage = new OutageLog('Replica histories', options.logger);
   }
 
-  /** Begins to follow a StatefulSet; tells when its history is there. */
+  /**
+   * Starts tracking a StatefulSet. Calls `onLoaded` when its history is loaded.
+   */
   open(ref: AppRef, setUid: string, onLoaded: () => void): void {
-    // The first observation is saved whole, to note that it is still there.
-    const app: KeptHistory = {
+    // The first observation is saved in full, to update `seen_at`.
+    const app: TrackedHistory = {
       ref,
       loading: false,
       onLoaded,
@@ -65,18 +67,18 @@ export class HistoryRecorder {
     this.#apps.delete(setUid);
   }
 
-  /** What is known before the present observation. */
+  /** The history before the current observation. */
   of(setUid: string): PriorAppState {
-    return memoryOf(this.#apps.get(setUid)?.known);
+    return priorStateOf(this.#apps.get(setUid)?.known);
   }
 
-  /** Takes in an observation; answers with what is known now. */
+  /** Records an observation and returns the updated history. */
   observe(inputs: AppInputs): PriorAppState {
     const setUid = inputs.statefulSet.uid;
     const app = this.#apps.get(setUid);
     if (!app?.known) {
       if (app) this.#load(app, setUid);
-      return memoryOf(undefined);
+      return priorStateOf(undefined);
     }
     const next = nextHistory(app.known.incarnations, inputs);
     const hasChanged = next.incarnations !== app.known.incarnations;
@@ -92,13 +94,18 @@ export class HistoryRecorder {
     if (app.saveAll) this.#save(app, setUid, known, inputs.now);
     else if (hasChanged || isRaftDue) {
       const { incarnations } = known;
-      const news = { incarnations, changes: next.changes };
-      this.#save(app, setUid, isRaftDue ? { ...news, raft } : news, inputs.now);
+      const delta = { incarnations, changes: next.changes };
+      this.#save(
+        app,
+        setUid,
+        isRaftDue ? { ...delta, raft } : delta,
+        inputs.now,
+      );
     }
-    return memoryOf(known);
+    return priorStateOf(known);
   }
 
-  #load(app: KeptHistory, setUid: string): void {
+  #load(app: TrackedHistory, setUid: string): void {
     if (app.loading) return;
     app.loading = true;
     this.#store
@@ -118,7 +125,7 @@ export class HistoryRecorder {
   }
 
   #save(
-    app: KeptHistory,
+    app: TrackedHistory,
     setUid: string,
     history: AppHistory,
     seenAt: string,
@@ -134,15 +141,18 @@ export class HistoryRecorder {
   }
 }
 
-function memoryOf(known: AppHistory | undefined): PriorAppState {
+function priorStateOf(known: AppHistory | undefined): PriorAppState {
   if (!known) return { history: [] };
   const { changes: history, incarnations, raft } = known;
   return { history, incarnations, ...(raft && { raft }) };
 }
 
-/** Other servers or a loss are saved at once, a longer log now and then. */
+/**
+ * A change of servers or a data loss is saved at once, a higher index only
+ * periodically.
+ */
 function isWorthSaving(
-  { known: before, raftSavedAt }: KeptHistory,
+  { known: before, raftSavedAt }: TrackedHistory,
   { raft }: AppHistory,
   now: string,
 ): boolean {
@@ -153,7 +163,7 @@ function isWorthSaving(
   return !(age < RAFT_INTERVAL_MS);
 }
 
-/** A change that is known better now takes the place of what was known. */
+/** Merges changes. A newer record of the same change replaces the older one. */
 function withChanges(
   before: IdentityChange[],
   changes: IdentityChange[],

@@ -5,22 +5,22 @@ import {
   RaftRecord,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** What is remembered of the identities of one StatefulSet. */
+/** The stored history of one StatefulSet's replicas. */
 export interface AppHistory {
-  /** What stood behind each ordinal when it was last seen. */
+  /** The last observed incarnation of each ordinal. */
   incarnations: IdentityIncarnations;
   /** Newest last. */
   changes: IdentityChange[];
-  /** Left out where no raft was seen, and in what is saved where it is as it was. */
+  /** Absent if no Raft state was seen. In `save`, also absent if unchanged. */
   raft?: RaftRecord;
 }
 
-/** Keeps the history of identities beyond the life of the backend. */
+/** Persists replica history across backend restarts. */
 export interface HistoryStore {
-  /** What is remembered of one StatefulSet; empty for one never seen. */
+  /** The history of one StatefulSet. Empty if it was never seen. */
   load(cluster: string, setUid: string): Promise<AppHistory>;
 
-  /** Keeps what is new; what is known already is replaced by what is known better now. */
+  /** Inserts new records and updates existing ones. */
   save(
     ref: AppRef,
     setUid: string,
@@ -31,9 +31,12 @@ export interface HistoryStore {
   /** Changes of one StatefulSet, newest first, at most `MAX_CHANGES`. */
   list(cluster: string, setUid: string): Promise<IdentityChange[]>;
 
-  /** Forgets changes before an instant, of each StatefulSet all but the newest `MAX_CHANGES`, and what was not seen in the year before. */
+  /**
+   * Deletes changes older than `before` or beyond a StatefulSet's newest
+   * `MAX_CHANGES`, and records last seen over a year before that time.
+   */
   prune(before: string): Promise<void>;
 }
 
-/** Changes that are kept of one StatefulSet. */
+/** How many changes are kept per StatefulSet. */
 export const MAX_CHANGES = 200;

@@ -9,12 +9,12 @@ import { Clock } from '../lib/clock';
 
 const RETENTION_KEY = 'statefulApps.history.retention';
 
-/** What forgets whatever was before an instant. */
+/** A store that can delete records older than a timestamp. */
 export interface Prunable {
   prune(before: string): Promise<void>;
 }
 
-/** Forgets what is older than the configuration says, once a day, in one replica. */
+/** Deletes expired history once a day, in one backend replica. */
 export async function scheduleRetention(options: {
   config: RootConfigService;
   scheduler: SchedulerService;

@@ -1,12 +1,12 @@
 import { Clock } from './clock';
 
-/** Work done at a stretch before requests get their turn. */
+/** How long tasks run before the queue yields to the event loop. */
 const SLICE_MS = 10;
 
 /**
- * Runs tasks soon, a few at a time, so that a thousand of them block nobody.
- * Urgent ones go first, each kind in order. At each stretch one of the others
- * has its turn, so that none waits for ever.
+ * Runs tasks in short slices, so that a thousand of them do not block requests.
+ * Urgent tasks run first, each kind in order. Every slice also runs one other
+ * task, to prevent starvation.
  */
 export class SlicedQueue {
   readonly #clock: Clock;
@@ -18,7 +18,7 @@ export class SlicedQueue {
     this.#clock = clock;
   }
 
-  /** Adds a task, or makes one urgent that waits already. */
+  /** Adds a task, or promotes a waiting task to urgent. */
   add(task: () => void, isUrgent: boolean): void {
     if (isUrgent) {
       this.#others.delete(task);

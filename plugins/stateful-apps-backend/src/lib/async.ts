@@ -1,6 +1,6 @@
 import { Clock } from './clock';
 
-/** Lets a loop sleep until something happened, time is up or it is to end. */
+/** Lets a loop sleep until it is notified, times out or is aborted. */
 export class Wakeup {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
@@ -14,13 +14,13 @@ export class Wakeup {
     signal.addEventListener('abort', () => this.#resume?.(), { once: true });
   }
 
-  /** Something happened; the loop looks again, now or when it next sleeps. */
+  /** Ends the current `sleep`, or skips the next one. */
   notify(): void {
     this.#happened = true;
     this.#resumeEarly?.();
   }
 
-  /** Whether something happened before the time was up. */
+  /** Returns whether `notify` was called before the timeout. */
   async sleep(ms: number): Promise<boolean> {
     if (!this.#happened) await this.#wait(ms, true);
     const happened = this.#happened;
@@ -28,7 +28,7 @@ export class Wakeup {
     return happened;
   }
 
-  /** Waits whatever happens, unless it is to end. */
+  /** Waits for the full time despite `notify`, unless aborted. */
   async pause(ms: number): Promise<void> {
     await this.#wait(ms, false);
   }
@@ -48,11 +48,7 @@ export class Wakeup {
   }
 }
 
-/**
- * What a promise brings, if it does so in time.
- *
- * @throws what it throws, or that it took too long.
- */
+/** Settles like `promise`, or rejects after `limitMs`. */
 export async function withDeadline<T>(
   clock: Pick<Clock, 'after'>,
   limitMs: number,
@@ -71,7 +67,10 @@ export async function withDeadline<T>(
   }
 }
 
-/** Does a task for all at once, and waits for each, also where one fails. */
+/**
+ * Runs a task for all items concurrently, waits for all, and returns the
+ * failures.
+ */
 export async function runAllSettled<T>(
   all: readonly T[],
   task: (one: T) => Promise<unknown>,
@@ -84,7 +83,10 @@ export async function runAllSettled<T>(
   );
 }
 
-/** Does a task for all at once. None is left behind when one fails; its error is thrown then. */
+/**
+ * Runs a task for all items concurrently, waits for all, then throws the first
+ * failure.
+ */
 export async function runAll<T>(
   all: readonly T[],
   task: (one: T) => Promise<unknown>,

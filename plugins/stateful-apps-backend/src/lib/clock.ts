@@ -3,17 +3,17 @@ import {
   createServiceRef,
 } from '@backstage/backend-plugin-api';
 
-/** Time as this plugin knows it, so that tests can step it. */
+/** An injectable clock, so that tests can step time. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
-  /** Milliseconds since an instant of its own; nobody sets it back. */
+  /** Monotonic milliseconds since an arbitrary origin. */
   elapsed(): number;
-  /** Calls `task` once, `delayMs` from now; the answer takes it back. */
+  /** Calls `task` once after `delayMs`. Returns a function that cancels it. */
   after(delayMs: number, task: () => void): () => void;
 }
 
-/** The machine's own time. Its timers do not keep the process alive. */
+/** The real clock. Its timers do not keep the process alive. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   elapsed: () => performance.now(),
@@ -24,19 +24,18 @@ export const systemClock: Clock = {
   },
 };
 
-/** The time of the plugin. */
 export const clockServiceRef = createServiceRef<Clock>({
   id: 'stateful-apps.clock',
   defaultFactory: async service =>
     createServiceFactory({ service, deps: {}, factory: () => systemClock }),
 });
 
-/** The present instant of a clock, as the API writes instants (ISO 8601). */
+/** The current time in the API's format, ISO 8601. */
 export function isoTime(clock: Pick<Clock, 'now'>): string {
   return new Date(clock.now()).toISOString();
 }
 
-/** An instant of the API (ISO 8601) without the fraction of its second. */
+/** Truncates an ISO 8601 timestamp to whole seconds. */
 export function wholeSeconds(instant: string): string {
   return `${new Date(instant).toISOString().slice(0, 19)}Z`;
 }

@@ -1,6 +1,8 @@
 import { CustomErrorBase } from '@backstage/errors';
 
-/** More is open than one may hold, or the backend bears. Answered with 429. */
+/**
+ * A per-user or global limit on open streams was reached. Results in HTTP 429.
+ */
 export class TooManyOpenError extends CustomErrorBase {
   name = 'TooManyOpenError' as const;
   readonly status = 429;

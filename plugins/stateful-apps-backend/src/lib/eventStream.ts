@@ -3,13 +3,16 @@ import { Response } from 'express';
 import { TooManyOpenError } from './errors';
 import { principalKey } from './http';
 
-/** A reader that takes nothing for so long is let go; it comes back with the revision that it has. */
+/**
+ * A client that reads nothing for this long is disconnected. It can resume from
+ * its revision.
+ */
 const STUCK_MS = 30_000;
 
 /**
- * Sends messages as server-sent events until they end or the reader goes. The
- * next message is taken only when the last has left, so that each reader holds
- * one message at most.
+ * Sends messages as server-sent events until they end or the client
+ * disconnects. It respects backpressure, so at most one message is buffered per
+ * client.
  */
 export async function sendEventStream(
   response: Response,
@@ -34,7 +37,10 @@ export async function sendEventStream(
   response.end();
 }
 
-/** Ends when the reader goes away; with `ending` also when that does: a server does not close while it has readers. */
+/**
+ * Aborts when the client disconnects or `ending` aborts. A server cannot shut
+ * down while streams are open.
+ */
 export function untilClosed(
   response: Response,
   ending?: AbortSignal,
@@ -71,8 +77,8 @@ async function drained(response: Response, signal: AbortSignal): Promise<void> {
 }
 
 /**
- * Streams that one principal may hold open at once. Guests are all one: this
- * has to do for a hundred of them. A stream queues nothing and costs little.
+ * Open streams per principal. All guests share one principal, so this must
+ * suffice for a hundred users. A stream queues nothing and is cheap.
  */
 const MAX_STREAMS = 256;
 
@@ -80,7 +86,7 @@ const MAX_STREAMS = 256;
 export class StreamSlots {
   readonly #taken = new Map<string, number>();
 
-  /** Takes one; the answer gives it back. */
+  /** Takes a slot. Returns a function that releases it. */
   take(credentials: BackstageCredentials): () => void {
     const key = principalKey(credentials);
     const taken = this.#taken.get(key) ?? 0;
@@ -90,10 +96,10 @@ export class StreamSlots {
       );
     }
     this.#taken.set(key, taken + 1);
-    let given = false;
+    let isReleased = false;
     return () => {
-      if (given) return;
-      given = true;
+      if (isReleased) return;
+      isReleased = true;
       const left = (this.#taken.get(key) ?? 1) - 1;
       if (left > 0) this.#taken.set(key, left);
       else this.#taken.delete(key);

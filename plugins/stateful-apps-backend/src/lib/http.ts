@@ -6,9 +6,9 @@ import { z } from 'zod';
 import { appRefSchema } from './schemas';
 
 /**
- * Reads parameters of a request by a schema.
+ * Validates request parameters.
  *
- * @throws InputError that names the parameter and what it must be.
+ * @throws InputError that names the parameter and the expected value.
  */
 export function readQuery<T>(schema: z.ZodType<T>, input: unknown): T {
   const result = schema.safeParse(input);
@@ -24,12 +24,11 @@ export function appRefFromPath(request: Request): AppRef {
   return readQuery(appRefSchema, request.params);
 }
 
-/** Sends what is true at this moment only. */
 export function sendUncached(response: Response, body: object): void {
   response.set('Cache-Control', 'no-store').json(body);
 }
 
-/** Tells callers apart who share what a backend bears. */
+/** Identifies a caller for per-user limits and caches. */
 export function principalKey({ principal }: BackstageCredentials): string {
   return JSON.stringify(principal);
 }

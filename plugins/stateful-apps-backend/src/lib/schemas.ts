@@ -19,7 +19,7 @@ const name = z
   .max(253)
   .regex(DNS_SUBDOMAIN, 'must be a DNS-1123 subdomain, for example "consul-0"');
 
-/** Clusters are named by plugin-kubernetes, whose names know no rule. */
+/** The Kubernetes plugin does not restrict cluster names. */
 const cluster = z.string().min(1).max(253);
 
 const flag = z
@@ -63,7 +63,7 @@ export const timelineQuerySchema = z
   })
   .strict();
 
-/** More are not followed one by one. */
+/** The largest number of pods that a forecast simulates. */
 const MAX_PODS = 100;
 
 const ordinals = z
@@ -71,7 +71,7 @@ const ordinals = z
   .min(1)
   .max(MAX_PODS);
 
-/** The body that asks for a forecast. */
+/** The body of a forecast request. */
 export const forecastQuestionSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('lose-pods'), ordinals }).strict(),
   z.object({ type: z.literal('delete-pods'), ordinals }).strict(),

@@ -16,22 +16,30 @@ import { Random } from '../watch/types';
 import { ContainerLog } from './ContainerLog';
 import { LogPart, LogRing } from './LogRing';
 
-/** Logs of so many containers are read at once, each by a connection of its own. */
+/** Each container's log takes a connection, so their number is limited. */
 const MAX_CONTAINERS = 100;
 
-/** Lines to begin with, over all containers. */
+/** Initial lines, shared by all containers. */
 const FIRST_LINES = 1_000;
-const LEAST_FIRST_LINES = 10;
-/** Of a container that has just come up everything is read. */
+const MIN_FIRST_LINES = 10;
+/**
+ * A container that starts later is read from its beginning, up to this limit.
+ */
 const ALL_LINES = 5_000;
 
-/** An entry waits so long for others that were written before it. */
+/**
+ * Entries are held this long, so that earlier entries of other containers can
+ * sort before them.
+ */
 const HOLD_MS = 300;
-const MOST_HELD = 10_000;
-/** At first all wait until every container has answered, or for so long. */
+const MAX_HELD = 10_000;
+/**
+ * On opening, entries are held until every container has responded, or at most
+ * this long.
+ */
 const OPENING_MS = 1_500;
 
-/** What is still to be read of a container that is gone has to come within this time. */
+/** Time allowed to read the remaining lines of a removed container. */
 const LEAVE_MS = 10_000;
 
 interface Reading {
@@ -43,16 +51,19 @@ interface Reading {
 
 export interface AppLogOptions {
   ref: AppRef;
-  /** Whether to read what was written before the last restart of each container. */
+  /** Reads the logs from before each container's last restart. */
   previous: boolean;
   gateway: Gateway;
   clock: Clock;
   random: Random;
-  /** The app's pods as the watches know them now; nothing where the app is gone. */
+  /** The app's current pods, or `undefined` if the app no longer exists. */
   pods: () => PodFacts[] | undefined;
 }
 
-/** The logs of all containers of one app, as one. However many readers it has, each container's log is read once. */
+/**
+ * Merges the logs of an app's containers. Each log is read once, however many
+ * clients there are.
+ */
 export class AppLog {
   readonly #options: AppLogOptions;
   readonly #ring: LogRing;
@@ -64,31 +75,35 @@ export class AppLog {
   #isStopped = false;
   #sourcesVersion = 1;
   #openedNow: () => void = () => {};
-  /** Resolves once the end of each log is there, or has had the time to come. */
+  /** Resolves when the last lines of every log have arrived, or on timeout. */
   readonly opened = new Promise<void>(resolve => {
     this.#openedNow = resolve;
   });
 
   constructor(options: AppLogOptions) {
     this.#options = options;
-    // No other backend, and none after a restart, gives the same positions.
+    // Positions start from the clock, so they differ between backend replicas
+    // and restarts.
     this.#ring = new LogRing(options.clock.now() * 1000);
     options.clock.after(OPENING_MS, () => this.#open());
     this.update();
     this.#onState();
   }
 
-  /** Where to begin in order to read all that is kept. */
+  /** The position of the oldest buffered entry. */
   get start(): number {
     return this.#ring.start;
   }
 
-  /** Where to begin in order to read only what is to come. */
+  /** The position of the next entry. */
   get end(): number {
     return this.#ring.end;
   }
 
-  /** Whether a position is one of this log; others are of another backend, or of the time before it was last opened. */
+  /**
+   * Whether a position belongs to this log, and not to another backend or an
+   * earlier opening.
+   */
   hasSeen(position: number): boolean {
     return position >= this.#ring.first && position <= this.#ring.end;
   }
@@ -124,13 +139,16 @@ export class AppLog {
     ];
   }
 
-  /** Tells of new entries and sources; the answer ends it. */
+  /** Reports new entries and sources. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** The pods have changed: containers that came up join, others leave once they are read to their end. */
+  /**
+   * Call when pods change. Adds new containers, and drops removed ones once
+   * they are read to the end.
+   */
   update(): void {
     if (this.#isStopped) return;
     const sources = this.#sources();
@@ -152,7 +170,7 @@ export class AppLog {
 
   #sources(): LogSource[] {
     const { pods, previous } = this.#options;
-    // Where there are too many, those that write come first.
+    // Running containers come first, in case there are too many.
     return logSourcesOf(pods() ?? [], { previous }).sort(
       (a, b) => Number(b.isRunning) - Number(a.isRunning),
     );
@@ -168,7 +186,7 @@ export class AppLog {
       ...this.#options,
       source,
       tailLines: this.#isOpening
-        ? Math.max(firstLines, LEAST_FIRST_LINES)
+        ? Math.max(firstLines, MIN_FIRST_LINES)
         : ALL_LINES,
       now: () => this.#find(source.id),
       onLine: entry => this.#hold(entry),
@@ -236,11 +254,11 @@ export class AppLog {
     });
   }
 
-  /** Lets go of what came no later than `until`. */
+  /** Releases the entries that arrived no later than `until`. */
   #release(until: number): void {
     const { ready, held } = releaseLogEntries(this.#held, {
       until,
-      most: MOST_HELD,
+      most: MAX_HELD,
     });
     this.#held = held;
     if (held.length > 0) this.#releaseSoon();
@@ -255,7 +273,7 @@ export class AppLog {
       ({ log }) => log.view.state,
     );
     if (this.#isOpening && !states.includes('opening')) {
-      // The lines of a log follow its head.
+      // Lines arrive shortly after the response headers.
       this.#options.clock.after(HOLD_MS, () => this.#open());
     }
     this.#emit();
@@ -273,7 +291,7 @@ export class AppLog {
   }
 }
 
-/** As logs have their instants. */
+/** Pads a timestamp to the nanosecond format of log lines. */
 function nanoseconds(instant: string): string {
   const [seconds, fraction = ''] = instant.replace('Z', '').split('.');
   return `${seconds}.${fraction.padEnd(9, '0')}Z`;

@@ -9,24 +9,27 @@ import { TooManyOpenError } from '../lib/errors';
 import { ClusterChange, FleetWatcher, Random } from '../watch/types';
 import { AppLog } from './AppLog';
 
-/** How long logs are read on after the last reader has left: somebody who comes back goes on where they were. */
+/**
+ * A log stays open this long after its last reader leaves, so a returning
+ * reader can resume.
+ */
 const LINGER_MS = 10_000;
 
-/** Each may hold 4 million characters and a hundred connections. */
+/** Each open log can hold 4 million characters and 100 connections. */
 const MAX_OPEN = 50;
-/** One who opens many windows leaves the most to the others. */
-const MAX_OF_ONE = 10;
+/** Limit per reader, so that one user cannot take all slots. */
+const MAX_PER_READER = 10;
 
 interface OpenLog {
   ref: AppRef;
   log: AppLog;
-  /** How often each has it open. */
+  /** How many times each reader has the log open. */
   readers: Map<string, number>;
-  /** Takes back that it is closed soon. */
+  /** Cancels the pending close. */
   stay?: () => void;
 }
 
-/** The logs that somebody reads just now, each app's once. */
+/** The logs that are currently open, shared by all readers of an app. */
 export class AppLogs {
   readonly #fleet: FleetWatcher;
   readonly #gateway: Gateway;
@@ -49,11 +52,10 @@ export class AppLogs {
   }
 
   /**
-   * The log of an app, for as long as `signal` is not aborted.
+   * Opens an app's log until `signal` aborts.
    *
-   * @param options - `reader` tells apart who shares the logs that can be open.
-   * @throws TooManyOpenError where those of too many other apps are read, by
-   * all or by this one.
+   * @param options - `reader` identifies the caller for the per-reader limit.
+   * @throws TooManyOpenError at the per-reader or global limit.
    */
   open(
     ref: AppRef,
@@ -71,7 +73,8 @@ export class AppLogs {
       if (left > 0) readers.set(reader, left);
       else readers.delete(reader);
       if (readers.size > 0 || this.#open.get(key) !== open) return;
-      // Behind those that were left before, which give way first.
+      // Move to the end, so that the log that has been idle longest is evicted
+      // first.
       this.#open.delete(key);
       this.#open.set(key, open);
       open.stay = this.#clock.after(LINGER_MS, () => this.#close(key, open));
@@ -105,9 +108,9 @@ export class AppLogs {
     const others = [...this.#open].filter(
       ([other, { readers }]) => other !== key && readers.has(reader),
     );
-    if (others.length < MAX_OF_ONE) return;
+    if (others.length < MAX_PER_READER) return;
     throw new TooManyOpenError(
-      `You have the logs of ${MAX_OF_ONE} other apps open, which is the limit per user. Close some or, if the account is shared, sign in with your own.`,
+      `You have the logs of ${MAX_PER_READER} other apps open, which is the limit per user. Close some or, if the account is shared, sign in with your own.`,
     );
   }
 

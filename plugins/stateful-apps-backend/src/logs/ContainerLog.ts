@@ -12,7 +12,10 @@ import { namesSetting } from '../lib/config';
 import { RetryPolicy } from '../watch/RetryPolicy';
 import { Random } from '../watch/types';
 
-/** What keeps a log from being read, and what to do where that is known. The same for every container, where it is the same cause. */
+/**
+ * Why a log cannot be read, with the fix if known. One cause gives the same
+ * message for all containers.
+ */
 export function logErrorMessage(
   error: unknown,
   { cluster, namespace }: AppRef,
@@ -29,13 +32,16 @@ export function logErrorMessage(
   }
 }
 
-/** fetch gives up an answer that says nothing for 300 s, and a quiet log says nothing. */
+/**
+ * fetch times out after 300 s without data, so a quiet log must be reopened
+ * sooner.
+ */
 const RENEW_MS = 240_000;
 
-/** A container's end is known a moment later from the watches than from its log. */
+/** Watches report a container's exit slightly later than its log ends. */
 const SETTLE_MS = 1_000;
 
-/** What can be made up for after a break. */
+/** How many missed lines can be recovered after a reconnect. */
 const RESUME_LINES = 5_000;
 
 export interface ContainerLogOptions {
@@ -47,22 +53,22 @@ export interface ContainerLogOptions {
   random: Random;
   /** How many lines to begin with. */
   tailLines: number;
-  /** The container as the watches know it now; nothing where it is gone. */
+  /** The container's current state, or `undefined` if it no longer exists. */
   now: () => LogSource | undefined;
   onLine: (entry: LogEntry) => void;
   onState: () => void;
 }
 
 /**
- * The log of one run of a container, read once for everybody. Where the
- * connection breaks it goes on after the last line.
+ * Reads the log of one run of a container for all clients. After a disconnect
+ * it resumes from the last line.
  */
 export class ContainerLog {
   readonly #options: ContainerLogOptions;
   readonly #retry: RetryPolicy;
   #state: LogSourceView['state'] = 'opening';
   #message?: string;
-  /** Instant of the newest line, and how many had it. */
+  /** The newest line's timestamp, and how many lines had it. */
   #last?: { time: string; count: number };
 
   constructor(options: ContainerLogOptions) {
@@ -80,7 +86,7 @@ export class ContainerLog {
     };
   }
 
-  /** Instant of the newest line. */
+  /** The newest line's timestamp. */
   get lastTime(): string | undefined {
     return this.#last?.time;
   }
@@ -102,14 +108,17 @@ export class ContainerLog {
     return now !== undefined && (now.isRunning || !isWhole);
   }
 
-  /** One request; tells whether the log was read to its end, and how long to wait before the next. */
+  /**
+   * Makes one request. Returns whether the log was read to its end, and the
+   * delay before the next request.
+   */
   async #read(
     signal: AbortSignal,
   ): Promise<{ isWhole: boolean; waitMs: number }> {
     const { ref, source, previous, gateway, clock } = this.#options;
     const renewal = new AbortController();
     const cancel = clock.after(RENEW_MS, () => renewal.abort());
-    const isNew = this.#sinceBreak();
+    const isNew = this.#newLineFilter();
     const last = this.#last;
     try {
       const lines = gateway.podLog({
@@ -151,8 +160,11 @@ export class ContainerLog {
     this.#options.onLine({ time, pod, container, text });
   }
 
-  /** Tells lines that are new: API servers begin at a whole second, so that what came before a break comes again. */
-  #sinceBreak(): (time: string) => boolean {
+  /**
+   * Returns a filter for new lines. The API server truncates `sinceTime` to
+   * seconds, so a reconnect repeats lines.
+   */
+  #newLineFilter(): (time: string) => boolean {
     const known = this.#last;
     let again = known?.count ?? 0;
     let isBehind = known !== undefined;

@@ -3,22 +3,22 @@ import { LogEntry } from '@stateful-apps/backstage-plugin-common';
 const MAX_ENTRIES = 5_000;
 const MAX_CHARACTERS = 4_000_000;
 
-/** What is read at once; an event of a stream has about this size. */
-const MOST_AT_ONCE = 500;
-const MOST_CHARACTERS_AT_ONCE = 200_000;
+/** Limits of one read, and so of one stream event. */
+const MAX_READ_ENTRIES = 500;
+const MAX_READ_CHARACTERS = 200_000;
 
 /** What a reader gets next. */
 export interface LogPart {
   entries: LogEntry[];
-  /** Entries before these that are no longer kept. */
+  /** How many entries before these were already evicted. */
   leftOut: number;
-  /** Where to go on reading. */
+  /** The position for the next read. */
   next: number;
 }
 
 /**
- * The newest entries of a log. Each has a position, one more than the entry
- * before: readers keep theirs, and the ring knows nothing of readers.
+ * A bounded buffer of the newest log entries, at consecutive positions. Readers
+ * keep their own position, so the buffer has no state per reader.
  */
 export class LogRing {
   #entries: LogEntry[] = [];
@@ -46,15 +46,15 @@ export class LogRing {
       this.#characters += entry.text.length;
     }
     this.#end += entries.length;
-    let forgotten = Math.max(this.#entries.length - MAX_ENTRIES, 0);
-    for (const { text } of this.#entries.slice(0, forgotten)) {
+    let evicted = Math.max(this.#entries.length - MAX_ENTRIES, 0);
+    for (const { text } of this.#entries.slice(0, evicted)) {
       this.#characters -= text.length;
     }
     while (this.#characters > MAX_CHARACTERS) {
-      this.#characters -= this.#entries[forgotten].text.length;
-      forgotten += 1;
+      this.#characters -= this.#entries[evicted].text.length;
+      evicted += 1;
     }
-    this.#entries.splice(0, forgotten);
+    this.#entries.splice(0, evicted);
   }
 
   read(position: number): LogPart {
@@ -63,8 +63,8 @@ export class LogRing {
     let characters = 0;
     for (const entry of this.#entries.slice(from - this.start)) {
       characters += entry.text.length;
-      if (entries.length === MOST_AT_ONCE) break;
-      if (entries.length > 0 && characters > MOST_CHARACTERS_AT_ONCE) break;
+      if (entries.length === MAX_READ_ENTRIES) break;
+      if (entries.length > 0 && characters > MAX_READ_CHARACTERS) break;
       entries.push(entry);
     }
     return {

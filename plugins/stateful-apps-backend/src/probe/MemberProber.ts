@@ -12,31 +12,37 @@ import { ViewerTracker } from './ViewerTracker';
 
 const ACTIVE_PROBE_INTERVAL_MS = 10_000;
 const IDLE_PROBE_INTERVAL_MS = 60_000;
-/** After a pod or a node of the app changed, its servers are asked each second for a while: Consul needs up to 20 s to settle. */
+/**
+ * After a pod or node changes, servers are probed every second for a while,
+ * because Consul needs up to 20 s to settle.
+ */
 const FAST_PROBE_INTERVAL_MS = 1_000;
-const HURRY_FOR_MS = 20_000;
+const FAST_PROBE_DURATION_MS = 20_000;
 
 interface ProbedApp {
   ref: AppRef;
-  /** When it was first asked: apps do not all ask at the same time. */
+  /**
+   * When probing started. It offsets the schedule, so apps are not all probed
+   * at once.
+   */
   since: number;
   targets: Map<string, ProbeTarget>;
   servers: Map<string, ServerProber>;
   probes: Map<string, MemberProbe>;
   healthy: boolean;
   hurryUntil: number;
-  /** Why its servers are not asked, while they are not. */
+  /** Why probing is disabled, if it is. */
   off?: string;
 }
 
 /**
- * Keeps the newest answer of every server of the apps of one cluster. How often
- * a server is asked depends on the app, never on how many look at it.
+ * Keeps the latest probe of every server of one cluster's apps. The interval
+ * depends on the app, never on the number of viewers.
  */
 export class MemberProber {
   readonly #clock: Clock;
   readonly #viewers: ViewerTracker;
-  readonly #ask: (
+  readonly #probe: (
     target: ProbeTarget,
     signal: AbortSignal,
   ) => Promise<MemberProbe>;
@@ -49,13 +55,13 @@ export class MemberProber {
     clock: Clock;
     viewers: ViewerTracker;
     ask: (target: ProbeTarget, signal: AbortSignal) => Promise<MemberProbe>;
-    /** A new answer of a server of this app is there. */
+    /** Called when a server of this app has a new probe. */
     onProbe: (ref: AppRef) => void;
     onError: (error: Error) => void;
   }) {
     this.#clock = options.clock;
     this.#viewers = options.viewers;
-    this.#ask = options.ask;
+    this.#probe = options.ask;
     this.#onProbe = options.onProbe;
     this.#onError = options.onError;
     this.#unsubscribe = options.viewers.subscribe(ref => {
@@ -90,12 +96,12 @@ export class MemberProber {
     return [...uids];
   }
 
-  /** Why the servers of an app cannot be asked, where none of them can. */
+  /** Why probing is disabled, if none of the app's servers can be probed. */
   probingOff(ref: AppRef): string | undefined {
     return this.#apps.get(stringifyAppRef(ref))?.off;
   }
 
-  /** Says which servers an app has now. */
+  /** Sets the app's current servers. */
   setTargets(ref: AppRef, targets: ProbeTarget[]): void {
     const key = stringifyAppRef(ref);
     let app = this.#apps.get(key);
@@ -113,7 +119,8 @@ export class MemberProber {
     }
     const wanted = new Map(targets.map(it => [it.podUid, it]));
     for (const [podUid, server] of app.servers) {
-      // Another endpoint is another server: what the last one said is not its word.
+      // A changed endpoint is a different server, so the old probe does not
+      // apply.
       const known = app.targets.get(podUid);
       if (isDeepStrictEqual(wanted.get(podUid), known)) continue;
       server.stop();
@@ -129,7 +136,7 @@ export class MemberProber {
     }
   }
 
-  /** Says how the app is: what is not healthy is asked as often as what is looked at. */
+  /** An unhealthy app is probed as often as an app that someone is viewing. */
   setHealthy(ref: AppRef, healthy: boolean): void {
     const app = this.#apps.get(stringifyAppRef(ref));
     if (!app || app.healthy === healthy) return;
@@ -137,11 +144,11 @@ export class MemberProber {
     planAll(app);
   }
 
-  /** A pod or a node of the app changed. */
+  /** Probes faster for a while, because a pod or node of the app changed. */
   speedUp(ref: AppRef): void {
     const app = this.#apps.get(stringifyAppRef(ref));
     if (!app) return;
-    app.hurryUntil = this.#clock.elapsed() + HURRY_FOR_MS;
+    app.hurryUntil = this.#clock.elapsed() + FAST_PROBE_DURATION_MS;
     planAll(app);
   }
 
@@ -158,7 +165,7 @@ export class MemberProber {
   #server(app: ProbedApp, target: ProbeTarget): ServerProber {
     return new ServerProber({
       clock: this.#clock,
-      ask: signal => this.#ask(target, signal),
+      ask: signal => this.#probe(target, signal),
       dueAfter: last => this.#dueAfter(app, target, last),
       onProbe: probe => {
         app.probes.set(target.podUid, probe);
@@ -170,7 +177,10 @@ export class MemberProber {
     });
   }
 
-  /** What a silent server does not tell, as that the leader hangs, the next one does. */
+  /**
+   * When a server is silent, the next one can report why, for example a hung
+   * leader.
+   */
   #probeNext(app: ProbedApp, { podUid }: ProbeTarget): void {
     const turns = [...app.targets.keys()];
     const next = turns[(turns.indexOf(podUid) + 1) % turns.length];
@@ -178,8 +188,9 @@ export class MemberProber {
   }
 
   /**
-   * The servers of an app take turns, so that what happens to all of them
-   * without any event, as the loss of their leader, is told by whoever is next.
+   * Staggers an app's probes. A change that affects all servers without a
+   * Kubernetes event, such as losing the leader, is then seen at the next
+   * server's turn.
    */
   #dueAfter(app: ProbedApp, { podUid }: ProbeTarget, last: number): number {
     const interval = this.#intervalMs(app);
@@ -203,7 +214,7 @@ function planAll(app: ProbedApp): void {
   for (const server of app.servers.values()) server.plan();
 }
 
-/** A right that is missing is missing for every server, and so is a credential: the first such error tells it. */
+/** The first RBAC or credential error, if every probe has one. */
 function probingDisabledReason(
   probes: Iterable<MemberProbe>,
 ): string | undefined {

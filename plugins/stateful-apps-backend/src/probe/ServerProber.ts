@@ -1,7 +1,9 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 
-/** The first turn that is no sooner than `soonest`, of those that come each `interval` from `first` on. */
+/**
+ * The earliest time at or after `soonest` in the series `first + n * interval`.
+ */
 export function nextProbeTime(
   first: number,
   interval: number,
@@ -10,20 +12,20 @@ export function nextProbeTime(
   return first + Math.ceil((soonest - first) / interval) * interval;
 }
 
-/** A server that is well answers sooner. */
+/** A healthy server responds within this time. */
 const SILENT_MS = 1_000;
 
-/** Asks one server again and again, when `dueAfter` says so, and never twice at once. */
+/** Probes one server on the schedule of `dueAfter`, never concurrently. */
 export class ServerProber {
   readonly #clock: Clock;
-  readonly #ask: (signal: AbortSignal) => Promise<MemberProbe>;
+  readonly #probe: (signal: AbortSignal) => Promise<MemberProbe>;
   readonly #dueAfter: (last: number) => number;
   readonly #onProbe: (probe: MemberProbe) => void;
   readonly #onSilence: () => void;
   readonly #onError: (error: Error) => void;
-  readonly #ending = new AbortController();
+  readonly #stop = new AbortController();
   #lastStart = -Infinity;
-  /** When its last turn was due, where it had that one early. */
+  /** When the last probe was due, if it ran early. */
   #hadEarly?: number;
   #running = false;
   #cancel?: () => void;
@@ -31,33 +33,44 @@ export class ServerProber {
   constructor(options: {
     clock: Clock;
     ask: (signal: AbortSignal) => Promise<MemberProbe>;
-    /** When to ask next, by when it was asked last; `-Infinity` for never. Both as the clock's `elapsed` has it. */
+    /**
+     * The next probe time, given the last one (`-Infinity` if none). Both are
+     * `Clock.elapsed` values.
+     */
     dueAfter: (last: number) => number;
     onProbe: (probe: MemberProbe) => void;
-    /** It has not answered for a second, and may yet. */
+    /** Called when a probe has been pending for a second. */
     onSilence: () => void;
-    /** A turn failed by a fault of ours: what servers do wrong is in the probe. */
+    /**
+     * Called for bugs in this plugin. A server's failures are part of its
+     * probe.
+     */
     onError: (error: Error) => void;
   }) {
     this.#clock = options.clock;
-    this.#ask = options.ask;
+    this.#probe = options.ask;
     this.#dueAfter = options.dueAfter;
     this.#onProbe = options.onProbe;
     this.#onSilence = options.onSilence;
     this.#onError = options.onError;
   }
 
-  /** Works out anew when to ask next; called whenever the answer may have changed. */
+  /**
+   * Reschedules the next probe. Call it whenever `dueAfter` may have changed.
+   */
   plan(): void {
-    if (this.#running || this.#ending.signal.aborted) return;
+    if (this.#running || this.#stop.signal.aborted) return;
     this.#cancel?.();
     const wait = Math.max(0, this.#due() - this.#clock.elapsed());
     this.#cancel = this.#clock.after(wait, () => this.#turn());
   }
 
-  /** Has its next turn now, and none when that was due; unless the last one is nearer. */
+  /**
+   * Runs the next probe now instead of when it is due, unless the last probe is
+   * closer in time.
+   */
   probeEarly(): void {
-    if (this.#running || this.#ending.signal.aborted) return;
+    if (this.#running || this.#stop.signal.aborted) return;
     const now = this.#clock.elapsed();
     const due = this.#due();
     if (now - this.#lastStart < due - now) return;
@@ -66,7 +79,7 @@ export class ServerProber {
   }
 
   stop(): void {
-    this.#ending.abort();
+    this.#stop.abort();
     this.#cancel?.();
   }
 
@@ -81,8 +94,8 @@ export class ServerProber {
     this.#lastStart = this.#clock.elapsed();
     this.#cancel = this.#clock.after(SILENT_MS, this.#onSilence);
     try {
-      const probe = await this.#ask(this.#ending.signal);
-      if (!this.#ending.signal.aborted) this.#onProbe(probe);
+      const probe = await this.#probe(this.#stop.signal);
+      if (!this.#stop.signal.aborted) this.#onProbe(probe);
     } catch (error) {
       this.#onError(error as Error);
     } finally {

@@ -13,24 +13,27 @@ import { parseNodeStats } from './parseNodeStats';
 import { ViewerTracker } from './ViewerTracker';
 
 const INTERVAL_MS = 60_000;
-/** Nodes are first asked at any time: looked at once a minute only, one would often wait for two. */
+/**
+ * Nodes become due at different times. With one tick a minute, a node would
+ * often wait two minutes.
+ */
 const TICK_MS = 10_000;
-/** A right that is missing is asked for again this seldom. */
+/** Retry interval after an RBAC denial. */
 const FORBIDDEN_INTERVAL_MS = 600_000;
 
 interface NodeUsage {
-  /** When it was last asked. */
+  /** When the last request started. */
   askedAt: number;
   running: boolean;
-  /** Whether the last answer was one. */
+  /** Whether the last request succeeded. */
   answered: boolean;
   volumes: Map<string, VolumeUsageFacts[]>;
   problem?: { message: string; forbidden: boolean };
 }
 
 /**
- * Reads how full the volumes of watched apps are, from the kubelets of their
- * nodes: one request per node and minute, and none where nobody looks.
+ * Reads volume usage from kubelets: one request per node and minute, and only
+ * for apps that someone is viewing.
  */
 export class UsageReader {
   readonly #gateway: Gateway;
@@ -40,7 +43,7 @@ export class UsageReader {
   readonly #onUsage: (ref: AppRef) => void;
   readonly #nodes = new Map<string, NodeUsage>();
   readonly #apps = new Map<string, { ref: AppRef; nodes: Set<string> }>();
-  readonly #ending = new AbortController();
+  readonly #stop = new AbortController();
   readonly #unsubscribe: () => void;
   #cancel?: () => void;
 
@@ -49,7 +52,7 @@ export class UsageReader {
     cluster: GatewayCluster;
     clock: Clock;
     viewers: ViewerTracker;
-    /** New numbers of the volumes of this app are there. */
+    /** Called when this app has new usage data. */
     onUsage: (ref: AppRef) => void;
   }) {
     this.#gateway = options.gateway;
@@ -63,7 +66,7 @@ export class UsageReader {
     this.#plan();
   }
 
-  /** Says on which nodes an app's pods are. */
+  /** Sets the nodes that run the app's pods. */
   setNodes(ref: AppRef, nodes: Iterable<string>): void {
     this.#apps.set(stringifyAppRef(ref), { ref, nodes: new Set(nodes) });
   }
@@ -80,7 +83,10 @@ export class UsageReader {
     return usage;
   }
 
-  /** Why the disk use of an app is not known, where a node of it does not tell. */
+  /**
+   * Why an app's volume usage is unknown, if one of its nodes has not reported
+   * it.
+   */
   unknown(ref: AppRef): string | undefined {
     if (!this.#cluster.nodeStats) {
       return 'Volume usage requires usage.kubeletStats and the RBAC permission to get nodes/proxy.';
@@ -98,7 +104,7 @@ export class UsageReader {
   }
 
   stop(): void {
-    this.#ending.abort();
+    this.#stop.abort();
     this.#cancel?.();
     this.#unsubscribe();
   }
@@ -127,7 +133,7 @@ export class UsageReader {
     for (const node of wanted) void this.#read(node);
   }
 
-  /** Never rejects: what fails is the node's problem. */
+  /** Never rejects: a failure is stored as the node's `problem`. */
   async #read(name: string): Promise<void> {
     const now = this.#clock.now();
     const node: NodeUsage = this.#nodes.get(name) ?? {
@@ -145,7 +151,7 @@ export class UsageReader {
     node.askedAt = now;
     try {
       const raw = await this.#gateway.nodeStats(this.#cluster.name, name, {
-        signal: this.#ending.signal,
+        signal: this.#stop.signal,
       });
       node.volumes = parseNodeStats(raw);
       node.answered = true;
@@ -156,7 +162,7 @@ export class UsageReader {
     } finally {
       node.running = false;
     }
-    if (this.#ending.signal.aborted) return;
+    if (this.#stop.signal.aborted) return;
     for (const { ref, nodes } of this.#apps.values()) {
       if (nodes.has(name)) this.#onUsage(ref);
     }

@@ -4,10 +4,13 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 
-/** How long a single request keeps an app interesting. */
+/** How long an app counts as viewed after a request. */
 const LINGER_MS = 30_000;
 
-/** Which apps somebody is looking at. However many look, it is one interest. */
+/**
+ * Tracks which apps are being viewed. The number of viewers makes no
+ * difference.
+ */
 export class ViewerTracker {
   readonly #clock: Clock;
   readonly #open = new Map<string, number>();
@@ -18,7 +21,7 @@ export class ViewerTracker {
     this.#clock = clock;
   }
 
-  /** Somebody asked for the app once. */
+  /** Records a single request for the app. */
   touch(ref: AppRef): void {
     const fresh = !this.has(ref);
     const now = this.#clock.now();
@@ -29,7 +32,7 @@ export class ViewerTracker {
     if (fresh) this.#emit(ref);
   }
 
-  /** Somebody follows the app until the answer is called. */
+  /** Marks the app as viewed until the returned function is called. */
   open(ref: AppRef): () => void {
     this.touch(ref);
     const key = stringifyAppRef(ref);
@@ -52,7 +55,10 @@ export class ViewerTracker {
     );
   }
 
-  /** Tells of apps that nobody looked at before; the answer ends it. */
+  /**
+   * Reports apps that get their first viewer. Returns a function that
+   * unsubscribes.
+   */
   subscribe(listener: (ref: AppRef) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

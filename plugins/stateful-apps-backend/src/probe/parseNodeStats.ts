@@ -23,8 +23,8 @@ const podSchema = z.object({
 const summarySchema = z.object({ pods: z.array(z.unknown()) });
 
 /**
- * Disk use of the volumes of one node's pods, from the kubelet's
- * `stats/summary`, by pod uid. What cannot be read is left out.
+ * Parses a kubelet's `stats/summary` into volume usage by pod UID. Skips
+ * invalid entries.
  */
 export function parseNodeStats(raw: unknown): Map<string, VolumeUsageFacts[]> {
   const usage = new Map<string, VolumeUsageFacts[]>();

@@ -14,7 +14,7 @@ import { Clock, isoTime } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';
 import { requestOperations, toProbeError } from './requestOperations';
 
-/** Asks one web server for its page. */
+/** Requests one web server's page. */
 async function probeWeb(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
@@ -39,7 +39,7 @@ async function probeWeb(
   return { ...about, at: isoTime(clock), ...facts };
 }
 
-/** Answered by every server from its own knowledge, with or without a leader. */
+/** Every server answers these locally, with or without a leader. */
 const OPERATIONS: ConsulOperation[] = [
   'consul-status-leader',
   'consul-status-peers',
@@ -53,10 +53,13 @@ const MEMBERS = 'consul-agent-members';
 /** The gateway's limit, and enough for about 20,000 members. */
 const LARGE_LIST_BYTES = 8 * 1024 * 1024;
 
-/** No repair waits for longer until a server has been well for long enough. */
+/** The longest time that a repair requires a server to have been healthy. */
 const SETTLING_MS = 60_000;
 
-/** Asks one Consul server for its own view: everything by one request, and the leader for autopilot's besides. */
+/**
+ * Queries one Consul server's own view in one request. The leader is also
+ * queried for Autopilot's health.
+ */
 async function probeConsul(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
@@ -69,7 +72,7 @@ async function probeConsul(
     at: '',
     errors: [],
   };
-  const ask = async (
+  const query = async (
     operations: ConsulOperation[],
     maxBytes?: number,
   ): Promise<void> => {
@@ -97,17 +100,17 @@ async function probeConsul(
       if (error) probe.errors.push(error);
     }
   };
-  await ask(OPERATIONS);
+  await query(OPERATIONS);
   const tooLarge = errorOf(probe, MEMBERS);
   if (tooLarge?.kind === 'too-large') {
     probe.errors = probe.errors.filter(error => error !== tooLarge);
-    await ask([MEMBERS], LARGE_LIST_BYTES);
+    await query([MEMBERS], LARGE_LIST_BYTES);
   }
   fillRaftServers(probe);
-  // Without a leader, and on followers that have lost it, this one hangs.
-  if (probe.raft?.state === 'Leader') await ask(['consul-autopilot-health']);
+  // This endpoint hangs without a leader, and on followers that have lost it.
+  if (probe.raft?.state === 'Leader') await query(['consul-autopilot-health']);
   if (isSettling(probe, clock.now())) {
-    await ask(['consul-autopilot-configuration']);
+    await query(['consul-autopilot-configuration']);
   }
   probe.at = isoTime(clock);
   return probe;
@@ -139,7 +142,7 @@ function fillRaftServers(probe: ConsulProbe): void {
   if (servers) probe.raftServers = servers;
 }
 
-/** Whether a server has become well, or ill, a moment ago. */
+/** Whether a server's Autopilot health changed recently. */
 function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
   const servers = autopilot?.servers ?? [];
   return servers.some(
@@ -148,7 +151,7 @@ function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
   );
 }
 
-/** One probe round of one server. Never rejects: what fails is in the probe. */
+/** Probes one server. Never rejects: failures are part of the probe. */
 export function probeMember(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,

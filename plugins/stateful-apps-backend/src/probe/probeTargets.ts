@@ -6,7 +6,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** One pod whose server can be asked. */
+/** A pod whose server can be probed. */
 export interface ProbeTarget {
   ref: AppRef;
   kind: Exclude<AppKindName, 'other'>;
@@ -15,7 +15,7 @@ export interface ProbeTarget {
   endpoint: AppEndpoint;
 }
 
-/** The pods of a set that have a server which can be asked: those that run and have an address. */
+/** The pods of a StatefulSet that have an IP and a running server container. */
 export function probeTargets(
   ref: AppRef,
   { app }: StatefulSetFacts,

@@ -23,26 +23,32 @@ const KINDS: Partial<Record<GatewayErrorReason, ProbeErrorKind>> = {
   malformed: 'malformed',
 };
 
-/** The API server names the right that is missing, where it is not that of the proxy. */
-const OTHER_RIGHT = /cannot (\w+) resource "(pods(?:\/portforward)?)"/;
+/**
+ * Matches the API server's message if the denied permission is not
+ * `pods/proxy`.
+ */
+const DENIED_PERMISSION = /cannot (\w+) resource "(pods(?:\/portforward)?)"/;
 
-/** Go's words for a port that nothing listens on, and for the wrong scheme. */
+/** Go's errors for a closed port and for the wrong scheme. */
 const REFUSED_PATTERN = /connection refused/i;
 const TLS_PATTERN = /\btls: |x509: |HTTP response to HTTPS client/;
 
-/** What kept a member from answering, as data. */
+/** Converts a failed request to a probe error. */
 export function toProbeError(
   error: unknown,
   { ref, pod }: ProbeTarget,
   endpoint: string,
 ): ProbeError {
-  const said = error instanceof Error ? error.message : String(error);
-  const kind = kindOf(error, said);
-  if ((kind === 'forbidden' || kind === 'unauthorized') && namesSetting(said)) {
-    return { kind, endpoint, message: said };
+  const message = error instanceof Error ? error.message : String(error);
+  const kind = kindOf(error, message);
+  if (
+    (kind === 'forbidden' || kind === 'unauthorized') &&
+    namesSetting(message)
+  ) {
+    return { kind, endpoint, message };
   }
   if (kind === 'forbidden') {
-    const other = OTHER_RIGHT.exec(said);
+    const other = DENIED_PERMISSION.exec(message);
     const [, verb, resource] = other ?? ['', 'get', 'pods/proxy'];
     const role = `stateful-apps-probe${other ? '-connect' : ''}`;
     return {
@@ -58,12 +64,12 @@ export function toProbeError(
       message: `Cluster ${ref.cluster} rejects the credential (401). Renew the cluster's token in statefulApps.clusters[].probe or, if it has none, its credential in the Kubernetes plugin.`,
     };
   }
-  return { kind, endpoint, message: `Cannot reach ${pod}: ${said}` };
+  return { kind, endpoint, message: `Cannot reach ${pod}: ${message}` };
 }
 
-function kindOf(error: unknown, said: string): ProbeErrorKind {
-  if (TLS_PATTERN.test(said)) return 'tls';
-  if (REFUSED_PATTERN.test(said)) return 'refused';
+function kindOf(error: unknown, message: string): ProbeErrorKind {
+  if (TLS_PATTERN.test(message)) return 'tls';
+  if (REFUSED_PATTERN.test(message)) return 'refused';
   if (!(error instanceof GatewayError)) return 'failed';
   return KINDS[error.reason] ?? 'failed';
 }
@@ -71,7 +77,10 @@ function kindOf(error: unknown, said: string): ProbeErrorKind {
 const TIMEOUT_MS = 3_000;
 const MAX_BYTES = 1024 * 1024;
 
-/** Asks one server several things by one request, and tells what became of each. Never rejects. */
+/**
+ * Runs several operations on one server in one request, and returns each
+ * outcome. Never rejects.
+ */
 export async function requestOperations<T extends MemberOperation>(
   gateway: Gateway,
   { ref, pod, podUid, endpoint }: ProbeTarget,
@@ -96,7 +105,7 @@ export async function requestOperations<T extends MemberOperation>(
       maxBytes,
       signal,
     })
-    // What keeps the server from being asked is the failure of every question.
+    // A failed request fails every operation.
     .catch((error: Error) => operations.map(() => error));
   return operations.map((operation, index) => ({
     operation,

@@ -7,7 +7,9 @@ import {
 import { AppRecord, AppStore } from './AppStore';
 import { ClusterDirectory, InputsSource } from './sources';
 
-/** Finds apps by name, and says of those that it does not find why. */
+/**
+ * Finds apps by name, or throws an error that explains why an app is missing.
+ */
 export class AppLookup {
   readonly #store: AppStore;
   readonly #clusters: ClusterDirectory;
@@ -23,7 +25,10 @@ export class AppLookup {
     this.#inputs = options.inputs;
   }
 
-  /** @throws as `record`, and ServiceUnavailableError for an app that is just made anew. */
+  /**
+   * @throws like `record`, and ServiceUnavailableError while the app is being
+   * recreated.
+   */
   inputsOf(ref: AppRef): AppInputs {
     this.record(ref);
     const inputs = this.#inputs.inputsOf(ref);
@@ -33,7 +38,10 @@ export class AppLookup {
     );
   }
 
-  /** @throws NotFoundError, or ServiceUnavailableError where it is not yet known whether the app exists. */
+  /**
+   * @throws NotFoundError, or ServiceUnavailableError if it is not yet known
+   * whether the app exists.
+   */
   record(ref: AppRef): AppRecord {
     const record = this.#store.get(ref);
     if (record) return record;

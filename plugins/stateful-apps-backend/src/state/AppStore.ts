@@ -8,17 +8,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock, wholeSeconds } from '../lib/clock';
 
-/** What is kept of one app: its newest view, its row, and the set it was made from. */
+/** An app's newest view, its fleet row and its StatefulSet. */
 export interface AppRecord {
   view: AppView;
   summary: AppSummary;
   /** Revision of the fleet at which the row last changed. */
   rowRevision: number;
-  /** Labels and annotations of it decide which entities the app belongs to. */
+  /** Its labels and annotations determine the app's entities. */
   statefulSet: StatefulSetFacts;
 }
 
-/** What the subscribers of an `AppStore` are told. */
+/** The event that subscribers of an `AppStore` receive. */
 export type AppChange =
   | {
       type: 'changed';
@@ -30,8 +30,8 @@ export type AppChange =
     }
   | { type: 'removed'; ref: AppRef; revision: number; reason: string };
 
-/** Fields that move with time alone. */
-const CLOCKS: ReadonlySet<string> = new Set([
+/** Fields that change with time alone. */
+const TIME_FIELDS: ReadonlySet<string> = new Set([
   'revision',
   'asOf',
   'at',
@@ -40,14 +40,14 @@ const CLOCKS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Consul's autopilot calls a server unhealthy from 200 ms without contact to
- * the leader. Below that the number is the jitter of its heartbeats.
+ * Consul's Autopilot marks a server unhealthy after 200 ms without leader
+ * contact. Lower values are heartbeat jitter.
  */
 const CONTACT_THRESHOLD_MS = 200;
 
 /**
- * Whether two views say the same, whenever they were made. A change of this
- * kind reaches viewers with the next real one; their ages come from heartbeats.
+ * Compares views without their timestamps. Clients get new timestamps with the
+ * next real change, and compute ages from heartbeats.
  */
 function equalIgnoringTimestamps(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -63,7 +63,7 @@ function equalIgnoringTimestamps(a: unknown, b: unknown): boolean {
   const left = new Map(Object.entries(a));
   const right = new Map(Object.entries(b));
   for (const key of new Set([...left.keys(), ...right.keys()])) {
-    if (CLOCKS.has(key)) continue;
+    if (TIME_FIELDS.has(key)) continue;
     if (key === 'lastContactMs') {
       if (contact(left.get(key)) !== contact(right.get(key))) return false;
     } else if (!equalIgnoringTimestamps(left.get(key), right.get(key))) {
@@ -77,22 +77,24 @@ function contact(value: unknown): unknown {
   return typeof value === 'number' && value < CONTACT_THRESHOLD_MS ? 0 : value;
 }
 
-/** Removals that a reader who comes back can still be told one by one. */
+/** How many removals are kept for clients that reconnect. */
 const MAX_REMOVALS = 1000;
 
-/** By so much another replica may notice later what has changed: servers of healthy apps are asked once a minute. */
+/**
+ * How much later another backend replica can notice a change, given that
+ * healthy apps are probed once a minute.
+ */
 const BEHIND_MS = 2 * 60_000;
 
 /** What changed since a revision. */
 export interface ChangesSince {
   changed: AppRecord[];
-  /** As they were when they went. */
+  /** The records as they were when removed. */
   removed: AppRecord[];
 }
 
 /**
- * The present state of every app of every cluster, with one revision that
- * grows over all of them.
+ * The current state of all apps in all clusters, with one increasing revision.
  */
 export class AppStore {
   readonly #clock: Clock;
@@ -123,8 +125,8 @@ export class AppStore {
   }
 
   /**
-   * Keeps a newly assessed view. Its revision is set here: a new one if it says
-   * something else than the last, the last one if only time has passed.
+   * Stores a newly assessed view and sets its revision. The revision stays the
+   * same if only timestamps changed.
    */
   put(view: AppView, statefulSet: StatefulSetFacts): AppRecord {
     const key = stringifyAppRef(view.ref);
@@ -158,7 +160,10 @@ export class AppStore {
     return record;
   }
 
-  /** Forgets an app whose StatefulSet is gone, or whose cluster is no longer read. */
+  /**
+   * Removes an app whose StatefulSet was deleted, or whose cluster is no longer
+   * watched.
+   */
   remove(ref: AppRef, reason: string): void {
     const record = this.get(ref);
     if (!record) return;
@@ -172,9 +177,10 @@ export class AppStore {
   }
 
   /**
-   * From where on a reader is told who has this revision, maybe of another
-   * replica, which had yet to notice what was known here by then. Revisions are
-   * instants, as long as there are no more changes than milliseconds.
+   * The revision from which to resume a client. It is earlier than the
+   * client's, which may come from a backend replica that lagged behind.
+   * Revisions are timestamps as long as there is at most one change per
+   * millisecond.
    */
   resumeAt(revision: number): number {
     if (revision < this.#forgotten) return revision;
@@ -182,7 +188,10 @@ export class AppStore {
     return Math.max(known, this.#forgotten);
   }
 
-  /** Rows and removals after a revision; left out when they are no longer known. */
+  /**
+   * Rows and removals after a revision, or `undefined` if they are no longer
+   * available.
+   */
   changesSince(revision: number): ChangesSince | undefined {
     if (revision < this.#forgotten) return undefined;
     const changed: AppRecord[] = [];
@@ -195,7 +204,7 @@ export class AppStore {
     return { changed, removed };
   }
 
-  /** Tells of every change after this call; the answer ends it. */
+  /** Reports every later change. Returns a function that unsubscribes. */
   subscribe(listener: (change: AppChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -214,7 +223,7 @@ export class AppStore {
 
   #changedAt(view: AppView, last: AppSummary): string | undefined {
     if (last.state === view.verdict.state) return last.changedAt;
-    // What was not known until now may have been so for long.
+    // The first known state may have started long before it was seen.
     if (last.state === 'unknown' && !last.changedAt) return undefined;
     return wholeSeconds(view.asOf);
   }

@@ -2,10 +2,14 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 
-/** The least time between two assessments of one app: at most five pushes a second. */
+/**
+ * Minimum time between assessments of one app: at most five updates a second.
+ */
 const GAP_MS = 200;
 
-/** When an app is assessed: at once after a change, then not again too soon. */
+/**
+ * Schedules an app's assessments: immediately after a change, but rate-limited.
+ */
 export class AssessmentScheduler {
   readonly ref: AppRef;
   readonly uid: string;
@@ -33,14 +37,19 @@ export class AssessmentScheduler {
     this.#run = options.run;
   }
 
-  /** Sees to it that the app is assessed within `delayMs`, or as soon after as its turn comes. */
+  /**
+   * Queues an urgent assessment within `delayMs`, or as soon as the rate limit
+   * allows.
+   */
   schedule(delayMs = 0): void {
     this.#isUrgent = true;
     if (this.#isQueued) this.#queue.add(this.#turn, true);
     this.#schedule(delayMs);
   }
 
-  /** The same for what every app has to hear of at once: whatever changed in a single one goes before it. */
+  /**
+   * Queues a low-priority assessment, for changes that affect all apps at once.
+   */
   scheduleWithOthers(): void {
     this.#schedule(0);
   }

@@ -29,19 +29,25 @@ import { gatherInputs } from './gatherInputs';
 import { BackupLookup, RepairLookup } from './sources';
 import { unassessedView } from './unassessedView';
 
-/** What is not healthy is looked at again after this time: how long it has been so is part of the verdict. */
+/**
+ * Unhealthy apps are reassessed this often, because their status depends on how
+ * long a problem has lasted.
+ */
 const UNHEALTHY_MS = 5_000;
 
-/** Verdicts that do not stand for long: the next answers of the servers tell what they come to. */
+/** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'Changing',
   'Electing',
 ]);
 
-/** What could not be assessed is tried again after this time, if nothing changes sooner. */
+/** Retry delay after a failed assessment, unless something changes sooner. */
 const FAILED_MS = 10_000;
 
-/** Keeps the apps of one cluster assessed: after each change of an object, a probe, a disk use or a freshness. */
+/**
+ * Reassesses one cluster's apps whenever an object, a probe, volume usage or
+ * freshness changes.
+ */
 export class ClusterController {
   readonly #cluster: GatewayCluster;
   readonly #watcher: ClusterWatcher;
@@ -55,11 +61,11 @@ export class ClusterController {
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
   readonly #logger: LoggerService;
-  readonly #kept = new Map<string, AssessmentScheduler>();
-  readonly #keptByName = new Map<string, AssessmentScheduler>();
-  /** What the pods and nodes of an app looked like when it was last assessed. */
-  readonly #marks = new Map<string, string>();
-  /** Apps whose last assessment failed; the log has it once. */
+  readonly #tracked = new Map<string, AssessmentScheduler>();
+  readonly #trackedByName = new Map<string, AssessmentScheduler>();
+  /** A fingerprint of each app's pods and nodes at its last assessment. */
+  readonly #fingerprints = new Map<string, string>();
+  /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
   constructor(options: {
@@ -83,7 +89,7 @@ export class ClusterController {
     this.#timeline = options.timeline;
     this.#prober = options.prober(ref => this.requeue(ref));
     this.#usage = options.usage(ref =>
-      this.#keptByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
+      this.#trackedByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
     );
     this.#repairs = options.repairs;
     this.#backups = options.backups;
@@ -106,21 +112,23 @@ export class ClusterController {
     }
   }
 
-  /** How current the data are changed: every app says so. */
+  /** Reassesses every app, because the freshness of the data changed. */
   refresh(): void {
     for (const set of this.#watcher.store.all('statefulsets')) {
       this.#track(set, app => app.scheduleWithOthers());
     }
   }
 
-  /** Something about an app is known that is no object: it is assessed anew. */
+  /** Reassesses an app after a change that is not a Kubernetes object. */
   requeue(ref: AppRef): void {
-    this.#keptByName.get(stringifyAppRef(ref))?.schedule();
+    this.#trackedByName.get(stringifyAppRef(ref))?.schedule();
   }
 
-  /** Whether the app is kept but was not assessed yet. */
+  /** Whether the app is tracked but not yet assessed. */
   isPending(ref: AppRef): boolean {
-    return this.#keptByName.has(stringifyAppRef(ref)) && !this.#apps.get(ref);
+    return (
+      this.#trackedByName.has(stringifyAppRef(ref)) && !this.#apps.get(ref)
+    );
   }
 
   /** Whether every StatefulSet that was read has been assessed. */
@@ -136,10 +144,13 @@ export class ClusterController {
     return true;
   }
 
-  /** All that is known of an app now, with all nodes of the cluster; `undefined` where it is not kept. */
+  /**
+   * The app's current inputs, with all nodes of the cluster. `undefined` if the
+   * app is not tracked.
+   */
   inputsOf(ref: AppRef): AppInputs | undefined {
     const { store } = this.#watcher;
-    const app = this.#keptByName.get(stringifyAppRef(ref));
+    const app = this.#trackedByName.get(stringifyAppRef(ref));
     const set = app && store.get('statefulsets', app.uid);
     if (!set) return undefined;
     const services = [...store.all('services')].filter(
@@ -150,15 +161,18 @@ export class ClusterController {
     return { ...this.#gather(app, set), nodes, services };
   }
 
-  /** The cluster is no longer read, and its apps with it. */
+  /** Removes all apps, because the cluster is no longer watched. */
   remove(reason: string): void {
-    for (const uid of [...this.#kept.keys()]) this.#untrack(uid, reason);
+    for (const uid of [...this.#tracked.keys()]) this.#untrack(uid, reason);
     this.stop();
   }
 
-  /** Ends all work. Its apps stay in the store: whoever still looks at them is not told that they are gone. */
+  /**
+   * Stops all work. The apps stay in the store, so open streams do not report
+   * them as deleted.
+   */
   stop(): void {
-    for (const app of this.#kept.values()) app.end();
+    for (const app of this.#tracked.values()) app.end();
     this.#prober.stop();
     this.#usage.stop();
   }
@@ -167,12 +181,12 @@ export class ClusterController {
     set: StatefulSetFacts,
     schedule = (app: AssessmentScheduler) => app.schedule(),
   ): void {
-    const known = this.#kept.get(set.uid);
+    const known = this.#tracked.get(set.uid);
     if (known) {
       schedule(known);
       return;
     }
-    // A view without its pods would say that they are missing.
+    // Until pods are loaded, a view would report them as missing.
     if (!this.#hasEssentials(set.namespace)) return;
     const ref: AppRef = {
       cluster: this.#cluster.name,
@@ -186,8 +200,8 @@ export class ClusterController {
       queue: this.#queue,
       run: () => this.#assess(app),
     });
-    this.#kept.set(set.uid, app);
-    this.#keptByName.set(stringifyAppRef(ref), app);
+    this.#tracked.set(set.uid, app);
+    this.#trackedByName.set(stringifyAppRef(ref), app);
     this.#history.open(ref, set.uid, () => app.schedule());
     schedule(app);
   }
@@ -197,18 +211,18 @@ export class ClusterController {
   }
 
   #untrack(uid: string, reason: string): void {
-    const app = this.#kept.get(uid);
+    const app = this.#tracked.get(uid);
     if (!app) return;
     app.end();
-    this.#kept.delete(uid);
-    this.#marks.delete(uid);
+    this.#tracked.delete(uid);
+    this.#fingerprints.delete(uid);
     this.#failing.delete(uid);
     this.#history.close(uid);
-    // A set that was made again under the same name has taken its place.
+    // A recreated StatefulSet of the same name may have replaced this one.
     const { ref } = app;
     const key = stringifyAppRef(ref);
-    if (this.#keptByName.get(key) !== app) return;
-    this.#keptByName.delete(key);
+    if (this.#trackedByName.get(key) !== app) return;
+    this.#trackedByName.delete(key);
     this.#prober.forget(ref);
     this.#usage.forget(ref);
     this.#timeline.close(ref);
@@ -216,7 +230,7 @@ export class ClusterController {
   }
 
   #goneReason(uid: string): string {
-    const ref = this.#kept.get(uid)?.ref;
+    const ref = this.#tracked.get(uid)?.ref;
     const unreadable = this.#watcher
       .freshness()
       .find(({ resource }) => resource === 'statefulsets')
@@ -306,7 +320,7 @@ export class ClusterController {
     };
   }
 
-  /** The last view must not stay: it may say that all is well. */
+  /** Replaces the last view, which may wrongly say that the app is healthy. */
   #failed(
     app: AssessmentScheduler,
     set: StatefulSetFacts,
@@ -330,7 +344,10 @@ export class ClusterController {
     );
   }
 
-  /** Tells prober and usage reader which pods there are, and to hurry after an event. */
+  /**
+   * Passes the current pods to the prober and usage reader, and speeds up
+   * probes after a change.
+   */
   #observe(
     app: AssessmentScheduler,
     set: StatefulSetFacts,
@@ -340,16 +357,16 @@ export class ClusterController {
     const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
     this.#prober.setTargets(ref, probeTargets(ref, set, pods));
     this.#usage.setNodes(ref, nodes);
-    const mark = [
-      ...pods.map(markOfPod),
+    const fingerprint = [
+      ...pods.map(podFingerprint),
       ...[...nodes].map(node => {
         const facts = this.#watcher.store.find('nodes', node);
         return `${node} ${facts?.ready} ${facts?.taints.length}`;
       }),
     ].join('\n');
-    const last = this.#marks.get(uid);
-    this.#marks.set(uid, mark);
-    if (last !== undefined && last !== mark) this.#prober.speedUp(ref);
+    const last = this.#fingerprints.get(uid);
+    this.#fingerprints.set(uid, fingerprint);
+    if (last !== undefined && last !== fingerprint) this.#prober.speedUp(ref);
   }
 }
 
@@ -357,8 +374,8 @@ function nameOf({ cluster, namespace, name }: AppRef): string {
   return `StatefulSet ${cluster}/${namespace}/${name}`;
 }
 
-/** What of a pod may change what its server says. */
-function markOfPod(pod: PodFacts): string {
+/** The pod fields that can change a probe's result. */
+function podFingerprint(pod: PodFacts): string {
   const containers = pod.containers.map(
     ({ containerId, ready }) => `${containerId} ${ready}`,
   );

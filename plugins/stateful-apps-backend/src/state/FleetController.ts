@@ -26,7 +26,10 @@ import {
   RepairLookup,
 } from './sources';
 
-/** Keeps the apps of every watched cluster in the store, and knows how well each cluster is read. */
+/**
+ * Keeps the apps of all watched clusters in the store, and reports each
+ * cluster's status.
+ */
 export class FleetController implements ClusterDirectory, InputsSource {
   readonly #fleet: FleetWatcher;
   readonly #gateway: Gateway;
@@ -68,7 +71,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#queue = new SlicedQueue(options.clock);
     this.#unsubscribe = [
       this.#fleet.subscribe(it => this.#onChange(it)),
-      // The view says how far its timeline goes.
+      // The view includes the ID of the newest timeline entry.
       this.#timeline.subscribe(({ ref }) =>
         this.#controllers.get(ref.cluster)?.requeue(ref),
       ),
@@ -104,7 +107,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     return [...this.#fleet.clusters()].some(([name, watched]) => {
       if (cluster !== undefined && cluster !== name) return false;
       const { state } = clusterStatus(watched);
-      // Of a cluster that cannot be read nothing more comes.
+      // A failed cluster will not deliver more apps.
       if (state === 'failed') return false;
       return state === 'loading' || !this.#controllers.get(name)?.isSettled();
     });

@@ -14,7 +14,10 @@ const ESSENTIAL: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
 
 const MAX_NAMED = 5;
 
-/** Who reads the status of a cluster need not be allowed to see the object: the log and the views of its apps name it. */
+/**
+ * Readers of a cluster's status may lack access to the objects. Only the log
+ * and the affected apps' views name them.
+ */
 export function redactObjectNames({
   unreadable,
   ...freshness
@@ -24,7 +27,7 @@ export function redactObjectNames({
   return { ...freshness, message };
 }
 
-/** How well a cluster is read, or one of its namespaces. */
+/** The watch status of a cluster, or of one of its namespaces. */
 export function clusterStatus(
   watched: WatchedCluster,
   namespace?: string,
@@ -83,7 +86,7 @@ function mixedStatus(
   };
 }
 
-/** Whether the resources without which there is nothing to show have been read once. */
+/** Whether StatefulSets and pods have finished their first load. */
 export function hasEssentials(freshness: ResourceFreshness[]): boolean {
   return freshness.every(
     ({ resource, state }) =>
@@ -101,7 +104,10 @@ function stateOf(notLive: ResourceFreshness[]): ClusterStatusView['state'] {
   return notLive.length > 0 ? 'partial' : 'live';
 }
 
-/** One cause often stops several resources: each sentence once, those on the essential resources first. */
+/**
+ * One cause often affects several resources, so messages are deduplicated.
+ * Essential resources come first.
+ */
 function messageOf(notLive: ResourceFreshness[], limit = 3): string {
   const sorted = [...notLive].sort(
     (a, b) =>

@@ -12,7 +12,10 @@ const MAX_ENTITIES = 20;
 /** These kinds have no owner, and a notification to one goes straight to its members. */
 const PEOPLE = /^(?:group|user):/;
 
-/** References of the entities that a StatefulSet points back at, whether they exist or not. */
+/**
+ * References of the entities that a StatefulSet links to, whether they exist or
+ * not.
+ */
 export function entityRefsOf(
   statefulSet: Pick<StatefulSetFacts, 'labels' | 'annotations'>,
 ): string[] {
@@ -39,7 +42,7 @@ function normalize(text: string): string | undefined {
       parseEntityRef(text.trim(), { defaultKind: 'component' }),
     );
   } catch {
-    // A text that names no entity gives nobody a right.
+    // An invalid reference must not grant any permission.
     return undefined;
   }
 }

@@ -11,7 +11,7 @@ import {
   UnreadableObject,
 } from '../watch/UnreadableObjects';
 
-/** What an app is made of, as far as it can be read. */
+/** An app's readable objects. */
 interface AppObjects {
   set: StatefulSetFacts;
   pods: readonly PodFacts[];
@@ -19,9 +19,8 @@ interface AppObjects {
 }
 
 /**
- * How current the resources are for one app: an object that cannot be read
- * makes a resource `partial` for those apps that may rest on it, and for no
- * others.
+ * The freshness of each resource for one app. An unreadable object makes a
+ * resource `partial` only for the apps that may depend on it.
  */
 export function freshnessFor(
   freshness: readonly WatchedFreshness[],
@@ -41,7 +40,10 @@ export function freshnessFor(
   });
 }
 
-/** Pods, claims, revisions, slices and Services of a set have its name, or its Service's, in theirs. */
+/**
+ * The names of a StatefulSet's pods, PVCs, revisions, EndpointSlices and
+ * Services contain its name or its Service's name.
+ */
 function mayBeIn({ set }: AppObjects, object: UnreadableObject): boolean {
   const { namespace, name } = object;
   if (namespace !== undefined && namespace !== set.namespace) return false;
@@ -52,7 +54,10 @@ function mayBeIn({ set }: AppObjects, object: UnreadableObject): boolean {
   );
 }
 
-/** Nodes, volumes and storage classes are referred to by name; an attachment's own name tells nothing. */
+/**
+ * Nodes, PersistentVolumes and StorageClasses are referenced by name. A
+ * VolumeAttachment's name does not identify its volume.
+ */
 function mayBeUsedBy(
   { pods, claims }: AppObjects,
   { name }: UnreadableObject,

@@ -28,27 +28,32 @@ export interface AppSources {
   probingOff?: string;
   /** The UIDs of those pods that Consul servers list as client agents. */
   clientsAmong?: (pods: PodFacts[]) => string[];
-  /** Disk use of the volumes of some pods. */
+  /** Volume usage of these pods. */
   usageOf: (podUids: ReadonlySet<string>) => VolumeUsageFacts[];
   usageUnknown?: string;
-  /** What is remembered of its identities, its Raft log, its repairs and its backups. */
+  /**
+   * The stored history of the app's replicas, Raft log, repairs and backups.
+   */
   memory: Pick<
     AppInputs,
     'history' | 'incarnations' | 'raft' | 'savedAt' | 'leftOut' | 'backups'
   >;
   previous?: AppView;
-  /** Entities that the StatefulSet points back at. */
+  /** Entities that the StatefulSet links to. */
   entityRefs: string[];
 }
 
 const MAX_EVENTS = 200;
 
-/** Kubernetes names as many pods a namespace as its limit; nothing keeps a set from asking for more. */
+/**
+ * Kubernetes' documented limit of pods per namespace. `spec.replicas` can be
+ * higher.
+ */
 const MAX_NAMES = 3000;
 
 /**
- * The one place that reads store, clock and probes for an assessment. Decides
- * nothing.
+ * The only place that reads the store, clock and probes for an assessment. It
+ * makes no decisions.
  */
 export function gatherInputs(
   statefulSet: StatefulSetFacts,
@@ -111,7 +116,10 @@ function clientPodsOf(
   return silent.length > 0 ? clientsAmong(silent) : [];
 }
 
-/** Also those that would be adopted: a selector that asks for nothing adopts nothing. */
+/**
+ * Includes orphans that the StatefulSet would adopt. An empty selector adopts
+ * nothing.
+ */
 function podsOf(set: StatefulSetFacts, store: ClusterStore): PodFacts[] {
   const { matchLabels, matchExpressions } = set;
   const selects =
@@ -122,7 +130,7 @@ function podsOf(set: StatefulSetFacts, store: ClusterStore): PodFacts[] {
   return [...store.podsOf(set.uid), ...orphans];
 }
 
-/** Pods of others that keep the controller from making its own. */
+/** Unrelated pods whose names prevent the controller from creating its own. */
 function namesakesOf(
   { name, namespace, startOrdinal, replicas }: StatefulSetFacts,
   pods: PodFacts[],
@@ -144,7 +152,7 @@ function claimsOf(
 ): ClaimFacts[] {
   const claims = new Map<string, ClaimFacts>();
   for (const claim of store.claimsNamedAfter(set)) claims.set(claim.uid, claim);
-  // A claim template takes the place of a volume of its name.
+  // A volumeClaimTemplate overrides a pod volume of the same name.
   const shared = set.templateVolumes.filter(({ name }) =>
     set.claimTemplates.every(template => template.name !== name),
   );
@@ -158,7 +166,10 @@ function claimsOf(
   return [...claims.values()];
 }
 
-/** Also those that claims of before have left: their data can be bound again. */
+/**
+ * Includes PersistentVolumes released by earlier PVCs, because they can be
+ * bound again.
+ */
 function volumesOf(
   set: StatefulSetFacts,
   claims: ClaimFacts[],
@@ -190,7 +201,7 @@ function nodesOf(
     if (nodeName) add(store.find('nodes', nodeName));
   }
   for (const host of new Set(volumes.flatMap(it => it.pinnedToNodes ?? []))) {
-    // A node is nearly always named as its host name; only else all are searched.
+    // A node's name is nearly always its hostname, which avoids a full scan.
     if (add(store.find('nodes', host))) continue;
     for (const node of store.all('nodes')) {
       if (node.hostname === host) add(node);
@@ -199,7 +210,10 @@ function nodesOf(
   return [...nodes.values()];
 }
 
-/** Newest last. Events of earlier pods of the same name count: they tell why the pod was replaced. */
+/**
+ * Newest last. Includes events of earlier pods of the same name, which explain
+ * a replacement.
+ */
 function eventsOf(
   set: StatefulSetFacts,
   pods: PodFacts[],

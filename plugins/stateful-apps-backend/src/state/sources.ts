@@ -12,17 +12,17 @@ export interface BackupLookup {
   subscribe(listener: (ref: AppRef) => void): () => void;
 }
 
-/** Tells what repairs of an app have left behind; nothing until that is known. */
+/** Returns what an app's repairs left behind. Empty until that is loaded. */
 export type RepairLookup = (
   ref: AppRef,
 ) => Pick<AppInputs, 'savedAt' | 'leftOut'>;
 
-/** Everything that is known of an app at this moment, for what is concluded on demand. */
+/** Provides an app's current inputs for results that are computed on demand. */
 export interface InputsSource {
   /**
-   * As an assessment has it, but with all nodes of the cluster.
+   * The inputs of an assessment, but with all nodes of the cluster.
    *
-   * @returns `undefined` where the app is not kept.
+   * @returns `undefined` if the app is not tracked.
    */
   inputsOf(ref: AppRef): AppInputs | undefined;
 }
@@ -38,19 +38,22 @@ export interface ClusterDirectory {
   /** The status of one cluster, or of one of its namespaces. */
   status(cluster: string, namespace?: string): ClusterStatusView | undefined;
 
-  /** Whether the app is known to exist and its first assessment is to come. */
+  /** Whether the app exists but is not yet assessed. */
   isPending(ref: AppRef): boolean;
 
-  /** Whether there may be apps, of one cluster or of all, that are not known yet: clusters are still listed or read for the first time, or StatefulSets assessed. */
+  /**
+   * Whether more apps may appear in one cluster, or in any: the first cluster
+   * list, object list or assessment is still pending.
+   */
   isLoading(cluster?: string): boolean;
 
   /**
-   * The instant of the data of one cluster, or of all: now where the watches
-   * are proven, else the last proof of the one that was lost first. ISO 8601.
+   * The ISO 8601 timestamp of the data of one cluster, or of all. It is now if
+   * all watches are confirmed live, otherwise the oldest last confirmation.
    * With `namespace`, only that namespace's watches count.
    */
   asOf(cluster?: string, namespace?: string): string;
 
-  /** Tells when a status changed; the answer ends it. */
+  /** Reports status changes. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
 }

@@ -8,8 +8,8 @@ import { redactObjectNames } from './clusterStatus';
 import { AppSources } from './gatherInputs';
 
 /**
- * What is shown of an app whose assessment throws: its set as it is written,
- * and nothing that would have to be concluded.
+ * The fallback view if an assessment throws: only the StatefulSet's own fields,
+ * without conclusions.
  */
 export function unassessedView(
   ref: AppRef,

@@ -35,10 +35,13 @@ const ENTRIES = 'timeline_entries';
 const MARKS = 'timeline_marks';
 const APP_KEY = ['cluster', 'namespace', 'name'] as const;
 
-/** Marks of an app that does not change are seen at each start of the backend only. */
+/**
+ * Long, because an unchanged app's `seen_at` is only updated when the backend
+ * starts.
+ */
 const YEAR_MS = 365 * 24 * 3_600_000;
 
-/** Timelines in Backstage's own database, SQLite and PostgreSQL alike. */
+/** Stores timelines in the plugin's SQLite or PostgreSQL database. */
 export class DatabaseTimelineStore implements TimelineStore {
   readonly #knex: Knex;
   readonly #writes: CommitGroup;
@@ -46,7 +49,7 @@ export class DatabaseTimelineStore implements TimelineStore {
     readKnown(this.#knex, refs),
   );
 
-  /** @param knex - as `openDatabase` gives it. */
+  /** @param knex - from `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
     this.#writes = new CommitGroup(knex);
@@ -63,7 +66,8 @@ export class DatabaseTimelineStore implements TimelineStore {
   ): Promise<{ news: TimelineChange[]; last: number }> {
     const key = appColumns(ref);
     return this.#writes.run(async tx => {
-      // Writing the row first makes other replicas wait, until it is known what is new to them.
+      // The upsert locks the row, so other backend replicas wait and then skip
+      // these changes.
       await tx<MarksRow>(MARKS)
         .insert({ ...key, seen_at: seenAt, marks: '[]' })
         .onConflict(APP_KEY)
@@ -130,7 +134,7 @@ export class DatabaseTimelineStore implements TimelineStore {
   }
 }
 
-/** Of each app its marks, not parsed yet, and the number of its last entry. */
+/** Each app's unparsed marks and the ID of its last entry. */
 async function readKnown(knex: Knex, refs: readonly AppRef[]) {
   const batch = new KeyBatch(knex, APP_KEY, refs);
   const marks = batch.split<MarksRow>(await batch.from(MARKS));
@@ -155,7 +159,7 @@ async function lastOf(knex: Knex, ref: AppRef): Promise<number> {
   return row?.last ?? 0;
 }
 
-/** Keeps entries, and of one app no more than `MAX_ENTRIES`. */
+/** Inserts entries and trims the app's timeline to `MAX_ENTRIES`. */
 async function insert(
   tx: Knex.Transaction,
   ref: AppRef,

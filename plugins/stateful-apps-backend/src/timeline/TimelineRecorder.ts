@@ -13,7 +13,7 @@ import {
 import { OutageLog } from '../lib/database/OutageLog';
 import { TimelineStore } from './TimelineStore';
 
-/** Marks that differ, with their later values; without one where they are gone. */
+/** The changed marks with their new values. `undefined` means removed. */
 function diffMarks(
   before: TimelineMarks,
   after: TimelineMarks,
@@ -28,21 +28,24 @@ function diffMarks(
   return difference;
 }
 
-/** Changes that wait for a database that does not answer. */
+/** How many changes are buffered during a database outage. */
 const MAX_WAITING = 100;
 
-/** What subscribers are told of one app. */
+/** The event that subscribers receive. */
 export interface TimelineUpdate {
   ref: AppRef;
-  /** Entries that this replica was the first to tell; none where others were, or where the timeline was only loaded. */
+  /**
+   * Entries that this backend replica saved first. Empty if another replica
+   * did, or after loading.
+   */
   entries: readonly TimelineEntry[];
 }
 
-interface KeptTimeline {
+interface TrackedTimeline {
   ref: AppRef;
-  /** Left out until it is loaded. */
+  /** Absent until loaded. */
   marks?: TimelineMarks;
-  /** The marks that the database has of this replica. */
+  /** The marks that this backend replica last saved. */
   saved: TimelineMarks;
   waiting: TimelineChange[];
   /** When it was last seen. */
@@ -52,17 +55,17 @@ interface KeptTimeline {
 }
 
 /**
- * Follows what happens to the apps. What was last seen of an app is loaded once;
- * until then nothing counts as a change, and what changed while the backend was
- * down is found afterwards. A database that does not answer costs the memory,
- * never the view.
+ * Records app timelines. Each app's last saved state is loaded once, and no
+ * change is detected until then. Changes made while the backend was down are
+ * found afterwards. A database outage can lose entries, but never blocks the
+ * view.
  */
 export class TimelineRecorder {
   readonly #store: TimelineStore;
   readonly #logger: LoggerService;
   readonly #outage: OutageLog;
   readonly #onObserve?: (inputs: AppInputs, view: AppView) => void;
-  readonly #apps = new Map<string, KeptTimeline>();
+  readonly #apps = new Map<string, TrackedTimeline>();
   readonly #listeners = new Set<(news: TimelineUpdate) => void>();
 
   constructor(options: {
@@ -77,18 +80,21 @@ export class TimelineRecorder {
     this.#outage = new OutageLog('Timelines', options.logger);
   }
 
-  /** Tells of what is new, once it is kept; the answer ends it. */
+  /**
+   * Reports new entries once they are saved. Returns a function that
+   * unsubscribes.
+   */
   subscribe(listener: (news: TimelineUpdate) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Number of the newest entry of an app, 0 where none is known. */
+  /** The ID of the app's newest entry, or 0. */
   last(ref: AppRef): number {
     return this.#apps.get(stringifyAppRef(ref))?.last ?? 0;
   }
 
-  /** Takes in an observation, and what was concluded from it. */
+  /** Records an observation and its assessment. */
   observe(inputs: AppInputs, view: AppView): void {
     this.#onObserve?.(inputs, view);
     const app = this.#appOf(inputs.ref);
@@ -101,7 +107,10 @@ export class TimelineRecorder {
     if (!app.isBusy && app.marks !== app.saved) void this.#catchUp(app);
   }
 
-  /** Keeps what somebody did through this plugin. It is done, whether or not it can be remembered. */
+  /**
+   * Records a user's action. It does not throw, because the action has already
+   * happened.
+   */
   async record(ref: AppRef, entry: TimelineEntry): Promise<void> {
     const name = stringifyAppRef(ref);
     let last: number;
@@ -119,16 +128,16 @@ export class TimelineRecorder {
     this.#emit({ ref, entries: [entry] });
   }
 
-  /** The app is not followed any more; what is remembered of it stays. */
+  /** Stops tracking the app. Its stored timeline stays. */
   close(ref: AppRef): void {
     this.#apps.delete(stringifyAppRef(ref));
   }
 
-  #appOf(ref: AppRef): KeptTimeline {
+  #appOf(ref: AppRef): TrackedTimeline {
     const key = stringifyAppRef(ref);
     const known = this.#apps.get(key);
     if (known) return known;
-    const app: KeptTimeline = {
+    const app: TrackedTimeline = {
       ref,
       saved: new Map(),
       waiting: [],
@@ -140,8 +149,11 @@ export class TimelineRecorder {
     return app;
   }
 
-  /** Loads and saves what there is to load and to save, also what is seen meanwhile. What fails is tried again with the next observation. */
-  async #catchUp(app: KeptTimeline): Promise<void> {
+  /**
+   * Loads and saves until the database is up to date. The next observation
+   * retries after a failure.
+   */
+  async #catchUp(app: TrackedTimeline): Promise<void> {
     app.isBusy = true;
     try {
       if (!app.marks) await this.#load(app);
@@ -154,16 +166,16 @@ export class TimelineRecorder {
     }
   }
 
-  async #load(app: KeptTimeline): Promise<void> {
+  async #load(app: TrackedTimeline): Promise<void> {
     const { marks, last } = await this.#store.load(app.ref);
     app.marks = marks;
-    // Not the same object, so that the database hears that the app is still there.
+    // A copy, which forces one save and so updates `seen_at`.
     app.saved = new Map(marks);
     app.last = last;
     this.#emit({ ref: app.ref, entries: [] });
   }
 
-  async #save(app: KeptTimeline): Promise<void> {
+  async #save(app: TrackedTimeline): Promise<void> {
     const { marks = app.saved, waiting, seenAt } = app;
     const { news, last } = await this.#store.keep(app.ref, {
       marks: diffMarks(app.saved, marks),

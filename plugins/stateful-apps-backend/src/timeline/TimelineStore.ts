@@ -5,19 +5,19 @@ import {
   TimelineMarks,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** Entries that are kept of one app. */
+/** How many entries are kept per app. */
 export const MAX_ENTRIES = 500;
 
-/** What is remembered of one app. */
+/** The stored state of one app's timeline. */
 export interface KnownTimeline {
   marks: TimelineMarks;
-  /** Number of the newest entry, 0 where there is none; it grows with each. */
+  /** The ID of the newest entry, or 0. IDs only increase. */
   last: number;
 }
 
-/** What one replica saw anew. */
+/** What one backend replica observed since its last save. */
 export interface TimelineDelta {
-  /** Marks that changed, with their values; without one where they are gone. */
+  /** The changed marks with their new values. `undefined` means removed. */
   marks: ReadonlyMap<string, string | undefined>;
   changes: readonly TimelineChange[];
   seenAt: string;
@@ -32,25 +32,27 @@ export interface TimelinePosition {
 /** One page, newest first. */
 export interface TimelinePage {
   items: TimelineEntry[];
-  /** Left out on the last page. */
+  /** Absent on the last page. */
   next?: TimelinePosition;
 }
 
-/** Keeps timelines beyond the life of the backend, for all its replicas. */
+/** Persists timelines across restarts, shared by all backend replicas. */
 export interface TimelineStore {
   load(ref: AppRef): Promise<KnownTimeline>;
 
   /**
-   * Keeps what another replica has not told already.
+   * Saves the changes that no other backend replica has saved.
    *
-   * @returns the changes that were new, and the number of the newest entry.
+   * @returns the changes that were new, and the ID of the newest entry.
    */
   keep(
     ref: AppRef,
     seen: TimelineDelta,
   ): Promise<{ news: TimelineChange[]; last: number }>;
 
-  /** Keeps what nobody else can have seen; answers with its number. */
+  /**
+   * Saves an entry that no other backend replica can have seen. Returns its ID.
+   */
   add(ref: AppRef, entry: TimelineEntry): Promise<number>;
 
   list(
@@ -58,6 +60,9 @@ export interface TimelineStore {
     page: { limit: number; before?: TimelinePosition },
   ): Promise<TimelinePage>;
 
-  /** Forgets entries before an instant, and the marks of apps that were not seen in the year before. */
+  /**
+   * Deletes entries older than `before`, and the marks of apps last seen over a
+   * year before that time.
+   */
   prune(before: string): Promise<void>;
 }

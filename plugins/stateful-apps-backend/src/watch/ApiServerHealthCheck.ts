@@ -2,28 +2,26 @@ import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 
 /**
- * After how long a silence an API server is asked whether it is there. On a
- * cluster where nothing happens that is 4 requests a minute; with the 12
- * watches, which live 5 minutes at least, 4 + 12 / 5 = 6.4. Polling takes 90 a
- * minute for each viewer, so that 9 would be a hundredth of it for 10 viewers
- * and 10 a nine-hundredth for 100.
+ * How long an API server can be silent before it is checked. An idle cluster
+ * gets 4 checks a minute. With 12 watches that last at least 5 minutes, that is
+ * 4 + 12 / 5 = 6.4 requests a minute. Polling takes 90 per viewer, so staying
+ * below 9 keeps the load under 1% of polling for 10 viewers.
  */
 const INTERVAL_MS = 15_000;
 
-/** One that is there answers well within this time. */
+/** A working API server responds well within this time. */
 const TIMEOUT_MS = 5_000;
 
 /**
- * Asks one API server for next to nothing whenever nothing has come from it for
- * a while. An open watch on which nothing comes cannot be told from a dead one
- * for 90 s, and a server that hangs leaves all of them open; whether it answers
- * shows within seconds.
+ * Sends a minimal request to an API server that has been silent for a while. A
+ * hung server leaves its watches open, and a quiet watch looks like a dead one
+ * for 90 s. This check detects the hang within seconds.
  */
 export class ApiServerHealthCheck {
   readonly #gateway: Gateway;
   readonly #cluster: string;
   readonly #clock: Clock;
-  /** By a clock that nobody sets. */
+  /** Monotonic time. */
   #answeredAt: number;
 
   constructor(gateway: Gateway, cluster: string, clock: Clock) {
@@ -33,13 +31,19 @@ export class ApiServerHealthCheck {
     this.#answeredAt = clock.elapsed();
   }
 
-  /** When something came on a watch, or the last question was asked that was answered; before that the beginning. Milliseconds since the epoch. */
+  /**
+   * The time of the last watch activity or of the start of the last successful
+   * check, in Unix milliseconds. Initially the time of construction.
+   */
   get answeredAt(): number {
     const age = this.#clock.elapsed() - this.#answeredAt;
     return this.#clock.now() - age;
   }
 
-  /** A watch was opened, or an event or a bookmark came on one: as good as an answer. */
+  /**
+   * Call when a watch opens or delivers an event or bookmark. That replaces a
+   * check.
+   */
   recordResponse(): void {
     this.#answeredAt = this.#clock.elapsed();
   }
@@ -73,8 +77,8 @@ export class ApiServerHealthCheck {
       });
       return !limit.signal.aborted;
     } catch (error) {
-      // Where sets may be listed in some namespaces only, a refusal is an answer.
-      // Why there is none otherwise, the watches tell.
+      // With namespace-scoped RBAC, a 403 proves that the server responds. The
+      // watches report other errors.
       return error instanceof GatewayError && error.reason === 'forbidden';
     } finally {
       cancel();

@@ -26,7 +26,10 @@ import {
   WatchedFreshness,
 } from './types';
 
-/** One line for all resources that changed alike: an outage concerns every one of them. */
+/**
+ * Logs one line for resources with the same change, because an outage affects
+ * all of them.
+ */
 function logFreshness(
   logger: LoggerService,
   cluster: string,
@@ -46,21 +49,20 @@ function logFreshness(
   }
 }
 
-/** Changes that come within this time are told as one. */
+/** Changes within this time are reported together. */
 const BATCH_MS = 20;
 
-/** The resources begin one after the other within this time, statefulsets and pods first. */
+/** Watches start spread over this time, StatefulSets and pods first. */
 const START_SPREAD_MS = 500;
 const FIRST: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
 
 /** Requests can name any namespace, so the freshness cache needs a limit. */
 const MAX_CACHED = 2_000;
 
-/** What a cluster's watcher works with. */
 export interface ClusterWatcherOptions {
   gateway: Gateway;
   cluster: string;
-  /** Read one by one where all namespaces at once are forbidden. */
+  /** Watched one by one if cluster-wide access is forbidden. */
   namespaces: readonly string[];
   project: Project;
   clock: Clock;
@@ -175,7 +177,8 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       onResponse: () => this.#healthCheck.recordResponse(),
       onStates: states => this.#setStates(resource, states),
       onSkipped: why => {
-        // The first says all that is needed; a stream of garbage must not fill the log.
+        // Warn only once, so that a stream of invalid lines does not flood the
+        // log.
         const isFirst = counters.skippedObjects + counters.skippedLines === 1;
         logger[isFirst ? 'warn' : 'debug'](
           `Skipped an item of ${resource} in cluster ${cluster}: ${why}`,

@@ -41,7 +41,6 @@ export function readNamespaces(
 
 const RELIST_MS = 60_000;
 
-/** What the fleet's watcher works with. */
 export interface FleetWatcherOptions {
   gateway: Gateway;
   clock: Clock;
@@ -165,7 +164,10 @@ export class DefaultFleetWatcher implements FleetWatcher {
     });
   }
 
-  /** Its requests end in their own time; nobody hears of it any more. */
+  /**
+   * Stops a watcher without waiting for its requests. It reports no more
+   * changes.
+   */
   #end(watcher: WatchedCluster['watcher']): void {
     watcher?.stop().catch(error => {
       this.#options.logger.error(

@@ -14,16 +14,19 @@ type WatchOptions = NonNullable<
   Parameters<KubernetesWatcher['watchResource']>[1]
 >;
 
-/** Of a cluster only its name is needed: the gateway has address and credential. */
+/**
+ * Only the cluster's name is needed, because the gateway has its address and
+ * credential.
+ */
 type GatewayWatchParams = Pick<
   KubernetesWatchParams,
   'group' | 'apiVersion' | 'plural'
 > & { clusterDetails: { name: string } };
 
 /**
- * Watches through the gateway, as plugin-kubernetes' interface for watchers
- * has it: no reconnecting, no cache, errors are data. Of its options those
- * count that the gateway knows: namespace, version, time and signal.
+ * Implements the Kubernetes plugin's watcher interface through the gateway: no
+ * reconnects, no cache, and errors are events. It supports the options for
+ * namespace, resource version, timeout and signal.
  */
 export class GatewayWatcher implements KubernetesWatcher {
   constructor(private readonly gateway: Gateway) {}

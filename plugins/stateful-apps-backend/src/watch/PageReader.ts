@@ -1,7 +1,6 @@
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 
-/** What one page has. */
 export interface Page {
   items: unknown[];
   resourceVersion: string;
@@ -12,7 +11,7 @@ export interface Page {
 const TARGET_BYTES = 2 * 1024 * 1024;
 
 const FIRST_LIMIT = 250;
-const MOST_LIMIT = 500;
+const MAX_LIMIT = 500;
 
 /** Lists a resource in pages of about 2 MB, whatever the size of its objects. */
 export class PageReader {
@@ -66,9 +65,10 @@ export class PageReader {
   #adapt(bytes: number, items: number): void {
     if (items === 0 || bytes === 0) return;
     const fitting = Math.floor(TARGET_BYTES / (bytes / items));
-    // One small object tells little of the next hundred: no more than twice as many.
-    const most = Math.min(MOST_LIMIT, 2 * this.#limit);
-    this.#limit = Math.min(most, Math.max(1, fitting));
+    // A few small objects do not predict the next hundred, so at most double
+    // the limit.
+    const max = Math.min(MAX_LIMIT, 2 * this.#limit);
+    this.#limit = Math.min(max, Math.max(1, fitting));
   }
 }
 

@@ -27,8 +27,8 @@ const STALL_MS = 90_000;
 /** API servers open a watch at once. One that takes longer after a stall confirms it. */
 const REOPEN_MS = 5_000;
 
-/** The API server ends a watch after a time of our choice, so that none hangs for ever. */
-const LEAST_WATCH_S = 300;
+/** The minimum `timeoutSeconds` of a watch, so that none hangs indefinitely. */
+const MIN_WATCH_S = 300;
 const WATCH_SPREAD_S = 300;
 
 /** A watch that lived this long proves that the last failure is over. */
@@ -37,29 +37,31 @@ const HEALTHY_MS = 10_000;
 /** How long a stable watch may take to reconnect before statuses change. */
 const RECONNECT_MS = 5_000;
 
-/** No API server ends a watch so soon of its own accord. */
+/** A working API server never closes a watch this soon. */
 const SHORT_MS = 1_000;
 
-/** Objects that are taken in before others have their turn on the event loop. */
-const TURN = 50;
+/** How many objects are processed before yielding to the event loop. */
+const YIELD_EVERY = 50;
 
-/** Lists because of changes that could not be read are at least this far apart. */
+/** Minimum time between relists that are caused by unreadable events. */
 const RELIST_MS = 60_000;
 
-/** Events without an object and budgets without a selector are valid, and concern nobody. */
+/**
+ * Events without an object and PodDisruptionBudgets without a selector are
+ * valid, and affect no app.
+ */
 const MAY_BE_USELESS: ReadonlySet<ResourceName> = new Set([
   'events',
   'poddisruptionbudgets',
 ]);
 
-/** What one reflector works with. */
 export interface ReflectorOptions {
   gateway: Gateway;
   cluster: string;
   resource: ResourceName;
-  /** All namespaces if left out. */
+  /** Default: all namespaces. */
   namespace?: string;
-  /** Whether `run` ends when listing is forbidden, in place of trying again. */
+  /** Makes `run` return instead of retrying when listing is forbidden. */
   endsWhenForbidden: boolean;
   project: Project;
   clock: Clock;
@@ -67,16 +69,16 @@ export interface ReflectorOptions {
   counters: WatchCounters;
   apply: (event: StoreEvent) => void;
   onState: (state: ReflectorState) => void;
-  /** Told of each sign of life of the API server on a watch. */
+  /** Called whenever the API server responds on a watch. */
   onResponse: () => void;
-  /** Told why an object or a line was left out. */
+  /** Called with the reason when an object or line is skipped. */
   onSkipped: (why: string) => void;
 }
 
 /**
- * Keeps the facts of one resource the same as the API server's objects: lists
- * them, then follows their changes, and lists again only where changes may
- * have been missed. Has one request open at a time and never gives up.
+ * Keeps one resource in sync with the API server: lists it, watches it, and
+ * relists only if changes may have been missed. It has one request open at a
+ * time and retries indefinitely.
  */
 export class Reflector {
   readonly #options: ReflectorOptions;
@@ -87,7 +89,7 @@ export class Reflector {
   #state: ReflectorState;
   #mustList = true;
   #listedAt?: number;
-  /** The last sign of life before a stall that is not yet disproved. */
+  /** The last activity before a stall, until a new watch opens. */
   #stalledSince?: number;
   readonly #unreadable = new UnreadableObjects();
   #cancelStale = () => {};
@@ -153,7 +155,7 @@ export class Reflector {
           this.#upsert(item);
           const uid = uidOf(item);
           if (uid) uids.add(uid);
-          if (index % TURN === TURN - 1) await setImmediate();
+          if (index % YIELD_EVERY === YIELD_EVERY - 1) await setImmediate();
         }
       }
     } catch (error) {
@@ -167,7 +169,8 @@ export class Reflector {
 
   #firstVersion(version: string): string {
     if (this.#version.check(version) === 'set-back') {
-      // What is known is newer than what comes, and would stay otherwise.
+      // The stored objects have higher versions, so they would never be
+      // replaced.
       const { resource, namespace } = this.#options;
       this.#options.apply({
         type: 'retain',
@@ -186,13 +189,13 @@ export class Reflector {
     signal.addEventListener('abort', end);
     const startedAt = clock.now();
     let openedAt: number | undefined;
-    let heardAt = startedAt;
+    let lastActivityAt = startedAt;
     let lines = 0;
     let hasStalled = false;
     let cancelStall = () => {};
     let cancelRelist: (() => void) | undefined;
-    const hear = () => {
-      heardAt = clock.now();
+    const recordActivity = () => {
+      lastActivityAt = clock.now();
       cancelStall();
       cancelStall = clock.after(STALL_MS, () => {
         hasStalled = true;
@@ -209,9 +212,9 @@ export class Reflector {
     };
     counters.watches += 1;
     try {
-      hear();
+      recordActivity();
       for await (const event of this.#events(watch.signal, onOpen)) {
-        hear();
+        recordActivity();
         this.#options.onResponse();
         lines += 1;
         if (this.#take(event) === 'lost' && !cancelRelist) {
@@ -233,10 +236,10 @@ export class Reflector {
     }
     if (signal.aborted || this.#mustList) return;
     if (hasStalled) {
-      // Some API servers send no bookmarks while nothing at all is written.
-      // Only a list tells such a silence from a stream that lets nothing through.
+      // Some API servers send no bookmarks while nothing is written. Only a
+      // list distinguishes that from a blocked stream.
       if (lines === 0) this.#mustList = true;
-      this.#markStale(heardAt);
+      this.#markStale(lastActivityAt);
       return;
     }
     if (clock.now() - startedAt < SHORT_MS) {
@@ -248,7 +251,7 @@ export class Reflector {
     }
   }
 
-  /** The stream gave no sign of life since then; a new one has to come soon. */
+  /** Marks the data as stale since `since`, unless a new watch opens soon. */
   #markStale(since: number): void {
     const { clock, counters } = this.#options;
     counters.stalls += 1;
@@ -281,7 +284,7 @@ export class Reflector {
         namespace,
         resourceVersion: this.#version.newest,
         timeoutSeconds:
-          LEAST_WATCH_S + Math.floor(random() * (WATCH_SPREAD_S + 1)),
+          MIN_WATCH_S + Math.floor(random() * (WATCH_SPREAD_S + 1)),
         allowWatchBookmarks: true,
         signal,
         onOpen,
@@ -289,7 +292,7 @@ export class Reflector {
     );
   }
 
-  /** Answers `lost` if a change passed by unread. */
+  /** Applies an event. Returns `lost` if a change could not be read. */
   #take(event: WatchEvent): 'lost' | undefined {
     if (event.type === 'ERROR') return this.#takeError(event.error);
     const { resource } = this.#options;
@@ -335,7 +338,7 @@ export class Reflector {
     }
   }
 
-  /** What was known of it before must not stay: it is not how the object is now. */
+  /** Also removes the stored version of the object, which is now outdated. */
   #skipObject(raw: unknown, why: string): void {
     const { counters, onSkipped, apply, resource } = this.#options;
     counters.skippedObjects += 1;

@@ -4,19 +4,22 @@ import { Reflector, ReflectorOptions } from './Reflector';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { ReflectorState } from './types';
 
-/** How often it is tried whether all namespaces may be listed by now. */
+/** How often cluster-wide access is retried. */
 const WIDER_MS = 10 * 60_000;
 
 type Options = Omit<
   ReflectorOptions,
   'namespace' | 'endsWhenForbidden' | 'onState'
 > & {
-  /** Namespaces that are read one by one where all at once are forbidden. */
+  /** Watched one by one if cluster-wide access is forbidden. */
   namespaces: readonly string[];
   onStates: (states: ReflectorStates) => void;
 };
 
-/** Watches one resource of one cluster: all namespaces at once, or one by one where that is all that is allowed. */
+/**
+ * Watches one resource of one cluster: cluster-wide if allowed, otherwise per
+ * namespace.
+ */
 export class ResourceWatcher {
   readonly #options: Options;
   readonly #states = new Map<string, ReflectorState>();
@@ -35,7 +38,7 @@ export class ResourceWatcher {
     }
   }
 
-  /** Ends when all namespaces may be listed. */
+  /** Watches the listed namespaces until cluster-wide access returns. */
   async #runNarrow(signal: AbortSignal): Promise<void> {
     const { namespaces, clock } = this.#options;
     const narrow = new AbortController();

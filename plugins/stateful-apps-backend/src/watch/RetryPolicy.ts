@@ -5,21 +5,23 @@ const FIRST_MS = 800;
 const LONGEST_MS = 30_000;
 
 /**
- * A connection that cannot be made costs the API server nothing, and a person
- * waits for it to be back: it is tried again within 5 s.
+ * A failed connection costs the API server nothing, and users are waiting, so
+ * it is retried within 5 s.
  */
 const LONGEST_UNREACHABLE_MS = 4_000;
 
-/** All watches may be told 410 at one instant; their lists are spread over this time. */
+/**
+ * All watches can get a 410 at once, so their relists are spread over this
+ * time.
+ */
 const GONE_SPREAD_MS = 2_000;
 
-/** Longest time that we let a server send us away for. */
+/** Caps a server's `Retry-After`. */
 const LONGEST_RETRY_AFTER_MS = 300_000;
 
 /**
- * How long to wait after a failure: from 0.8 s, doubled for each of the same
- * kind in a row, to 30 s, less a random part of up to half; never less than
- * the server asked for.
+ * Exponential backoff from 0.8 s to 30 s for consecutive failures of one kind,
+ * reduced by up to half for jitter. A longer `Retry-After` takes precedence.
  */
 export class RetryPolicy {
   #failures = 0;
@@ -47,7 +49,7 @@ export class RetryPolicy {
     );
   }
 
-  /** The next failure is the first of its kind again. */
+  /** Resets the backoff. */
   succeeded(): void {
     this.#failures = 0;
   }

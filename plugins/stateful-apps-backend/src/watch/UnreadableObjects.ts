@@ -4,7 +4,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { uidOf } from './watchEvents';
 
-/** An object of the API server's that could not be projected, as far as it can be named. */
+/**
+ * A Kubernetes object that could not be projected, with its name if available.
+ */
 export interface UnreadableObject {
   namespace?: string;
   name?: string;
@@ -12,16 +14,15 @@ export interface UnreadableObject {
   why: string;
 }
 
-/** More than these are counted, not named. */
-const MOST = 100;
+/** Further objects are not recorded. */
+const MAX_OBJECTS = 100;
 const WHY_LENGTH = 200;
 const NAME = /^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/;
 
-/** The objects of one reflector that are left out because they cannot be read. */
+/** The objects that one reflector skipped because they cannot be read. */
 export class UnreadableObjects {
   readonly #objects = new Map<string, UnreadableObject>();
 
-  /** Whether nothing is left out. */
   get isEmpty(): boolean {
     return this.#objects.size === 0;
   }
@@ -39,12 +40,15 @@ export class UnreadableObjects {
     if (isName(namespace)) object.namespace = namespace;
     if (isName(name)) object.name = name;
     const key = uidOf(raw) ?? `${object.namespace}/${object.name}`;
-    if (this.#objects.size < MOST || this.#objects.has(key)) {
+    if (this.#objects.size < MAX_OBJECTS || this.#objects.has(key)) {
       this.#objects.set(key, object);
     }
   }
 
-  /** It could be read, or it is gone. Answers whether it was left out before. */
+  /**
+   * Call when the object is readable again or deleted. Returns whether it had
+   * been skipped.
+   */
   remove(uid: string): boolean {
     return this.#objects.delete(uid);
   }
@@ -60,7 +64,10 @@ function isName(value: unknown): value is string {
 
 const NAMED = 3;
 
-/** Which objects are left out and why, and how to look at the first of them. */
+/**
+ * Names the skipped objects with their reasons, and gives a command to inspect
+ * the first.
+ */
 export function describeUnreadable(
   resource: ResourceName,
   objects: readonly UnreadableObject[],

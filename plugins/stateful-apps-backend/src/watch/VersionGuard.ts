@@ -2,12 +2,15 @@ import { Clock } from '../lib/clock';
 import { compareResourceVersions } from './store/keys';
 import { WatchFailure } from './WatchFailure';
 
-/** A cluster that its operators set back looks like one stale replica at first; but it stays that way. */
+/**
+ * A cluster restored from a backup first looks like a lagging API server. After
+ * this time it counts as restored.
+ */
 const SET_BACK_MS = 10 * 60_000;
 
 /**
- * Knows the newest version of a resource and lets nothing older pass: of
- * several API servers one may lag behind the others.
+ * Tracks the newest resource version and rejects older ones, because one of
+ * several API servers can lag behind.
  */
 export class VersionGuard {
   #newest?: string;
@@ -15,7 +18,7 @@ export class VersionGuard {
 
   constructor(private readonly clock: Clock) {}
 
-  /** Where the next watch goes on. */
+  /** The version from which the next watch resumes. */
   get newest(): string | undefined {
     return this.#newest;
   }
@@ -27,8 +30,9 @@ export class VersionGuard {
   }
 
   /**
-   * Checks the version of a list; throws if it is older. Answers `set-back` if
-   * lists have been older for so long that the cluster itself must be.
+   * Checks the version of a list, and throws if it is older. Returns `set-back`
+   * once lists have been older for so long that the cluster must have been
+   * restored.
    */
   check(version: string): 'ok' | 'set-back' {
     if (!this.#isOlder(version)) {
@@ -43,7 +47,7 @@ export class VersionGuard {
     return 'set-back';
   }
 
-  /** Starts anew from a list. */
+  /** Restarts from the version of a list. */
   reset(version: string | undefined): void {
     this.#newest = version;
   }

@@ -7,12 +7,12 @@ import {
 import { ReflectorState } from './types';
 
 /**
- * - `backwards`: an answer was older than what is known.
- * - `short`: the watch ended as soon as it began.
+ * - `backwards`: a response had an older resource version than the last.
+ * - `short`: the watch closed as soon as it opened.
  */
 export type WatchFailureReason = GatewayErrorReason | 'backwards' | 'short';
 
-/** Why a list or a watch ended before its time. */
+/** Why a list or watch failed. */
 export class WatchFailure extends Error {
   readonly reason: WatchFailureReason;
   readonly verb: 'list' | 'watch';
@@ -45,7 +45,7 @@ export class WatchFailure extends Error {
   }
 }
 
-/** What a failure makes of a resource's state, in words for a person. */
+/** The resource's state and user-facing message after a failure. */
 export function describeFailure(
   failure: WatchFailure,
   resource: ResourceName,

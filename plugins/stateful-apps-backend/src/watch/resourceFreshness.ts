@@ -5,7 +5,7 @@ import {
 import { FreshnessScope, ReflectorState, WatchedFreshness } from './types';
 import { describeUnreadable } from './UnreadableObjects';
 
-/** Best first. What was never read weighs more than what is old. */
+/** Best first. Data that was never read is worse than stale data. */
 const ORDER: readonly FreshnessState[] = [
   'live',
   'partial',
@@ -15,7 +15,7 @@ const ORDER: readonly FreshnessState[] = [
   'failed',
 ];
 
-/** The state of a whole is that of its worst part. `states` has at least one. */
+/** `states` must not be empty. */
 function worstState(states: readonly ReflectorState[]): ReflectorState {
   return states.reduce((worst, next) =>
     ORDER.indexOf(next.state) > ORDER.indexOf(worst.state) ? next : worst,

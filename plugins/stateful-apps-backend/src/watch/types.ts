@@ -23,8 +23,8 @@ import { UnreadableObject } from './UnreadableObjects';
 export type Random = () => number;
 
 /**
- * Makes facts of one raw object. `undefined`, or an error thrown, says that
- * the object cannot be read; it is counted and left out.
+ * Projects a raw object to facts. If it returns `undefined` or throws, the
+ * object is counted as unreadable and skipped.
  */
 export type Project = <R extends ResourceName>(
   resource: R,
@@ -32,19 +32,17 @@ export type Project = <R extends ResourceName>(
 ) => FactsByResource[R] | undefined;
 
 /**
- * What is known of one cluster's objects. Facts that come out are shared: do
- * not write to them.
+ * One cluster's objects. The returned facts are shared: do not modify them.
  *
- * Of pods only those are kept that a StatefulSet controls or nobody does; of
- * events only those about StatefulSets, pods and claims, at most 200 per
- * object.
+ * It only keeps pods that belong to a StatefulSet or have no controller, and
+ * events about StatefulSets, pods and PVCs, at most 200 per object.
  */
 export interface ClusterStore {
   get<R extends ResourceName>(
     resource: R,
     uid: string,
   ): FactsByResource[R] | undefined;
-  /** By name; `namespace` is left out for cluster-scoped resources. */
+  /** By name. Omit `namespace` for cluster-scoped resources. */
   find<R extends ResourceName>(
     resource: R,
     name: string,
@@ -56,11 +54,16 @@ export interface ClusterStore {
   podsOf(statefulSetUid: string): PodFacts[];
   podsWithoutOwner(namespace: string): PodFacts[];
   revisionsOf(statefulSetUid: string): ControllerRevisionFacts[];
-  /** Claims that carry the names the set's claim templates give, of any ordinal. */
+  /**
+   * PVCs named after the StatefulSet's volumeClaimTemplates, with any ordinal.
+   */
   claimsNamedAfter(
     set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
   ): ClaimFacts[];
-  /** Volumes of such claims, also those that were kept when a claim was deleted. */
+  /**
+   * The PersistentVolumes of such PVCs, including those retained after a PVC
+   * was deleted.
+   */
   volumesNamedAfter(
     set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
   ): PersistentVolumeFacts[];
@@ -73,7 +76,10 @@ export interface ClusterStore {
   eventsAbout(kind: string, namespace: string, name: string): EventFacts[];
 }
 
-/** How current a resource is, with the objects that are left out of it. Names among them are for those who may see the object. */
+/**
+ * A resource's freshness with its skipped objects. Show their names only to
+ * users who may see those objects.
+ */
 export interface WatchedFreshness extends ResourceFreshness {
   unreadable?: UnreadableObject[];
 }
@@ -93,7 +99,10 @@ export interface FreshnessScope {
 export type StoreEvent =
   | { [R in ResourceName]: UpsertEvent<R> }[ResourceName]
   | { type: 'delete'; resource: ResourceName; uid: string }
-  /** A list ended: what it did not name is gone. With `namespace`, in that namespace only. */
+  /**
+   * Deletes all objects except these, as after a list. With `namespace`, only
+   * in that namespace.
+   */
   | {
       type: 'retain';
       resource: ResourceName;
@@ -107,7 +116,7 @@ export interface UpsertEvent<R extends ResourceName> {
   facts: FactsByResource[R];
 }
 
-/** What the watching of one resource has met, for metrics and tests. */
+/** Counters of one resource's watch, for metrics and tests. */
 export interface WatchCounters {
   lists: number;
   watches: number;
@@ -115,9 +124,9 @@ export interface WatchCounters {
   skippedObjects: number;
   /** Lines of watch streams that could not be read. */
   skippedLines: number;
-  /** Answers that were older than what is known. */
+  /** Responses with an older resource version than the last. */
   backwards: number;
-  /** Watches given up because nothing came. */
+  /** Watches that were closed because they stalled. */
   stalls: number;
   failures: number;
 }
@@ -130,7 +139,7 @@ export interface ClusterWatcher {
   freshness(scope?: FreshnessScope): WatchedFreshness[];
   /** The namespaces that are watched one by one. Empty with cluster-wide access. */
   namespaces(): string[];
-  /** The last instant of which the API server's answers tell, ISO 8601. */
+  /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;
   /** Ends all watches; resolves when nothing is open. */
@@ -142,20 +151,22 @@ export type ClusterChange =
   | { type: 'objects'; cluster: string; touched: ReadonlySet<string> }
   /** The state of at least one resource changed. */
   | { type: 'freshness'; cluster: string }
-  /** Clusters came, went, or changed their readability. */
+  /** Clusters were added or removed, or their readability changed. */
   | { type: 'clusters' };
 
 /** A cluster of the gateway's list. */
 export interface WatchedCluster {
   cluster: GatewayCluster;
-  /** Left out while the cluster cannot be read. */
+  /** Absent while the cluster cannot be read. */
   watcher?: ClusterWatcher;
 }
 
 /** Watches every cluster that the gateway lists; lists them again each minute. */
 export interface FleetWatcher {
   clusters(): ReadonlyMap<string, WatchedCluster>;
-  /** Why the clusters cannot be listed now; the last known stay. */
+  /**
+   * Why clusters cannot be listed at the moment. The last known clusters stay.
+   */
   problem(): GatewayError | undefined;
   /** Whether the clusters have been listed once. */
   listed(): boolean;
@@ -170,7 +181,7 @@ export interface ReflectorState {
   since: number;
   message?: string;
   missingVerb?: 'list' | 'watch';
-  /** The objects that are left out, when `partial`. */
+  /** The skipped objects, if `partial`. */
   unreadable?: UnreadableObject[];
   /** The previous state, during the first seconds after a stable watch broke. */
   beforeReconnect?: ReflectorState;

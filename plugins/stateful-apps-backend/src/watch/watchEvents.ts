@@ -10,14 +10,14 @@ export function uidOf(raw: unknown): string | undefined {
 
 type Generated<T> = T extends AsyncGenerator<infer E> ? E : never;
 
-/** What plugin-kubernetes' watchers yield. */
+/** What the Kubernetes plugin's watchers yield. */
 type KubernetesWatchEvent = Generated<
   ReturnType<KubernetesWatcher['watchResource']>
 >;
 
 type ErrorEvent = Extract<KubernetesWatchEvent, { type: 'ERROR' }>;
 
-/** An event of a watch; an error says in addition what it means for the watch. */
+/** A watch event. Errors also say whether the watch has ended. */
 export type WatchEvent =
   | Exclude<KubernetesWatchEvent, ErrorEvent>
   | { type: 'ERROR'; error: WatchEventError };
@@ -39,7 +39,10 @@ const REASONS: ReadonlyMap<number, GatewayErrorReason> = new Map([
   [429, 'throttled'],
 ]);
 
-/** Reads one line of a watch stream. What cannot be read is an error event that ends nothing. */
+/**
+ * Parses one line of a watch stream. An invalid line gives an error event that
+ * does not end the watch.
+ */
 export function parseWatchEvent(line: string): WatchEvent {
   let event: unknown;
   try {

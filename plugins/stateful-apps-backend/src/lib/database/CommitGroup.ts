@@ -2,8 +2,8 @@ import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { isSqlite } from './openDatabase';
 
-/** What one commit takes, so that others who write do not wait long. */
-const MOST = 30;
+/** Limits a group, so that other writers do not wait long. */
+const MAX_GROUP_SIZE = 30;
 
 interface Waiting {
   work: (tx: Knex.Transaction) => Promise<unknown>;
@@ -12,10 +12,10 @@ interface Waiting {
 }
 
 /**
- * Writes together what is to be written at the same time, where the database is
- * a file. The whole backend stands still for each commit there, and at the start
- * there is something to write for each app. A server commits beside us, and
- * others would wait for all rows of a group there.
+ * Groups concurrent writes into one transaction on SQLite, where each commit
+ * blocks the event loop and every app has something to write at startup. A
+ * database server does not block the backend, and a group would hold its row
+ * locks for longer, so writes to a server are not grouped.
  */
 export class CommitGroup {
   readonly #knex: Knex;
@@ -29,9 +29,8 @@ export class CommitGroup {
   }
 
   /**
-   * Runs `work` in a transaction that it may share with others. Where one of
-   * these fails, each is run again in one of its own, and only its own failure
-   * is thrown.
+   * Runs `work` in a transaction that may be shared. If the group fails, each
+   * member is rerun in its own transaction and only gets its own error.
    */
   run<T>(work: (tx: Knex.Transaction) => Promise<T>): Promise<T> {
     if (!this.#isFile) return this.#knex.transaction(work);
@@ -44,16 +43,17 @@ export class CommitGroup {
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
     while (this.#waiting.length > 0) {
-      // SQLite answers without the event loop: requests would wait for all groups.
+      // SQLite is synchronous. Without yielding, requests would wait for all
+      // groups.
       await setImmediate();
-      const group = this.#waiting.splice(0, MOST);
+      const group = this.#waiting.splice(0, MAX_GROUP_SIZE);
       if (await this.#write(group)) continue;
       for (const each of group) await this.#writeAlone(each);
     }
     this.#isWriting = false;
   }
 
-  /** Answers whether it was written. */
+  /** Returns whether the group was committed. */
   async #write(group: readonly Waiting[]): Promise<boolean> {
     const results: unknown[] = [];
     try {

@@ -1,13 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 
-/** Says once that the database does not answer, as that fails each app at each observation, and once that it does again. */
+/**
+ * Logs a database outage and its end once each, instead of once per app and
+ * observation.
+ */
 export class OutageLog {
   readonly #what: string;
   readonly #logger: LoggerService;
   #isFailing = false;
 
-  /** @param what - is kept in the database, in the plural. */
+  /** @param what - the stored records, as a plural noun. */
   constructor(what: string, logger: LoggerService) {
     this.#what = what;
     this.#logger = logger;

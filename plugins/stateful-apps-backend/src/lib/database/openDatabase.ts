@@ -5,28 +5,28 @@ import {
 import { Knex } from 'knex';
 import { statfs } from 'node:fs/promises';
 
-/** Whether the database is a file, or memory, of this process. */
 export function isSqlite(knex: Knex): boolean {
   return /sqlite/.test(knex.client.config.client);
 }
 
-/** Where a database lies that is a file; `undefined` where it is memory, or a server. */
+/**
+ * The path of a SQLite file. `undefined` for an in-memory database or a server.
+ */
 async function databaseFile(knex: Knex): Promise<string | undefined> {
   if (!isSqlite(knex)) return undefined;
   const [main] = await knex.raw('pragma database_list');
   return main?.file || undefined;
 }
 
-/** Whether what is written is gone with the process. */
+/** Whether the data is lost when the process exits. */
 export async function isInMemory(knex: Knex): Promise<boolean> {
   return isSqlite(knex) && !(await databaseFile(knex));
 }
 
 /**
- * How much a database that is a file can take: what is free on its disk, and the
- * pages of its own that nothing is in any more.
+ * The space left for a SQLite file: free disk space plus its own free pages.
  *
- * @returns `undefined` where it is a server, which does not tell.
+ * @returns `undefined` for an in-memory database or a server.
  */
 export async function freeBytes(knex: Knex): Promise<number | undefined> {
   const file = await databaseFile(knex);
@@ -37,7 +37,7 @@ export async function freeBytes(knex: Knex): Promise<number | undefined> {
   return bavail * bsize + pages * size;
 }
 
-/** The plugin's own database, with the tables of this version. */
+/** Opens the plugin's database and runs its migrations. */
 export async function openDatabase(database: DatabaseService): Promise<Knex> {
   const knex = await database.getClient();
   if (!database.migrations?.skip) {

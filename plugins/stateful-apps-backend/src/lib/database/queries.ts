@@ -2,15 +2,15 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import DataLoader from 'dataloader';
 import { Knex } from 'knex';
 
-/** The columns that say which app a row is about, from a ref or from what has more than one. */
+/** Picks the columns that identify an app, dropping any other fields. */
 export function appColumns({ cluster, namespace, name }: AppRef): AppRef {
   return { cluster, namespace, name };
 }
 
-/** SQLite takes no more than about a thousand values in one statement. */
+/** SQLite allows about a thousand values per statement. */
 const ROWS_PER_STATEMENT = 50;
 
-/** Rows in parts that one statement takes. */
+/** Splits rows into chunks that fit one statement. */
 export function chunkRows<T>(rows: readonly T[]): T[][] {
   const parts: T[][] = [];
   for (let start = 0; start < rows.length; start += ROWS_PER_STATEMENT) {
@@ -19,7 +19,7 @@ export function chunkRows<T>(rows: readonly T[]): T[][] {
   return parts;
 }
 
-/** Keys of several columns whose rows are read with one query. */
+/** Reads the rows of several composite keys with one query. */
 export class KeyBatch<Column extends string> {
   constructor(
     private readonly knex: Knex,
@@ -27,7 +27,10 @@ export class KeyBatch<Column extends string> {
     private readonly keys: readonly Record<Column, string>[],
   ) {}
 
-  /** A query for their rows. It may find others, too, as each column is matched by itself. */
+  /**
+   * A query for the keys' rows. It can return extra rows, because each column
+   * is matched separately.
+   */
   from(table: string): Knex.QueryBuilder {
     const query = this.knex(table);
     for (const column of this.columns) {
@@ -46,19 +49,22 @@ export class KeyBatch<Column extends string> {
   }
 }
 
-/** Of so many apps the rows are parsed at a stretch. */
-const MOST = 50;
+/** Limits how many apps' rows are parsed without yielding. */
+const MAX_BATCH_SIZE = 50;
 
 /**
- * Reads together what is asked for at the same time: at the start there is
- * something to read for each app. Nothing is cached.
+ * Batches concurrent reads, because every app has something to read at startup.
+ * Nothing is cached.
  *
- * @param readAll - answers with one value for each key, in their order. What it
- *   throws is thrown for each of them.
+ * @param readAll - returns one value per key, in order. Its error rejects the
+ * whole batch.
  */
 export function readTogether<Key, Value>(
   readAll: (keys: readonly Key[]) => Promise<Value[]>,
 ): (key: Key) => Promise<Value> {
-  const loader = new DataLoader(readAll, { cache: false, maxBatchSize: MOST });
+  const loader = new DataLoader(readAll, {
+    cache: false,
+    maxBatchSize: MAX_BATCH_SIZE,
+  });
   return key => loader.load(key);
 }

@@ -109,7 +109,7 @@ export class DefaultClusterStore implements ClusterStore {
     return this.events.about(kind, namespace, name);
   }
 
-  /** Puts facts in the place of `before`, which must be what the store has of this uid. */
+  /** Replaces `before`, which must be the stored facts of this UID. */
   put(resource: ResourceName, facts: Facts, before: Facts | undefined): void {
     if (before) this.drop(resource, before);
     this.#objects(resource).set(facts.uid, facts);

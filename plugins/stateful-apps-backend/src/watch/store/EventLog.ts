@@ -8,13 +8,13 @@ const MAX_PER_OBJECT = 200;
 const MAX_IN_ALL = 50_000;
 
 /**
- * How much older than the newest event of its object an event may be. Measured
- * between the API server's own times: our clock has no say. Kubernetes itself
- * deletes events after an hour unless told otherwise.
+ * Maximum age of an event, relative to its object's newest event. Both times
+ * come from the API server, so clock skew does not matter. Kubernetes deletes
+ * events after an hour by default.
  */
 const MAX_AGE_MS = 3 * 60 * 60 * 1000;
 
-/** Events by the object that they are about, few enough of each. */
+/** A bounded store of events, indexed by the involved object. */
 export class EventLog {
   readonly #byName = new Map<string, EventFacts[]>();
   readonly #byInvolvedUid = new Index<EventFacts>(({ involved }) =>
@@ -65,7 +65,7 @@ export class EventLog {
     if (this.#byUid.size > MAX_IN_ALL) this.#removeFirst();
   }
 
-  /** Answers the event that was there. */
+  /** Returns the removed event. */
   remove(uid: string): EventFacts | undefined {
     const event = this.#byUid.get(uid);
     if (!event) return undefined;
@@ -78,7 +78,7 @@ export class EventLog {
     return event;
   }
 
-  /** The event that came in first; but for late ones it is the oldest. */
+  /** Removes the event that arrived first, which is usually the oldest. */
   #removeFirst(): void {
     const [first] = this.#byUid.keys();
     this.remove(first);

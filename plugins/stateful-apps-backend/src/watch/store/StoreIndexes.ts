@@ -49,7 +49,7 @@ export class Index<T extends { uid: string }> {
   }
 }
 
-/** Stands for "no class named"; not a valid name of one. */
+/** The key for templates without a StorageClass. It is not a valid name. */
 const DEFAULT_CLASS = '';
 
 /** What the store needs of an index, whatever facts it holds. */
@@ -59,8 +59,8 @@ interface IndexWriter {
 }
 
 /**
- * Every way in which objects are looked up besides uid and name. Each answers
- * in time that does not grow with the cluster.
+ * The indexes other than UID and name. Lookup time does not grow with the
+ * cluster.
  */
 export class StoreIndexes {
   readonly podsByOwner = new Index<PodFacts>(pod =>
@@ -75,7 +75,7 @@ export class StoreIndexes {
   readonly podsByClaim = new Index<PodFacts>(pod =>
     claimKeys(pod.namespace, pod.volumes),
   );
-  /** By the claims that their pod templates name, which all their pods share. */
+  /** By the PVCs that the pod template names, which all pods share. */
   readonly setsByClaim = new Index<StatefulSetFacts>(set =>
     claimKeys(set.namespace, set.templateVolumes),
   );
@@ -160,7 +160,10 @@ export class StoreIndexes {
     }
   }
 
-  /** Sets whose claim templates ask for this class; `isDefault` adds those that name none. */
+  /**
+   * StatefulSets whose volumeClaimTemplates use this StorageClass, including by
+   * default.
+   */
   setsOfClass(storageClass: StorageClassFacts): StatefulSetFacts[] {
     const named = this.setsByClass.get(storageClass.name);
     return storageClass.isDefault

@@ -63,8 +63,8 @@ const FINDERS: Finders = {
     return claim ? byClaim(store, claim.namespace, claim.name) : [];
   },
 
-  // Expressions of a budget's selector are not kept; its labels alone select
-  // more sets than it covers, never fewer.
+  // A PodDisruptionBudget's `matchExpressions` are not stored. Its labels alone
+  // can match too many StatefulSets, but never too few.
   poddisruptionbudgets: (store, { namespace, matchLabels }) =>
     uidsOf(
       store.indexes.setsByNamespace
@@ -83,9 +83,9 @@ const FINDERS: Finders = {
 };
 
 /**
- * The uids of the StatefulSets for which it matters that this object came,
- * changed or went. One too many costs an assessment; one too few would leave
- * an old state on the screen.
+ * The UIDs of the StatefulSets affected by a change to this object. An extra
+ * one only costs an assessment, but a missing one leaves an outdated status on
+ * screen.
  */
 export function affectedStatefulSets<R extends ResourceName>(
   store: DefaultClusterStore,
@@ -113,7 +113,10 @@ function byService(
   return uidsOf(store.indexes.setsByService.get(objectKey(namespace, name)));
 }
 
-/** By those who use the claim, and by its name: it may outlive or precede its pod. */
+/**
+ * Matches by the PVC's users and by its name, because a PVC can exist without
+ * its pod.
+ */
 function byClaim(
   store: DefaultClusterStore,
   namespace: string | undefined,
@@ -129,13 +132,13 @@ function byClaim(
   ];
 }
 
-/** Sets with a pod there, and sets whose volume is bound to that node though their pod is not. */
+/** StatefulSets with a pod on the node, or with a volume pinned to it. */
 function byNode(
   store: DefaultClusterStore,
   { name, hostname = name }: NodeFacts,
 ): string[] {
   const { podsByNode, volumesByHost } = store.indexes;
-  // Some drivers call nodes by their names, others by their host names.
+  // Some storage drivers identify nodes by name, others by hostname.
   const volumes = [...new Set([name, hostname])].flatMap(host =>
     volumesByHost.get(host),
   );

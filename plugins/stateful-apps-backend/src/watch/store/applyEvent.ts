@@ -35,11 +35,11 @@ function isRelevant<R extends ResourceName>(
 }
 
 /**
- * Applies one change and answers the uids of the StatefulSets that it
- * concerns. Depends on nothing but the store and the event.
+ * Applies one change and returns the UIDs of the affected StatefulSets. It
+ * depends only on the store and the event.
  *
- * Objects are compared by uid: another uid under the same name is another
- * object, the old one is gone. Of two versions of one object the newer stays.
+ * A new UID under the same name replaces the old object. For the same UID, the
+ * newer version wins.
  */
 export function applyEvent(
   store: DefaultClusterStore,
@@ -127,7 +127,9 @@ function isOlder(
   return order !== undefined && order < 0;
 }
 
-/** Nodes are written every few minutes with nothing new in what is kept of them. */
+/**
+ * Nodes are updated every few minutes without a change to the stored fields.
+ */
 function sameApartFromVersion(
   a: { resourceVersion: string },
   b: { resourceVersion: string },

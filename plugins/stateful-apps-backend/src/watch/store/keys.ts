@@ -1,11 +1,11 @@
 import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
 
-/** A key that no other namespace and name give: `/` is in neither. */
+/** Unique, because neither a namespace nor a name can contain `/`. */
 export function objectKey(namespace: string | undefined, name: string): string {
   return `${namespace ?? ''}/${name}`;
 }
 
-/** What stands before the ordinal in the names of the claims that a set's templates give. */
+/** The names of a StatefulSet's PVCs, without the ordinal. */
 export function claimPrefixesOf({
   namespace,
   name,
@@ -19,8 +19,8 @@ export function claimPrefixesOf({
 const DECIMAL = /^[1-9]\d{0,30}$/;
 
 /**
- * Compares resource versions, which grow with each change. Those that are not
- * decimal numbers cannot be compared: the answer is undefined.
+ * Compares resource versions, which increase with each change. Returns
+ * `undefined` if one is not a decimal number.
  */
 export function compareResourceVersions(
   a: string,
