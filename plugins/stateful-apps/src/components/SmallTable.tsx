@@ -15,6 +15,7 @@ const useStyles = makeStyles(
       lineHeight: 1.45,
       overflowWrap: 'anywhere',
       verticalAlign: 'top',
+      [theme.breakpoints.down('md')]: { '&&': { padding: theme.spacing(1) } },
     },
     head: {
       fontWeight: 600,

@@ -23,6 +23,10 @@ export function selectLogEntries(
       const topic = logTopicOf(text);
       if (!topic || !topics.includes(topic)) return false;
     }
-    return `${pod} ${container} ${note} ${text}`.toLowerCase().includes(wanted);
+    // The page shows the note `ended` as "exited".
+    const shown = note === 'ended' ? 'ended exited' : note;
+    return `${pod} ${container} ${shown} ${text}`
+      .toLowerCase()
+      .includes(wanted);
   });
 }

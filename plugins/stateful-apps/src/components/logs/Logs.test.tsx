@@ -130,6 +130,10 @@ describe('Logs', () => {
     ]);
     expect(await region()).toHaveAttribute('aria-live', 'off');
     await expectNoViolations(container);
+    await user.type(screen.getByLabelText('Filter by text'), 'exited');
+    expect(await lines()).toEqual([
+      'consul-1 container consul exited: OOMKilled',
+    ]);
   });
 
   it('shows some identities, parts of Consul, or lines with a text', async () => {

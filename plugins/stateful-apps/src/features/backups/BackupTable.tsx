@@ -36,12 +36,14 @@ const useStyles = makeStyles(
       whiteSpace: 'nowrap',
     },
     icon: { fontSize: '1rem' },
-    detail: { minWidth: 120, maxWidth: 280 },
+    detail: { minWidth: 96, maxWidth: 280 },
     actions: {
       display: 'flex',
       gap: theme.spacing(1),
       margin: theme.spacing(-0.75, 0),
       whiteSpace: 'nowrap',
+      // Keeps Restore in view on a narrow screen.
+      [theme.breakpoints.down('md')]: { flexWrap: 'wrap', gap: 0 },
     },
     notes: { marginTop: theme.spacing(1) },
   }),
