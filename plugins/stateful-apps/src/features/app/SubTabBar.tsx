@@ -28,7 +28,11 @@ const useStyles = makeStyles(
       textTransform: 'none',
       opacity: 1,
       color: toneColor('quiet', theme),
-      '&:hover': { color: theme.palette.text.primary },
+      // Backstage's own hover background is light in the dark theme too.
+      '&:hover': {
+        color: theme.palette.text.primary,
+        background: theme.palette.action.hover,
+      },
       '&[aria-selected=true]': {
         color: theme.palette.text.primary,
         boxShadow: `inset 0 -3px 0 ${theme.palette.primary.main}`,
