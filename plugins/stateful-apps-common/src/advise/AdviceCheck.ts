@@ -10,11 +10,11 @@ import {
   ObjectRef,
 } from '../model';
 
-/** What every check looks at. @internal */
+/** The input of every check. @internal */
 export interface AdviceCase {
   context: AssessContext;
   set: AssessContext['set'];
-  /** Of Consul's servers, where the set runs them. */
+  /** Settings of the Consul servers. Absent for other apps. */
   consul?: ConsulTraits;
 
   /** Voters of the same Consul cluster that this StatefulSet does not run. */
@@ -24,12 +24,17 @@ export interface AdviceCase {
   source?: AdviceSource;
   /** The StatefulSet as the target of a patch. */
   object: ObjectRef;
-  /** The StatefulSet as evidence names it. */
+  /** The StatefulSet's name in evidence. */
   name: string;
   kind: AppKindName;
 }
 
-/** A patch before it is written as YAML. Its body is made only to be shown: every assessment counts advice. @internal */
+/**
+ * A patch before it is serialized. The body is lazy, because every assessment
+ * counts recommendations but few show them.
+ *
+ * @internal
+ */
 export type PatchPlan = Omit<AdvicePatch, 'yaml'> & { body: () => object };
 
 /** What one check found. @internal */
@@ -40,18 +45,18 @@ export type AdviceFinding = Omit<
   patch?: PatchPlan;
   /** Commands that have to succeed before the patch is applied. */
   preconditions?: string[];
-  /** Where there is no patch, or after those that apply it. */
+  /** Commands that follow the patch, or replace it if there is none. */
   commands?: string[];
 };
 
-/** Why a check could not be made, in one sentence. @internal */
+/** Why a check was skipped, in one sentence. @internal */
 export interface NotChecked {
   notChecked: string;
 }
 
 /**
- * One check. It finds something, finds nothing, or cannot be made; where it has
- * nothing to do with the kind of app it finds nothing.
+ * One check. It returns a finding, the reason it was skipped, or nothing if the
+ * app passes or is of another kind.
  *
  * @internal
  */

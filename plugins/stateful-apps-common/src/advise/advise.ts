@@ -44,7 +44,10 @@ import {
 import { patchCommands } from './patch';
 import { describeSource, findSource } from './source';
 
-/** The common case, which saves a second assessment each time that advice is counted. */
+/**
+ * Whether all Raft servers belong to this StatefulSet. This common case saves a
+ * second assessment per count.
+ */
 function isSelfContained({ inputs, slots }: AssessContext): boolean {
   const voters = inputs.raft?.servers;
   return (
@@ -79,7 +82,7 @@ function createAdviceCase(inputs: AppInputs): AdviceCase {
   };
 }
 
-/** All checks; among those of one severity the first stands first. @internal */
+/** All checks. Findings of equal severity keep this order. @internal */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
   noPersistence,
@@ -105,7 +108,11 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   samePage,
 ];
 
-/** What all checks found, the gravest first, and which could not be made. @internal */
+/**
+ * Returns the findings, most severe first, and the skipped checks.
+ *
+ * @internal
+ */
 function runChecks(subject: AdviceCase): {
   findings: Array<AdviceFinding & { reason: AdviceReason }>;
   notChecked: Advice['notChecked'];
@@ -127,7 +134,12 @@ function runChecks(subject: AdviceCase): {
   return { findings, notChecked };
 }
 
-/** How much `advise` would say, without writing it. Pure; does not throw. @public */
+/**
+ * Counts the recommendations of `advise` by severity, without building their
+ * patches. Pure; does not throw.
+ *
+ * @public
+ */
 export function countAdvice(inputs: AppInputs): AdviceCounts {
   const counts: AdviceCounts = { high: 0, medium: 0, low: 0 };
   for (const { severity } of runChecks(createAdviceCase(inputs)).findings) {
@@ -140,17 +152,17 @@ function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
   if (source?.isInferred) {
     return `In ${describeSource(
       source,
-    )} if that exists, else in the manifest of the StatefulSet.`;
+    )} if it exists, otherwise in the StatefulSet's manifest.`;
   }
   if (source) {
     return `In ${describeSource(
       source,
-    )}; what is changed in the cluster alone does not last.`;
+    )}. A change made only in the cluster is reverted.`;
   }
   const { kind, namespace, name } = patch?.object ?? object;
   return patch?.type === 'create'
     ? `A new object, ${kind} ${namespace}/${name}.`
-    : `In ${kind} ${namespace}/${name}, and in the manifest that it comes from.`;
+    : `In ${kind} ${namespace}/${name} and in its manifest.`;
 }
 
 function toItem(
@@ -165,7 +177,7 @@ function toItem(
     ...target,
     yaml: stringify(body(), { aliasDuplicateObjects: false, lineWidth: 0 }),
   };
-  // Where a tool keeps the objects as its source has them, kubectl is no way.
+  // A tool that manages the objects would revert a kubectl change.
   if (!subject.source) {
     item.commands = [
       ...preconditions,
@@ -177,10 +189,9 @@ function toItem(
 }
 
 /**
- * What would make an app bear more: each piece of advice with its reason, its
- * risk and the change that heeds it. Looks at the StatefulSet as it is meant to
- * be, not at the pods that have not got there yet, and claims nothing that it
- * cannot know: what could not be looked at is named.
+ * Recommends changes that make an app more resilient, each with its reason,
+ * risk and fix. Checks the StatefulSet's spec, not pods of an earlier revision.
+ * A check that lacks data is listed as skipped.
  *
  * Pure; does not throw.
  *

@@ -6,7 +6,12 @@ function pointer({ container }: ConsulTraits, path: string): string {
   return `/spec/template/spec/containers/${container}/${path}`;
 }
 
-/** Operations of a JSON patch that change one argument, and none if it is another by then. @internal */
+/**
+ * JSON patch operations that change one argument. The patch fails if the
+ * argument has changed meanwhile.
+ *
+ * @internal
+ */
 export function changeArgument(
   consul: ConsulTraits,
   argument: ArgumentFacts,
@@ -19,23 +24,31 @@ export function changeArgument(
   ];
 }
 
-/** Operation that gives the agent one more argument; none where a script starts it. @internal */
+/**
+ * Appends an argument to the agent. Empty if a script starts the agent.
+ *
+ * @internal
+ */
 export function addArgument(consul: ConsulTraits, value: string): object[] {
   if (!consul.append) return [];
   return [{ op: 'add', path: pointer(consul, `${consul.append}/-`), value }];
 }
 
-/** Operation that has Consul leave whenever it is ended; none where a script starts it. @internal */
+/**
+ * Makes Consul leave on shutdown. Empty if a script starts the agent.
+ *
+ * @internal
+ */
 export function leaveOnTerminate(consul: ConsulTraits): object[] {
   return addArgument(consul, '-hcl=leave_on_terminate = true');
 }
 
-/** Operation that takes a field of the container away. @internal */
+/** Removes a field from the Consul container. @internal */
 export function removeField(consul: ConsulTraits, field: string): object {
   return { op: 'remove', path: pointer(consul, field) };
 }
 
-/** Changes the pod template of the set, which has its pods replaced one by one. @internal */
+/** Changes the pod template, which triggers a rollout. @internal */
 export function patchTemplate(
   { object }: AdviceCase,
   podSpec: object,
@@ -48,7 +61,7 @@ export function patchTemplate(
   };
 }
 
-/** Changes single fields of the set, by JSON pointer. @internal */
+/** Changes single fields of the StatefulSet, by JSON pointer. @internal */
 export function patchFields(
   { object }: AdviceCase,
   operations: object[],
@@ -57,12 +70,12 @@ export function patchFields(
   return { type: 'json', object, body: () => operations, remakes };
 }
 
-/** The file that a person saves the patch in. */
+/** The file in which the user saves the patch. */
 const FILE = 'advice.yaml';
 
 /**
- * The commands that apply a patch. An object whose field Kubernetes does not
- * change is made anew; the pods of a StatefulSet stay meanwhile.
+ * The commands that apply a patch. Changing an immutable field recreates the
+ * object; a StatefulSet's pods keep running.
  *
  * @internal
  */

@@ -3,12 +3,21 @@ import { quote } from '../lib/shell';
 import { StatefulSetFacts } from '../model';
 import { AdviceCase } from './AdviceCheck';
 
-/** Whether the set is to have several pods; what keeps pods apart or one at a time matters only then. @internal */
+/**
+ * Whether there are several replicas. Anti-affinity and disruption budgets
+ * matter only then.
+ *
+ * @internal
+ */
 export function isReplicated({ set }: AdviceCase): boolean {
   return set.replicas > 1;
 }
 
-/** The names of the pods that are wanted, the lowest ordinal first, as words of a shell. @internal */
+/**
+ * The names of the desired pods as shell words, lowest ordinal first.
+ *
+ * @internal
+ */
 export function podNameArguments({ context }: AdviceCase): string {
   return context.slots
     .flatMap(({ role, name }) => (role === 'replica' ? [quote(name)] : []))
@@ -21,6 +30,6 @@ export function describeRolloutEffect(set: StatefulSetFacts): string {
   const pace =
     atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one by one';
   return set.updateStrategy === 'OnDelete'
-    ? 'A pod gets it when it is deleted (update strategy OnDelete).'
+    ? 'The change applies to a pod when you delete it (update strategy OnDelete).'
     : `All pods are replaced ${pace}.`;
 }

@@ -24,7 +24,10 @@ const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';
 const ARGO_INSTANCE = 'argocd.argoproj.io/instance';
 
-/** A mark by which a tool knows what it made, the tool's own first: it may render Helm charts, too. */
+/**
+ * The markers that tools put on objects they manage. Helm is last, because the
+ * other tools can render charts too.
+ */
 const MARKS: ReadonlyArray<{
   tool: AdviceSource['tool'];
   on: 'labels' | 'annotations';
@@ -86,8 +89,8 @@ function isTrackedByLabel({
 }
 
 /**
- * Which tool makes the set from a source of its own, by the marks that the
- * tools leave on it.
+ * Detects the tool that manages the StatefulSet from its labels, annotations
+ * and owner.
  *
  * @internal
  */
@@ -127,9 +130,10 @@ export function findSource(
 }
 
 /**
- * The line by which a tool leaves alone what it makes.
+ * The command that pauses GitOps sync.
  *
- * @param source - as `findSource` gives it for the set; only Argo CD and Flux have such a command.
+ * @param source - from `findSource`; only Argo CD and Flux have such a command.
+ *
  * @internal
  */
 export function pauseCommand(
@@ -137,7 +141,8 @@ export function pauseCommand(
   { tool, name }: AdviceSource,
 ): string {
   if (tool === 'Argo CD') {
-    // One outside of Argo CD's own namespace is marked as namespace_name.
+    // An Application outside Argo CD's own namespace is tracked as
+    // namespace_name.
     const application = quote(name.replace('_', '/'));
     return `argocd app set ${application} --sync-policy none`;
   }

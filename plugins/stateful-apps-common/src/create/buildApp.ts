@@ -4,9 +4,10 @@ import { AppManifests } from './manifests';
 import { buildNginxApp } from './nginx/buildNginxApp';
 
 /**
- * All of which the app consists that is asked for, of whichever kind.
+ * Builds the manifests of a requested app of any kind.
  *
- * @param request - checked, as `parseCreateAppRequest` gives it.
+ * @param request - validated by `parseCreateAppRequest`.
+ *
  * @public
  */
 export function buildApp(request: CreateAppRequest): AppManifests {

@@ -18,7 +18,7 @@ const LABEL_LENGTH = 63;
 
 type Texts = Record<string, string>;
 
-/** Labels and annotations of one object; those that would be empty are left out. */
+/** Labels and annotations of one object. Empty annotations are omitted. */
 interface Marks {
   labels: Texts;
   annotations?: Texts;
@@ -28,19 +28,22 @@ interface Marks {
 export interface BuildContext {
   name: string;
   namespace: string;
-  /** By which the set and its Services choose pods; it can never change. */
+  /** The pod selector of the StatefulSet and its Services. Immutable. */
   selector: { app: string };
   /** On every object and on pods. */
   labels: Texts;
-  /** On templates of claims, which can never change. */
+  /** On PVC templates, which are immutable. */
   claimMarks: Marks;
-  /** On the StatefulSet, which points back at its entity. */
+  /** On the StatefulSet, including the link to its entity. */
   setMarks: Marks;
-  /** Name and namespace of an object and its marks. */
+  /** The metadata of an object with this name. */
   meta(name: string): Marks & { name: string; namespace: string };
 }
 
-/** What the entity adds to the marks of all objects, and of the set besides. */
+/**
+ * The entity's labels and annotations: for all objects, and for the StatefulSet
+ * only.
+ */
 interface EntityMarks {
   labels: Texts;
   annotations: Texts;
@@ -57,7 +60,7 @@ function entityMarks({
   const label = `${kind}.${namespace}.${name}`.toLowerCase();
   return {
     labels: { [KUBERNETES_ID_ANNOTATION]: name },
-    // Where it is too long for a label, the annotation does.
+    // If the reference is too long for a label, the annotation is enough.
     setLabels: label.length <= LABEL_LENGTH ? { [LABEL_ENTITY]: label } : {},
     annotations: {
       [ANNOTATION_ENTITY]: entityRef.toLowerCase(),

@@ -9,9 +9,10 @@ import { BuildContext } from './buildContext';
 import { KubernetesObject, SecretNeed, SecretObject } from './manifests';
 
 /**
- * The Secret that was asked for, with its values.
+ * Builds a required Secret with its values.
  *
- * @param values - by key, as plain text of ASCII characters.
+ * @param values - plain ASCII text, by key.
+ *
  * @public
  */
 export function buildSecret(
@@ -35,8 +36,8 @@ export function buildSecret(
 }
 
 /**
- * The governing Service, which is headless and gives each identity its DNS
- * name, and the one for clients.
+ * The headless governing Service, which gives each pod its DNS name, and the
+ * client Service.
  *
  * @internal
  */
@@ -63,8 +64,7 @@ export function buildServices(
 }
 
 /**
- * The volume of an identity's data: an entry of the pod's volumes or a claim
- * template, or neither.
+ * A replica's data volume: a pod volume, a PVC template or neither.
  *
  * @internal
  */
@@ -72,7 +72,7 @@ export function buildVolume(
   context: BuildContext,
   name: string,
   persistence: PersistenceOptions,
-  /** On claims, beside what all that is created has. */
+  /** Additional labels for the PVCs. */
   labels: Record<string, string> = {},
 ): { volumes: Volume[]; claimTemplates: PersistentVolumeClaim[] } {
   if (persistence.type === 'none') return { volumes: [], claimTemplates: [] };
@@ -84,7 +84,8 @@ export function buildVolume(
     volumes: [],
     claimTemplates: [
       {
-        // The API server adds these two; without them each apply would change the set.
+        // The API server adds these two fields. Without them, every apply would
+        // be a change.
         apiVersion: 'v1',
         kind: 'PersistentVolumeClaim',
         metadata: {
@@ -104,7 +105,7 @@ export function buildVolume(
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
 
-/** A claim with every choice made. @internal */
+/** Fills in the defaults of the PVC options. @internal */
 export function resolveClaim(claim: Partial<Claim>): Claim {
   return {
     type: 'claim',

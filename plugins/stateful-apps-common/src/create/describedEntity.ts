@@ -5,11 +5,12 @@ import { fields } from './input/fields';
 import { LABEL_MANAGED_BY, MANAGED_BY } from './manifests';
 
 /**
- * The component that a StatefulSet describes, for a catalog where no file in a
- * repository does.
+ * The component that a StatefulSet describes, for apps without a
+ * catalog-info.yaml in a repository.
  *
- * @returns `undefined` unless the set was created here, points back at a
- * component and has a description that can be read.
+ * @returns `undefined` unless this plugin created the StatefulSet, it is linked
+ * to a component, and its description is valid.
+ *
  * @public
  */
 export function describedEntity(
@@ -32,7 +33,8 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    // Whoever may edit the set may break the annotation; it then describes nothing.
+    // Anyone who can edit the StatefulSet can break the annotation, which is
+    // then ignored.
     return undefined;
   }
 }

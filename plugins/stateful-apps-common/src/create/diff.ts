@@ -2,7 +2,7 @@ import { diffArrays } from 'diff';
 import { asRecord } from '../lib/json';
 import { toYaml } from './toYaml';
 
-/** What the API server keeps of an object that nobody asked for. */
+/** Metadata that the API server maintains. */
 const BOOKKEEPING = new Set([
   'creationTimestamp',
   'generation',
@@ -12,7 +12,10 @@ const BOOKKEEPING = new Set([
   'uid',
 ]);
 
-/** `kubectl apply` keeps the whole object in it, the values of a Secret too. */
+/**
+ * This annotation holds a copy of the whole object, including a Secret's
+ * values.
+ */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 function withoutKeys(
@@ -35,8 +38,8 @@ function readMetadata(value: unknown): Record<string, unknown> {
 }
 
 /**
- * An object as a person compares it: without its status and what the API
- * server keeps of it. `{}` for what is no object.
+ * An object without its status and server-maintained metadata. `{}` if the
+ * value is not an object.
  *
  * @internal
  */
@@ -49,16 +52,19 @@ function toComparable(object: unknown): Record<string, unknown> {
   };
 }
 
-/** Beyond so many differences the rest is shown as replaced as a whole: finding the least of them takes its square. */
+/**
+ * Past this many edits, the whole text is shown as replaced, because a minimal
+ * diff takes quadratic time.
+ */
 const MAX_EDITS = 2000;
 
-/** One line of two texts laid side by side. @internal */
+/** @internal */
 interface DiffLine {
   sign: '+' | '-' | ' ';
   text: string;
 }
 
-/** The lines of two texts: what went, what came, what stayed. @internal */
+/** A line diff, including the unchanged lines. @internal */
 function diffLines(before: string[], after: string[]): DiffLine[] {
   const parts = diffArrays(before, after, { maxEditLength: MAX_EDITS }) ?? [
     { removed: true, added: false, value: before },
@@ -86,9 +92,8 @@ function mask(values: Values, other: Values, changed: string): Values {
 }
 
 /**
- * Two states of a Secret with words in place of their values: `<set>`, and
- * `<set anew>` afterwards where it was another value before. Other objects as
- * they are.
+ * Replaces a Secret's values with `<set>`, or `<changed>` for a value that
+ * differs from before. Other objects are unchanged.
  *
  * @internal
  */
@@ -101,7 +106,7 @@ function maskSecrets(before: Values, after: Values): [Values, Values] {
     const old = asRecord(before[field]) ?? {};
     const now = asRecord(after[field]) ?? {};
     if (field in before) masked[0][field] = mask(old, now, '<set>');
-    if (field in after) masked[1][field] = mask(now, old, '<set anew>');
+    if (field in after) masked[1][field] = mask(now, old, '<changed>');
   }
   return masked;
 }
@@ -111,15 +116,10 @@ interface OpenLine {
   indent: number;
 }
 
-/**
- * Of the lines of two YAML texts those that changed, and of the others those
- * under which they stand.
- *
- * @internal
- */
+/** Keeps the changed YAML lines and their parent keys. @internal */
 function withParents(lines: DiffLine[]): DiffLine[] {
   const wanted = new Set<number>();
-  // A line that came stands under what stayed or came, never under what went.
+  // An added line's parent is an unchanged or added line, never a removed one.
   const open: Record<'+' | '-', OpenLine[]> = { '+': [], '-': [] };
   for (const [index, { sign, text }] of lines.entries()) {
     const blank = text.trim() === '';
@@ -146,13 +146,14 @@ function linesOf(object: Record<string, unknown>): string[] {
 }
 
 /**
- * How an object changes, as a person reads it: lines of YAML that begin with
- * `+`, `-` or, for the keys under which they stand, a blank. What the API
- * server keeps for itself is left out, and values of Secrets are words.
+ * A YAML diff of an object. Lines begin with `+`, `-`, or a space for parent
+ * keys. Server-maintained fields are omitted, and Secret values are masked.
  *
- * @param before - as the API server had it; `undefined` if there was none.
- * @param after - as it is afterwards; `undefined` if it is gone.
- * @returns no line if nothing changes.
+ * @param before - the object from the API server; `undefined` if it did not
+ * exist.
+ * @param after - the resulting object; `undefined` if it was deleted.
+ * @returns no lines if nothing changes.
+ *
  * @public
  */
 export function diffObject(before: unknown, after: unknown): string[] {

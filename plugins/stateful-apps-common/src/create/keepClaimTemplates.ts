@@ -6,11 +6,12 @@ function nameOf(template: unknown): string | undefined {
 }
 
 /**
- * A StatefulSet with the labels and annotations that the claim templates of
- * the standing one have: Kubernetes never lets them change, and an app may get
- * its entity later than its claims. Other objects as they are.
+ * Copies the metadata of the existing StatefulSet's PVC templates to the new
+ * one. The templates are immutable, and an app may be linked to its entity
+ * after they were created. Other objects are unchanged.
  *
- * @param found - the standing object as the API server gave it.
+ * @param found - the existing object, from the API server.
+ *
  * @public
  */
 export function keepClaimTemplates(
@@ -21,7 +22,7 @@ export function keepClaimTemplates(
     return object;
   }
   const spec = asRecord(asRecord(found)?.spec);
-  const standing = new Map(
+  const existing = new Map(
     asList(spec?.volumeClaimTemplates, 32).map(template => [
       nameOf(template),
       asRecord(asRecord(template)?.metadata) ?? {},
@@ -29,7 +30,7 @@ export function keepClaimTemplates(
   );
   const volumeClaimTemplates = object.spec.volumeClaimTemplates.map(
     template => {
-      const metadata = standing.get(template.metadata?.name);
+      const metadata = existing.get(template.metadata?.name);
       if (!metadata) return template;
       const { creationTimestamp, ...kept } = metadata;
       return { ...template, metadata: kept };

@@ -10,7 +10,7 @@ import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1';
 import type { Role, RoleBinding } from 'kubernetes-types/rbac/v1';
 import { AppOptions } from '../model';
 
-/** An object of which it is known what it is and what it is called. @public */
+/** An object with a known API version, kind, name and namespace. @public */
 export type NamedObject<T extends { apiVersion?: string; kind?: string }> =
   T & {
     apiVersion: NonNullable<T['apiVersion']>;
@@ -18,7 +18,7 @@ export type NamedObject<T extends { apiVersion?: string; kind?: string }> =
     metadata: ObjectMeta & { name: string; namespace: string };
   };
 
-/** An object of an app as it is written, typed as Kubernetes has it. @public */
+/** An object that is written for an app. @public */
 export type KubernetesObject =
   | NamedObject<ServiceAccount>
   | NamedObject<Role>
@@ -28,17 +28,21 @@ export type KubernetesObject =
   | NamedObject<PodDisruptionBudget>
   | NamedObject<StatefulSet>;
 
-/** A Secret of an app, as {@link buildSecret} makes it. @public */
+/** A Secret of an app, as {@link buildSecret} returns it. @public */
 export type SecretObject = NamedObject<Secret>;
 
 /**
- * A Secret that must be there before the StatefulSet, and what its keys hold.
- * Its values are made where it is written, and nowhere else.
+ * A Secret that must exist before the StatefulSet. Its values are generated
+ * only where it is written. The keys by purpose:
  *
- * - `gossip-key`: `gossip.json`, Consul configuration `{"encrypt": key}` with a key of 32 bytes in base64.
- * - `certificate-authority`: `tls.crt` and `tls.key` of the authority; no pod mounts it.
- * - `server-certificate`: `ca.crt` of that authority and `tls.crt` and `tls.key` of a certificate by it, for servers and for clients, with these names.
- * - `bootstrap-token`: `token`, a UUID, and `acl.json`, Consul configuration `{"acl": {"tokens": {"initial_management": token, "agent": token}}}`.
+ * - `gossip-key`: `gossip.json`, Consul configuration `{"encrypt": key}` with a
+ * 32-byte key in base64.
+ * - `certificate-authority`: the CA's `tls.crt` and `tls.key`; no pod mounts
+ * it.
+ * - `server-certificate`: the CA's `ca.crt`, and `tls.crt` and `tls.key` for
+ * server and client use with these names.
+ * - `bootstrap-token`: `token`, a UUID, and `acl.json`, Consul configuration
+ * `{"acl": {"tokens": {"initial_management": token, "agent": token}}}`.
  *
  * @public
  */
@@ -52,7 +56,7 @@ export type SecretNeed = {
   | { purpose: 'certificate-authority'; commonName: string }
   | {
       purpose: 'server-certificate';
-      /** Name of the Secret of the authority. */
+      /** Name of the CA's Secret. */
       authority: string;
       commonName: string;
       dnsNames: string[];
@@ -61,25 +65,38 @@ export type SecretNeed = {
   | { purpose: 'bootstrap-token' }
 );
 
-/** All of which an app consists, in the order of writing: Secrets first, the StatefulSet last. @public */
+/**
+ * All objects of an app, in write order: Secrets first, the StatefulSet last.
+ *
+ * @public
+ */
 export interface AppManifests {
   objects: KubernetesObject[];
   secrets: SecretNeed[];
 }
 
-/** Value of the label `app.kubernetes.io/managed-by` on all that is created here. @public */
+/**
+ * The value of `app.kubernetes.io/managed-by` on every object that this plugin
+ * creates.
+ *
+ * @public
+ */
 export const MANAGED_BY = 'stateful-apps';
 
-/** Label that says by what an object is managed. @public */
+/** The label that names the tool that manages an object. @public */
 export const LABEL_MANAGED_BY = 'app.kubernetes.io/managed-by';
 
-/** Label that says to which app an object belongs. @public */
+/** The label that names an object's app. @public */
 export const LABEL_INSTANCE = 'app.kubernetes.io/instance';
 
-/** Label that says what kind of app it is: `consul` or `nginx`. @public */
+/** The label that names the kind of app: `consul` or `nginx`. @public */
 export const LABEL_NAME = 'app.kubernetes.io/name';
 
-/** The images that the pods of an app run, each with its place in the options. @internal */
+/**
+ * The images that an app's pods run, each with its path in the options.
+ *
+ * @internal
+ */
 export function imagesOf(
   options: AppOptions,
 ): Array<{ path: string[]; image: string }> {

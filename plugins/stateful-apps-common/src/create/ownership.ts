@@ -3,18 +3,22 @@ import { asName, asRecord } from '../lib/json';
 import { checkEntityRef } from './input/checkNames';
 
 /**
- * Beginning of `backstage.io/managed-by-origin-location` of components that
- * stand on a StatefulSet; `cluster/namespace/name` of the app follows.
+ * The prefix of `backstage.io/managed-by-origin-location` for components read
+ * from a StatefulSet. The app's `cluster/namespace/name` follows.
  *
  * @public
  */
 export const ORIGIN_PREFIX = 'stateful-apps:';
 
-/** To whom an object belongs that was created here, as it says itself. @public */
+/**
+ * The owner recorded in the annotations of an object that this plugin created.
+ *
+ * @public
+ */
 export interface Ownership {
   /** `kind:namespace/name` in lower case. */
   entityRef: string;
-  /** Owner of the component that the app described; left out where a repository describes it. */
+  /** The component's owner. Absent if a repository describes the component. */
   owner?: string;
 }
 
@@ -24,10 +28,11 @@ function readRef(value: unknown): string | undefined {
 }
 
 /**
- * Reads to whom an object belongs.
+ * Reads an object's ownership annotations.
  *
- * @param object - as the API server gave it.
- * @returns `undefined` where it names no entity.
+ * @param object - from the API server.
+ * @returns `undefined` if it names no entity.
+ *
  * @public
  */
 export function readOwnership(object: unknown): Ownership | undefined {
@@ -40,11 +45,11 @@ export function readOwnership(object: unknown): Ownership | undefined {
 }
 
 /**
- * To whom an app belongs whose StatefulSet is gone: to whom all that is left of
- * it belongs. One object that says otherwise, or nothing, leaves it to nobody,
- * as whoever may write one object could else claim the others.
+ * The owner of an app whose StatefulSet is gone. All remaining objects must
+ * agree, or anyone who can write one object could take over the others.
  *
- * @param objects - as the API server gave them.
+ * @param objects - from the API server.
+ *
  * @public
  */
 export function commonOwnership(

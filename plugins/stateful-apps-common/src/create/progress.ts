@@ -1,8 +1,8 @@
 import { AppView, IdentityView, MemberView } from '../model';
 
 /**
- * What an identity passes on its way, in this order. Identities without a
- * claim pass no `volume bound`, and only members of Consul `joined` and `voter`.
+ * The steps that a replica passes, in order. `volume bound` applies only with a
+ * PVC, and `joined` and `voter` only to Consul.
  *
  * @public
  */
@@ -17,9 +17,12 @@ export type ProgressStep =
 /** @public */
 export interface StepProgress {
   step: ProgressStep;
-  /** `unknown`: it can never be known here, for example where members are not asked. */
+  /**
+   * `unknown`: the step can never be observed, for example if probing is
+   * disabled.
+   */
   state: 'passed' | 'waiting' | 'unknown';
-  /** Why it waits or is not known, in one sentence. */
+  /** Why the step is waiting or unknown, in one sentence. */
   why?: string;
 }
 
@@ -32,28 +35,31 @@ export interface IdentityProgress {
   steps: StepProgress[];
 }
 
-/** How far an app has come. @public */
+/** The startup progress of an app. @public */
 export interface AppProgress {
   identities: IdentityProgress[];
-  /** Every identity is ready and waits for nothing. */
+  /** Whether every replica is ready and no step is waiting. */
   done: boolean;
 }
 
-/** Why a member can never be known here; `undefined` where it can. */
+/** Why a member's state can never be observed; `undefined` if it can. */
 function neverKnown(
   view: AppView,
   member: MemberView | undefined,
 ): string | undefined {
   if (view.probingOff) return view.probingOff;
-  // What a server hides shows once it has been asked.
+  // Whether ACLs hide the state is known only after the server was queried.
   if (!member?.probedAt || isLeaderless(view)) return undefined;
   const acl = view.settings.find(({ name }) => name === 'acl');
   return acl?.value.startsWith('enabled')
-    ? 'Access control hides members from those who ask without a token.'
+    ? 'ACLs hide the members from requests without a token.'
     : undefined;
 }
 
-/** Whether its servers were asked and know no leader, which they tell without a token. */
+/**
+ * Whether the servers were queried and report no leader. That query needs no
+ * token.
+ */
 function isLeaderless({ identities, quorum }: AppView): boolean {
   return (
     quorum?.leader === undefined &&
@@ -61,7 +67,10 @@ function isLeaderless({ identities, quorum }: AppView): boolean {
   );
 }
 
-/** In gossip; or in raft where a server hides all but that, even its node id. */
+/**
+ * Alive in gossip, or a Raft peer if ACLs hide everything else, including the
+ * node ID.
+ */
 function hasJoined(member: MemberView | undefined): boolean {
   if (!member) return false;
   const { gossip, nodeId, raft } = member;
@@ -81,7 +90,7 @@ function memberSteps(
   if (view.kind !== 'consul') return [];
   const { member, sentence } = identity;
   const whyWaiting = isLeaderless(view)
-    ? 'Its servers know no leader yet.'
+    ? 'The servers have no leader yet.'
     : member?.error ?? sentence;
   const step = (
     name: 'joined' | 'voter',
@@ -103,12 +112,13 @@ function memberSteps(
     step('voter', member?.voter === true, member?.voter !== undefined),
   ];
   if (!voters) return steps;
-  // What a server does not tell of itself shows once others say that it votes.
+  // If ACLs hide a server's own state, use the voter list from the other
+  // servers.
   const byName: Omit<StepProgress, 'step'> = voters.includes(identity.name)
     ? { state: 'passed' }
     : {
         state: 'waiting',
-        why: 'None of its servers has said yet that it votes.',
+        why: 'No server has reported it as a voter yet.',
       };
   return steps.map(each =>
     each.state === 'unknown' ? { step: each.step, ...byName } : each,
@@ -118,7 +128,7 @@ function memberSteps(
 function scheduled({ place, pod, ...identity }: IdentityView): StepProgress {
   if (place) return { step: 'scheduled', state: 'passed' };
   const why = identity.waitsFor
-    ? `It waits for ${identity.waitsFor}.`
+    ? `Waiting for ${identity.waitsFor}.`
     : pod?.message ?? identity.sentence;
   return { step: 'scheduled', state: 'waiting', why };
 }
@@ -132,7 +142,7 @@ function volumeBound({ volumes }: IdentityView): StepProgress[] {
     {
       step: 'volume bound',
       state: open.phase === 'Unknown' ? 'unknown' : 'waiting',
-      why: `Claim ${open.name} is ${open.phase}${
+      why: `PVC ${open.name} is ${open.phase}${
         open.why ? `: ${open.why}` : '.'
       }`,
     },
@@ -152,11 +162,11 @@ function ready({ pod, sentence }: IdentityView): StepProgress {
 }
 
 /**
- * How far each identity of an app has come, and why it waits. Identities that
- * are to be removed are not among them.
+ * The progress of each replica, and why it is waiting. Replicas that are being
+ * removed are omitted.
  *
- * @param voters - names of the servers that are known to vote, for those of
- * which the view cannot tell it; left out where it cannot be known at all.
+ * @param voters - names of known voters, used if the view lacks that
+ * information. Omit it if the voters cannot be determined.
  *
  * @public
  */

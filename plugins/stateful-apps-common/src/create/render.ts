@@ -1,18 +1,18 @@
 import { LABEL_GOSSIP_KEY } from '../annotations';
-import { quote } from '../lib/shell';
+import { shellCommand } from '../lib/shell';
 import { reloadCommand } from './consul/secrets';
 import { AppManifests, SecretNeed } from './manifests';
 import { secretCommand } from './secretCommand';
 import { toYaml } from './toYaml';
 
 const PURPOSES: Record<SecretNeed['purpose'], string> = {
-  'gossip-key': 'the key with which servers encrypt their gossip',
+  'gossip-key': 'the gossip encryption key',
   'certificate-authority':
-    'the certificate authority of this cluster. No pod mounts it; keep a copy of it, as new certificates need it',
+    'the CA of this cluster. No pod mounts it. Keep a copy, because new certificates require it',
   'server-certificate':
-    'the certificate by which servers and clients know a server. Make it after the authority, in the same folder',
+    'the server certificate. Create it after the CA, in the same folder',
   'bootstrap-token':
-    'the token that may do everything, with which policies and further tokens are made',
+    'the ACL management token, used to create policies and other tokens',
 };
 
 function secretNotes(secrets: SecretNeed[]): string[] {
@@ -20,7 +20,7 @@ function secretNotes(secrets: SecretNeed[]): string[] {
   return [
     '## Secrets',
     '',
-    'They are not in these files. Make them first, in this order, with OpenSSL 3 and kubectl; what exists is kept.',
+    'These files contain no Secrets. Create them first, in this order, with OpenSSL 3 and kubectl. Existing Secrets are kept.',
     ...(secrets.some(({ purpose }) => purpose === 'certificate-authority')
       ? [
           'Remove `ca.key` and `tls.key` from the folder afterwards, and never commit them.',
@@ -38,27 +38,31 @@ function secretNotes(secrets: SecretNeed[]): string[] {
   ];
 }
 
-/** Not as blocks of commands: those make the app, from the first to the last. */
+/**
+ * Uses inline code, because the code blocks together must form a script that
+ * creates the app.
+ */
 function renewalNotes(secrets: SecretNeed[], app: string): string[] {
   return secrets.flatMap(need => {
     if (need.purpose !== 'server-certificate') return [];
     const { name, namespace, authority } = need;
-    const kubectl = `kubectl -n ${namespace}`;
     const reload = reloadCommand({ namespace, name: app });
     return [
       '',
       '## Renew the certificate',
       '',
-      `The certificate in \`${name}\` ends 365 days after it was made, and the servers then refuse each other. Before that:`,
+      `The certificate in \`${name}\` expires after 365 days, and the servers then reject each other. Renew it before then:`,
       '',
-      `1. Get the authority back: \`for part in crt key; do ${kubectl} get secret ${authority} -o jsonpath="{.data.tls\\.$part}" | base64 -d > ca.$part; done\``,
-      `2. Take the old certificate away, \`${kubectl} delete secret ${name}\`, and make another one by the command above. Remove the keys from the folder again.`,
-      `3. Two minutes later, when it has reached the pods, have the servers read it: \`${reload}\``,
+      `1. Retrieve the CA: \`${shellCommand`for part in crt key; do kubectl -n ${namespace} get secret ${authority} -o jsonpath="{.data.tls\\.$part}" | base64 -d > ca.$part; done`}\``,
+      `2. Delete the old certificate with \`${shellCommand`kubectl -n ${namespace} delete secret ${name}`}\`, and create a new one with the command above. Then remove the keys from the folder.`,
+      `3. Wait two minutes for the certificate to reach the pods, then reload the servers: \`${reload}\``,
     ];
   });
 }
 
-/** Kubernetes never lets templates of claims change, and there are StatefulSets that have them without this label. */
+/**
+ * PVC templates are immutable, and some existing StatefulSets lack this label.
+ */
 function claimNotes({ objects }: AppManifests, path: string): string[] {
   const isMarked = objects.some(
     object =>
@@ -69,21 +73,19 @@ function claimNotes({ objects }: AppManifests, path: string): string[] {
   );
   if (!isMarked) return [];
   return [
-    `Where the StatefulSet stands already, and its \`volumeClaimTemplates\` lack the label \`${LABEL_GOSSIP_KEY}\`, take it out of \`${path}\` first: Kubernetes never lets them change, and would refuse the StatefulSet.`,
+    `If the StatefulSet already exists and its \`volumeClaimTemplates\` lack the label \`${LABEL_GOSSIP_KEY}\`, remove that label from \`${path}\` first. The templates are immutable, so Kubernetes would reject the StatefulSet.`,
     '',
   ];
 }
 
-/** What a person needs to know to apply the objects. @internal */
+/** The instructions for applying the objects. @internal */
 function renderNotes(manifests: AppManifests, path: string): string {
   const { name, namespace } = manifests.objects.at(-1)!.metadata;
-  const apply = `kubectl apply --server-side --field-manager=stateful-apps -f ${quote(
-    path,
-  )}`;
+  const apply = shellCommand`kubectl apply --server-side --field-manager=stateful-apps -f ${path}`;
   return [
     `# ${name}`,
     '',
-    `\`${path}\` has the objects of the app \`${name}\` for the namespace \`${namespace}\`, which must exist.`,
+    `\`${path}\` contains the objects of the app \`${name}\`. The namespace \`${namespace}\` must exist.`,
     '',
     ...secretNotes(manifests.secrets),
     '## Apply',
@@ -91,14 +93,14 @@ function renderNotes(manifests: AppManifests, path: string): string {
     ...claimNotes(manifests, path),
     '```sh',
     apply,
-    `kubectl -n ${namespace} rollout status statefulset ${name}`,
+    shellCommand`kubectl -n ${namespace} rollout status statefulset ${name}`,
     '```',
     ...renewalNotes(manifests.secrets, name),
     '',
   ].join('\n');
 }
 
-/** A file of text. @public */
+/** A text file. @public */
 export interface RenderedFile {
   /** Relative, with `/`. */
   path: string;
@@ -106,9 +108,9 @@ export interface RenderedFile {
 }
 
 /**
- * The files of an app for a repository: `<name>.yaml` with its objects in the
- * order of writing, and `<name>.md` that says how to apply them. There is no
- * secret in them: for each Secret the second has the command that makes it.
+ * Renders an app for a repository: `<name>.yaml` with its objects in write
+ * order, and `<name>.md` with instructions. Neither contains a secret; the
+ * instructions have a command that creates each Secret.
  *
  * @public
  */

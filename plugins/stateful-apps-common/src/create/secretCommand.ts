@@ -1,3 +1,4 @@
+import { shellCommand } from '../lib/shell';
 import { SecretNeed } from './manifests';
 
 const NEW_KEY =
@@ -15,9 +16,15 @@ function gossipKey() {
   };
 }
 
+function subject(commonName: string): string {
+  return shellCommand`-subj ${`/CN=${commonName}`}`;
+}
+
 function authority({ commonName }: Need<'certificate-authority'>) {
   return {
-    first: `${NEW_KEY} -x509 -days 3650 -subj '/CN=${commonName}' -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt`,
+    first: `${NEW_KEY} -x509 -days 3650 ${subject(
+      commonName,
+    )} -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt`,
     from: ['--from-file=tls.crt=ca.crt', '--from-file=tls.key=ca.key'],
   };
 }
@@ -26,18 +33,17 @@ function certificate(need: Need<'server-certificate'>) {
   const names = [
     ...need.dnsNames.map(name => `DNS:${name}`),
     ...need.ipAddresses.map(address => `IP:${address}`),
-  ];
+  ].join(',');
+  const altNames = shellCommand`-addext ${`subjectAltName=${names}`}`;
   return {
-    first: `${NEW_KEY} -subj '/CN=${
-      need.commonName
-    }' -addext 'keyUsage=critical,digitalSignature' -addext 'extendedKeyUsage=serverAuth,clientAuth' -addext 'subjectAltName=${names.join(
-      ',',
-    )}' -keyout tls.key | openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days 365 -copy_extensions copy -out tls.crt`,
+    first: `${NEW_KEY} ${subject(
+      need.commonName,
+    )} -addext 'keyUsage=critical,digitalSignature' -addext 'extendedKeyUsage=serverAuth,clientAuth' ${altNames} -keyout tls.key | openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days 365 -copy_extensions copy -out tls.crt`,
     from: ['--from-file=ca.crt', '--from-file=tls.crt', '--from-file=tls.key'],
   };
 }
 
-/** A UUID, as Consul wants it. */
+/** Consul requires tokens in UUID format. */
 function token() {
   const digits = '[0-9a-f]';
   const parts = [8, 4, 4, 4].map(length => `(${digits}{${length}})`).join('');
@@ -64,26 +70,27 @@ function contentOf(need: SecretNeed): { first: string; from: string[] } {
 }
 
 /**
- * The one shell command that makes a Secret, unless there already is one, and
- * marks it as the app's.
+ * The shell command that creates and labels a Secret, unless it already exists.
  *
  * @internal
  */
 export function secretCommand(need: SecretNeed): string {
   const { first, from } = contentOf(need);
-  const kubectl = `kubectl -n ${need.namespace}`;
+  const kubectl = shellCommand`kubectl -n ${need.namespace}`;
+  const secret = shellCommand`${need.name}`;
   const mark = (verb: string, marks: Record<string, string>) =>
-    `  | kubectl ${verb} --local -f - -o yaml ${Object.entries(marks)
-      .map(([key, value]) => `${key}=${value}`)
-      .join(' ')} \\`;
+    shellCommand`  | kubectl ${verb} --local -f - -o yaml ${Object.entries(
+      marks,
+    ).map(([key, value]) => `${key}=${value}`)} \\`;
   const lines = [
-    `${kubectl} get secret ${need.name} 2>/dev/null || {`,
+    `${kubectl} get secret ${secret} 2>/dev/null || {`,
     `  ${first} &&`,
-    `  ${kubectl} create secret generic ${need.name} --dry-run=client -o yaml \\`,
+    `  ${kubectl} create secret generic ${secret} --dry-run=client -o yaml \\`,
     ...from.map(each => `    ${each} \\`),
     mark('label', need.labels),
     ...(need.annotations ? [mark('annotate', need.annotations)] : []),
-    // As the backend writes them: whoever comes second cannot replace what is in use.
+    // Immutable, as the backend writes them, so a concurrent run cannot replace
+    // a key in use.
     ...(need.purpose === 'server-certificate'
       ? []
       : [

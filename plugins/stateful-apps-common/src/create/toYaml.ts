@@ -1,6 +1,6 @@
 import { Document, isScalar, visit } from 'yaml';
 
-/** Keys that a person writes first, in this order; the others follow as they are. */
+/** These keys come first, in this order. The others keep their order. */
 const FIRST = ['apiVersion', 'kind', 'metadata'];
 
 function inOrder(object: object): object {
@@ -13,8 +13,8 @@ function inOrder(object: object): object {
 }
 
 /**
- * An object as YAML, the way a person writes it: no anchors, no folded lines,
- * texts of several lines as they are.
+ * Conventional YAML: no anchors, no folded lines, and literal blocks for
+ * multi-line text.
  *
  * @internal
  */
@@ -27,7 +27,8 @@ export function toYaml(object: object): string {
   visit(document, {
     Pair: (_, { key, value }) => {
       if (!isScalar(key) || key.value !== 'defaultMode') return;
-      // Parsers disagree on octal numbers, and people think of modes in no other.
+      // Parsers disagree on octal literals, so the familiar octal mode goes in
+      // a comment.
       if (isScalar<number>(value))
         value.comment = ` 0${value.value.toString(8)}`;
     },

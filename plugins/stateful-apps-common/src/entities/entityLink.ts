@@ -5,7 +5,10 @@ import { AppRef, StatefulSetFacts } from '../model';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;
 
-/** `kind:namespace/name` in lower case; kind and namespace as the catalog's defaults where left out. */
+/**
+ * Returns `kind:namespace/name` in lower case. The kind defaults to `component`
+ * and the namespace to `default`.
+ */
 function normalize(entityRef: string): string | undefined {
   const match = ENTITY_REF.exec(entityRef.trim());
   if (!match) return undefined;
@@ -14,10 +17,10 @@ function normalize(entityRef: string): string | undefined {
 }
 
 /**
- * Whether a StatefulSet names an entity as its own, by annotation (an entity
- * reference, several separated by commas) or by label (`kind.namespace.name`).
- * Only this gives an entity's owner rights over it: whoever may edit an entity
- * may not thereby claim what runs in a cluster.
+ * Whether a StatefulSet is linked to an entity, by annotation (entity
+ * references, separated by commas) or by label (`kind.namespace.name`). Only
+ * this link gives the entity's owner permissions, so editing an entity cannot
+ * take over a workload.
  *
  * @public
  */
@@ -41,10 +44,11 @@ export function pointsBackAt(
 }
 
 /**
- * The line that has a StatefulSet point back at its entities, whose owners then
- * have rights over it and are told of changes.
+ * The command that links a StatefulSet to entities. Their owners then get
+ * permissions and notifications.
  *
- * @param entityRefs - all that it shall name, those that it names already among them.
+ * @param entityRefs - all entities to link, including those already linked.
+ *
  * @public
  */
 export function pointBackCommand(

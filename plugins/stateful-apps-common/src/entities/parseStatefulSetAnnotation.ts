@@ -10,7 +10,12 @@ const CLUSTER_LENGTH = 253;
 const EXAMPLE =
   'Write [cluster/]namespace/name, for example prod/course/consul.';
 
-/** A StatefulSet as an annotation names it; without a cluster it may be in any. @public */
+/**
+ * A StatefulSet reference in an annotation. Without a cluster, it matches in
+ * every cluster.
+ *
+ * @public
+ */
 export interface StatefulSetReference {
   cluster?: string;
   namespace: string;
@@ -95,15 +100,15 @@ function parseReference(input: string): Item {
   if (segments.length < 2) return `${quoteValue(text)} has no namespace`;
   const [namespace, name] = segments.slice(-2).map(it => it.trim());
   if (!NAMESPACE_PATTERN.test(namespace.toLowerCase())) {
-    return `${quoteValue(namespace)} is no name of a namespace`;
+    return `${quoteValue(namespace)} is not a valid namespace name`;
   }
   if (!NAME_PATTERN.test(name.toLowerCase())) {
-    return `${quoteValue(name)} is no name of a StatefulSet`;
+    return `${quoteValue(name)} is not a valid StatefulSet name`;
   }
   const ref = { namespace: namespace.toLowerCase(), name: name.toLowerCase() };
   if (segments.length === 2) return ref;
   const cluster = segments.slice(0, -2).join('/').trim();
   return cluster === '' || cluster.length > CLUSTER_LENGTH
-    ? `${quoteValue(cluster)} is no name of a cluster`
+    ? `${quoteValue(cluster)} is not a valid cluster name`
     : { cluster, ...ref };
 }

@@ -1,18 +1,23 @@
 import { AppRef } from '../model';
 
-/** The path of an app's own page, from the root of Backstage's app; an app has it whether or not an entity claims it. @public */
+/**
+ * The path of an app's page, from the Backstage root. Every app has one, with
+ * or without an entity.
+ *
+ * @public
+ */
 export function appPagePath({ cluster, namespace, name }: AppRef): string {
   const segments = [cluster, namespace, name].map(encodeURIComponent);
   return `/stateful-apps/${segments.join('/')}`;
 }
 
-/** Where the page of an entity and its tab of ours stand in the app. @public */
+/** The paths of an entity's page and its Stateful tab. @public */
 export interface EntityPaths {
   entityPath: string;
   tabPath: string;
 }
 
-/** The paths as Backstage's catalog has them, from the root of the app. @public */
+/** Builds an entity's catalog paths, from the Backstage root. @public */
 export function entityPaths(ref: {
   kind: string;
   namespace: string;

@@ -14,8 +14,8 @@ import {
 } from './parseStatefulSetAnnotation';
 
 /**
- * What is read of a catalog entity; `Entity` of `@backstage/catalog-model`
- * fits.
+ * The fields of a catalog entity that are used. `Entity` of
+ * `@backstage/catalog-model` is compatible.
  *
  * @public
  */
@@ -28,7 +28,7 @@ export interface EntityLike {
   };
 }
 
-/** What the annotations of an entity ask for. @internal */
+/** The selection that an entity's annotations describe. @internal */
 export interface EntitySelection {
   annotated: boolean;
   references?: StatefulSetReference[];

@@ -25,7 +25,7 @@ function matchesReference(
   );
 }
 
-/** A StatefulSet and the cluster in which it is. @public */
+/** A StatefulSet and its cluster. @public */
 export interface StatefulSetCandidate {
   cluster: string;
   statefulSet: Pick<
@@ -39,7 +39,7 @@ export interface EntityApps {
   refs: AppRef[];
   /** Whether the entity has an annotation that names apps at all. */
   annotated: boolean;
-  /** What is wrong with its annotations, each one a sentence. */
+  /** One message per invalid annotation. */
   errors: string[];
 }
 
@@ -70,10 +70,10 @@ function isSelected(
 }
 
 /**
- * The apps that an entity's annotations name: ours
- * (`stateful-apps.io/statefulset`), and plugin-kubernetes' own, which select
- * by labels of the StatefulSet or of its pods; there a label selector goes
- * before the kubernetes-id, as in plugin-kubernetes.
+ * The apps that an entity selects, by `stateful-apps.io/statefulset` and by the
+ * Kubernetes plugin's annotations. The latter match labels of the StatefulSet
+ * or its pods; as in that plugin, a label selector takes precedence over the
+ * kubernetes-id.
  *
  * @public
  */
@@ -114,11 +114,11 @@ function describeUnknown(
   const hint = didYouMean(cluster, known);
   return hint
     ? `There is no cluster "${shown}" (annotation ${key}).${hint}`
-    : `There is no cluster "${shown}" (annotation ${key}), or you may not see it. The fleet page names those that you may see.`;
+    : `There is no cluster "${shown}" (annotation ${key}), or you lack permission to view it. The fleet page lists the clusters that you can view.`;
 }
 
 function describeFailed(cluster: string): string {
-  return `Cluster "${cluster}" cannot be read, so apps in it may be missing here. The fleet page tells why.`;
+  return `Cluster "${cluster}" cannot be read, so its apps may be missing here. The fleet page shows the cause.`;
 }
 
 function describeNotFound(
@@ -141,7 +141,7 @@ function describeNotFound(
       partial.name
     }" is only partly readable. ${partial.message ?? ''}`.trim();
   }
-  return `StatefulSet ${named} was not found, or you may not see it. Check the name with kubectl get statefulsets -n ${namespace}.`;
+  return `StatefulSet ${named} was not found, or you lack permission to view it. Check the name with kubectl get statefulsets -n ${namespace}.`;
 }
 
 function searchedClusters(
@@ -156,12 +156,14 @@ function searchedClusters(
 }
 
 /**
- * What an entity's annotations name and was not found, and the clusters in which
- * it could not be looked for, a sentence for each: beside the apps that were
- * found, nobody would miss it.
+ * One message for each referenced app that was not found, and for each cluster
+ * that could not be searched. Next to the apps that were found, these gaps are
+ * easy to miss.
  *
- * @param found - the apps of the entity, as `selectAppsForEntity` gives them.
- * @param clusters - all that the reader may see, each read once at least.
+ * @param found - the entity's apps, from `selectAppsForEntity`.
+ * @param clusters - the clusters that the user can view, each read at least
+ * once.
+ *
  * @public
  */
 export function explainMissingApps(
@@ -187,7 +189,7 @@ export function explainMissingApps(
   );
   const sentences = [
     ...unknown.map(name => describeUnknown(name, wanted, known)),
-    // In place of no app at all the clusters themselves are shown, with their reasons.
+    // If no app was found, the page shows the clusters and their errors itself.
     ...(found.length > 0 ? failed.map(describeFailed) : []),
     ...notFound.map(reference => describeNotFound(reference, clusters)),
   ];

@@ -8,9 +8,9 @@ import { AppInputs, AppView, IdentityView } from '../model';
 export interface ForecastCase {
   context: AssessContext;
   view: AppView;
-  /** The present identities by their ordinals. */
+  /** The current replicas by ordinal. */
   identities: ReadonlyMap<number, IdentityView>;
-  /** Consul as the assessment finds it; left out for other kinds. */
+  /** The assessment of Consul. Absent for other apps. */
   consul?: ConsulFinding;
   /** Voters of the same Consul cluster that this StatefulSet does not run. */
   outside: readonly OutsideServer[];

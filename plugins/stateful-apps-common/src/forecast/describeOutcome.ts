@@ -6,33 +6,38 @@ import { keepsData } from './replicaFacts';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
 import { joinNames, pluralizeVerb } from './wording';
 
-/** Pods that stay away. */
-function absentees(course: Simulation): string[] {
-  const names = [...course.waiting.keys()].map(each => course.nameOf(each));
+/** Names the pods that do not return. */
+function absentees(simulation: Simulation): string[] {
+  const names = [...simulation.waiting.keys()].map(each =>
+    simulation.nameOf(each),
+  );
   return names.length === 0 ? [] : [reportNoReturn(names)];
 }
 
-/** Those that it happens to, where all of them come back. */
+/** Describes a brief outage from which every affected pod returns. */
 function backSoon({ steps }: Simulation): string {
   const names = steps[0].identities;
   return `${joinNames(names)} ${pluralizeVerb(
     names,
     'is',
     'are',
-  )} away for some seconds, and ${pluralizeVerb(
+  )} down for a few seconds and ${pluralizeVerb(
     names,
-    'comes',
-    'come',
-  )} back with ${pluralizeVerb(names, 'its', 'their')} data.`;
+    'returns',
+    'return',
+  )} with ${pluralizeVerb(names, 'its', 'their')} data.`;
 }
 
-/** Servers that have the data alone, and lose them with their pods. */
-function lastCopies(course: Simulation): string[] {
-  const names = (course.raft?.servers ?? []).flatMap(
+/**
+ * Warns about servers that hold the only copies of the data and would lose them
+ * with their pods.
+ */
+function lastCopies(simulation: Simulation): string[] {
+  const names = (simulation.raft?.servers ?? []).flatMap(
     ({ ordinal, voter, alive }) => {
-      const view = ordinal !== undefined && course.identity(ordinal);
+      const view = ordinal !== undefined && simulation.identity(ordinal);
       const isLast = voter && alive && view;
-      return isLast && keepsData(course.set, view, 'pod') !== 'yes'
+      return isLast && keepsData(simulation.set, view, 'pod') !== 'yes'
         ? [view.name]
         : [];
     },
@@ -46,105 +51,105 @@ function lastCopies(course: Simulation): string[] {
       ];
 }
 
-/** Said only of a Consul that has a leader in the end. */
+/** Applies only if Consul ends up with a leader. */
 function writesOf({ marks, raft }: Simulation): string[] {
   if (!raft || !hasQuorum(raft)) return [];
   return marks.has('stopped')
-    ? ['Writes stop for a while and go on by themselves.']
-    : ['Writes go on.'];
+    ? ['Writes stop briefly and resume automatically.']
+    : ['Writes continue.'];
 }
 
 function whyAtRisk({ marks, remedy, set }: Simulation): string[] {
   if (marks.has('narrow')) {
     return [
-      'Writes go on only if nothing takes longer than usual: the last vote leaves in the seconds in which another one comes.',
+      'Writes continue only if nothing is slower than usual: the last voter leaves just as a new server becomes a voter.',
       ...(remedy ? [remedy] : []),
     ];
   }
   return [
-    `It may go either way: a server has ${set.terminationGracePeriodSeconds} s to leave Consul, which takes up to ${LEAVE_SECONDS} s.`,
-    'If it leaves in time, writes go on. If it is killed before, it still counts as a voter, and the quorum is lost.',
-    'With terminationGracePeriodSeconds: 30 it has the time.',
+    `The result depends on timing: the grace period is ${set.terminationGracePeriodSeconds} s, and a server takes up to ${LEAVE_SECONDS} s to leave Consul.`,
+    'If it leaves in time, writes continue. If it is killed first, it still counts as a voter, and quorum is lost.',
+    'Set terminationGracePeriodSeconds: 30 to give it enough time.',
   ];
 }
 
 function consulSentences(
-  course: Simulation,
+  simulation: Simulation,
   outcome: ForecastOutcome,
 ): string[] {
-  const quorum = course.raft
-    ? quorumOf(course.raft).view
-    : course.subject.view.quorum;
+  const quorum = simulation.raft
+    ? quorumOf(simulation.raft).view
+    : simulation.subject.view.quorum;
   const counted = quorum ? [quorum.sentence] : [];
   switch (outcome) {
     case 'continues':
-      return ['Writes go on all the time.', ...counted];
+      return ['Writes continue without interruption.', ...counted];
     case 'interrupted':
     case 'blocked':
-      return [...writesOf(course), ...counted];
+      return [...writesOf(simulation), ...counted];
     case 'reduced':
-      return course.replicas + course.subject.outside.length === 0
-        ? ['Nothing runs any more; the data stay in the claims.']
-        : [...writesOf(course), ...absentees(course), ...counted];
+      return simulation.replicas + simulation.subject.outside.length === 0
+        ? ['No pods run. The data stays on the PVCs.']
+        : [...writesOf(simulation), ...absentees(simulation), ...counted];
     case 'at-risk':
-      return whyAtRisk(course);
+      return whyAtRisk(simulation);
     case 'quorum-lost':
       return [
-        'The quorum is lost and does not come back by itself.',
-        ...absentees(course),
+        'Quorum is lost and does not recover automatically.',
+        ...absentees(simulation),
         ...counted,
-        ...lastCopies(course),
+        ...lastCopies(simulation),
       ];
     case 'data-lost':
-      return course.pods.size > 0
-        ? ['All data are lost: an empty cluster takes the place of this one.']
-        : ['All data are lost.'];
+      return simulation.pods.size > 0
+        ? ['All data is lost: an empty cluster replaces this one.']
+        : ['All data is lost.'];
     default:
       return counted;
   }
 }
 
 function otherSentences(
-  course: Simulation,
+  simulation: Simulation,
   outcome: ForecastOutcome,
 ): string[] {
   switch (outcome) {
     case 'continues':
-      return ['The others go on all the time.'];
+      return ['The other replicas run without interruption.'];
     case 'interrupted':
-      return [backSoon(course)];
+      return [backSoon(simulation)];
     case 'reduced':
-      return course.replicas === 0
-        ? ['Nothing runs any more; the data stay in the claims.']
-        : ['The others go on.', ...absentees(course)];
+      return simulation.replicas === 0
+        ? ['No pods run. The data stays on the PVCs.']
+        : ['The other replicas keep running.', ...absentees(simulation)];
     case 'data-lost':
-      return course.steps.flatMap(step => step.lost).slice(0, 1);
+      return simulation.steps.flatMap(step => step.lost).slice(0, 1);
     default:
-      return absentees(course);
+      return absentees(simulation);
   }
 }
 
-/** How it ends. @internal */
+/** Summarizes the outcome. @internal */
 export function describeOutcome(
-  course: Simulation,
+  simulation: Simulation,
   outcome: ForecastOutcome,
 ): string {
-  const { isConsul, steps, subject } = course;
+  const { isConsul, steps, subject } = simulation;
   const blocker = steps.flatMap(step => step.blockers).at(0);
   const sentences = (isConsul ? consulSentences : otherSentences)(
-    course,
+    simulation,
     outcome,
   );
   if (outcome === 'blocked') {
-    return ['It does not end by itself.', blocker?.sentence, ...sentences]
+    return ['The change is blocked.', blocker?.sentence, ...sentences]
       .filter(Boolean)
       .join(' ');
   }
   if (outcome === 'unknown') {
     const why =
       subject.view.kind === 'other'
-        ? 'How this app bears it is not known: only Consul and web servers are looked into.'
-        : 'How it ends is not known.';
+        ? 'The effect on this app is unknown: forecasts cover only Consul and web servers.'
+        : 'The outcome is unknown.';
     return [why, ...sentences].join(' ');
   }
   return sentences.join(' ');
@@ -165,10 +170,12 @@ export function describeNoEffect(
     case 'lose-node':
     case 'drain-node':
       return context.nodes.has(question.node)
-        ? `No pod of ${name} is on ${question.node}.`
-        : `No pod of ${name} is on a node ${question.node}, and no such node is known.`;
+        ? `No pod of ${name} runs on ${question.node}.`
+        : `No pod of ${name} runs on ${question.node}, and no such node is known.`;
     case 'scale':
-      return `${name} has ${view.set.replicas} replicas already.`;
+      return `${name} already has ${view.set.replicas} ${
+        view.set.replicas === 1 ? 'replica' : 'replicas'
+      }.`;
     default:
       return `${name} has no pods.`;
   }

@@ -12,7 +12,7 @@ import { joinNames } from './wording';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];
 
-/** After these the next node must not follow, or the drain does not end. */
+/** Outcomes in which the drain is unsafe or does not finish. */
 const HARMFUL = new Set<ForecastOutcome>([
   'at-risk',
   'blocked',
@@ -35,7 +35,10 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
   };
 }
 
-/** The one that does least harm first; the leader last, so that there is one election only. */
+/**
+ * Least harmful first. The leader's node is last, so there is only one
+ * election.
+ */
 function compare(a: DrainStep, b: DrainStep): number {
   return (
     OUTCOMES.indexOf(a.forecast.outcome) -
@@ -46,30 +49,30 @@ function compare(a: DrainStep, b: DrainStep): number {
 }
 
 function describeOutcome({ view }: ForecastCase, nodes: DrainStep[]): string {
-  if (nodes.length === 0) return 'No node has a pod of it.';
+  if (nodes.length === 0) return 'No node runs a pod of this app.';
   const harmed = nodes.filter(({ forecast }) => HARMFUL.has(forecast.outcome));
   if (harmed.length > 0) {
-    return `Do not drain ${joinNames(
-      harmed.map(({ node }) => node),
-    )} as things are: ${harmed[0].forecast.sentence}`;
+    return `Do not drain ${joinNames(harmed.map(({ node }) => node))} now: ${
+      harmed[0].forecast.sentence
+    }`;
   }
   const unknown = nodes.find(({ forecast }) => forecast.outcome === 'unknown');
   if (unknown) return unknown.forecast.sentence;
   const whole =
     view.kind === 'consul'
-      ? `all ${view.set.replicas} servers vote`
-      : 'all its pods are ready';
-  return `One node at a time. Before the next one, let the node take pods again (kubectl uncordon) and wait until ${whole}.`;
+      ? `all ${view.set.replicas} servers are voters`
+      : 'all pods are ready';
+  return `Drain one node at a time. Before the next drain, uncordon the node (kubectl uncordon) and wait until ${whole}.`;
 }
 
 /**
- * In which order to drain all nodes, for an upgrade of theirs. Each is looked at
- * as things are now: pods may have moved when its turn comes, so that it is
- * worth asking again.
+ * The order in which to drain all nodes, for example for an upgrade. Each drain
+ * is forecast from the current state, so call this again after pods have moved.
  *
  * Pure; does not throw.
  *
  * @param inputs - as for an assessment, but with all nodes of the cluster.
+ *
  * @public
  */
 export function drainOrder(inputs: AppInputs): DrainOrder {

@@ -9,71 +9,73 @@ import { simulateRollout } from './questions/rollOut';
 import { simulateScale } from './questions/scale';
 import { Simulation } from './simulation/Simulation';
 
-function follow(course: Simulation, question: ForecastQuestion): void {
+function simulate(simulation: Simulation, question: ForecastQuestion): void {
   switch (question.type) {
     case 'lose-pods':
-      simulatePodLoss(course, question.ordinals, 'lost');
+      simulatePodLoss(simulation, question.ordinals, 'lost');
       break;
     case 'delete-pods':
-      simulatePodLoss(course, question.ordinals, 'deleted');
+      simulatePodLoss(simulation, question.ordinals, 'deleted');
       break;
     case 'lose-node':
-      simulateNodeLoss(course, question.node);
+      simulateNodeLoss(simulation, question.node);
       break;
     case 'drain-node':
-      simulateDrain(course, question.node);
+      simulateDrain(simulation, question.node);
       break;
     case 'scale':
-      simulateScale(course, question.replicas);
+      simulateScale(simulation, question.replicas);
       break;
     case 'roll-out':
-      simulateRollout(course);
+      simulateRollout(simulation);
       break;
     default:
-      throw new TypeError(`No such question: ${JSON.stringify(question)}`);
+      throw new TypeError(
+        `Unknown forecast scenario: ${JSON.stringify(question)}`,
+      );
   }
 }
 
 /**
- * Follows a question once, with all that is not known taken at its best or at
- * its worst.
+ * Simulates a scenario once, with every unknown taken as either the best or the
+ * worst case.
  *
  * @internal
  */
 export function runQuestion(
   subject: ForecastCase,
   question: ForecastQuestion,
-  hopes: boolean,
+  isOptimistic: boolean,
 ): Forecast {
-  const course = new Simulation(subject, hopes);
-  follow(course, question);
-  const outcome = classifyOutcome(course);
-  const verdict = predictVerdict(course, outcome);
+  const simulation = new Simulation(subject, isOptimistic);
+  simulate(simulation, question);
+  const outcome = classifyOutcome(simulation);
+  const verdict = predictVerdict(simulation, outcome);
   return {
     outcome,
     sentence:
       outcome === 'unaffected'
         ? describeNoEffect(subject, question)
-        : describeOutcome(course, outcome),
+        : describeOutcome(simulation, outcome),
     ...(verdict && { verdict }),
-    steps: course.steps,
-    notKnown: [...course.notKnown],
+    steps: simulation.steps,
+    notKnown: [...simulation.notKnown],
   };
 }
 
-/** Without the set and its pods of now there is nothing to start from. */
+/** A forecast needs live data for the StatefulSet and its pods. */
 function whyNoForecast({ context }: ForecastCase): string | undefined {
   const unread = (['statefulsets', 'pods'] as const).find(
     resource => !isLive(context, resource),
   );
   return (
-    unread && `Not known how it is now: ${unknownReason(context, unread)}.`
+    unread && `The current state is unknown: ${unknownReason(context, unread)}.`
   );
 }
 
 /**
- * Follows a question from a case. What is not known is taken at its worst and
- * at its best: where that makes a difference, the outcome is `unknown`.
+ * Simulates a scenario in the worst and the best case. If their outcomes
+ * differ, the outcome is `unknown`.
  *
  * @internal
  */
@@ -92,20 +94,20 @@ export function answerQuestion(
   const { steps, notKnown } = atWorst;
   return {
     outcome: 'unknown',
-    sentence: `How it ends hangs on what is not known. At worst: ${atWorst.sentence} At best: ${atBest.sentence}`,
+    sentence: `The outcome depends on unknown data. Worst case: ${atWorst.sentence} Best case: ${atBest.sentence}`,
     steps,
     notKnown,
   };
 }
 
 /**
- * What would happen to an app if ...: step by step, with the quorum after each,
- * what would be lost and who would hold it up. Counts and judges with the
- * functions of the assessment.
+ * Predicts a scenario step by step: the quorum, what is lost and what blocks
+ * progress. Uses the same rules as the assessment.
  *
  * Pure; does not throw for a question that fits its type.
  *
  * @param inputs - as for an assessment, but with all nodes of the cluster.
+ *
  * @public
  */
 export function forecast(

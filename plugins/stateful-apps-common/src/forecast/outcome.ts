@@ -2,7 +2,7 @@ import { FailureMode, ForecastBlocker, ForecastOutcome } from '../model';
 import { hasQuorum, quorumOf } from './consul/raftState';
 import { Simulation } from './simulation/Simulation';
 
-/** Whether the app ends with less than it had: pods, or losses that it bears. */
+/** Whether the app ends up with fewer pods or a lower failure tolerance. */
 function endsWithLess({
   raft,
   waiting,
@@ -10,42 +10,48 @@ function endsWithLess({
   subject,
 }: Simulation): boolean {
   const { quorum, set } = subject.view;
-  const bore = quorum?.canLose ?? 0;
-  const bears = raft && (quorumOf(raft).view.canLose ?? 0);
+  const toleranceBefore = quorum?.canLose ?? 0;
+  const toleranceAfter = raft && (quorumOf(raft).view.canLose ?? 0);
   return (
     waiting.size > 0 ||
     replicas < set.replicas ||
-    (bears !== undefined && bears < bore)
+    (toleranceAfter !== undefined && toleranceAfter < toleranceBefore)
   );
 }
 
-/** How it would go; the worst that holds is said. @internal */
-export function classifyOutcome(course: Simulation): ForecastOutcome {
-  const { marks, raft, replicas, steps, subject } = course;
+/** The worst outcome that applies. @internal */
+export function classifyOutcome(simulation: Simulation): ForecastOutcome {
+  const { marks, raft, replicas, steps, subject } = simulation;
   if (steps.length === 0) return 'unaffected';
   if (marks.has('emptied')) return 'data-lost';
-  if (course.isConsul && replicas + subject.outside.length > 0) {
+  if (simulation.isConsul && replicas + subject.outside.length > 0) {
     if (!raft) return 'unknown';
     if (quorumOf(raft).lost) return 'quorum-lost';
     if (!hasQuorum(raft)) return 'unknown';
   }
-  // Of other apps nothing is known but their pods and volumes.
+  // For other apps, only pods and volumes are known.
   if (subject.view.kind === 'other') return 'unknown';
   if (marks.has('held')) return 'blocked';
   if (marks.has('narrow') || marks.has('hurried')) return 'at-risk';
-  if (endsWithLess(course)) return 'reduced';
+  if (endsWithLess(simulation)) return 'reduced';
   return marks.has('stopped') ? 'interrupted' : 'continues';
 }
 
 const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
   AntiAffinity: 'PendingByAntiAffinity',
   NoNode: 'Unschedulable',
-  // Its pod is deleted some minutes later, and nobody can say that it ended.
+  // The pod is deleted a few minutes later, but no kubelet confirms that it
+  // stopped.
   NodeLost: 'TerminatingStuck',
   PinnedVolume: 'VolumeUnavailable',
 };
 
-/** The verdict that the assessment would then give; `undefined` where it hangs on more than is forecast. @internal */
+/**
+ * The reason code that the assessment would report afterwards; `undefined` if
+ * the forecast does not determine it.
+ *
+ * @internal
+ */
 export function predictVerdict(
   { isConsul, replicas, waiting, pods, set }: Simulation,
   outcome: ForecastOutcome,

@@ -11,23 +11,27 @@ import {
 } from '../model';
 import { joinNames } from './wording';
 
-/** Where the next pod of an identity could run. @internal */
+/** Where a replica's next pod could run. @internal */
 type Placement =
   | { found: 'yes'; node: string }
   | { found: 'no'; blocker: ForecastBlocker }
   | { found: 'unknown'; why: string };
 
-/** Why nodes are no places. @internal */
+/** Why no node fits. @internal */
 type UnschedulableReason = Exclude<Placement, { found: 'yes' }>;
 
-/** Where pods of the set would be, and where none may go. @internal */
+/**
+ * The nodes that pods occupy, and the nodes that are unschedulable.
+ *
+ * @internal
+ */
 interface Occupancy {
-  /** The nodes of its pods, by ordinal. */
+  /** The node of each pod, by ordinal. */
   pods: ReadonlyMap<number, string>;
   closed: ReadonlySet<string>;
 }
 
-/** Whether a pod that tolerates this bears a taint. @internal */
+/** Whether a toleration matches a taint. @internal */
 export function tolerates(
   { key, operator, value, effect }: TolerationFacts,
   taint: NodeFacts['taints'][number],
@@ -40,8 +44,8 @@ export function tolerates(
 }
 
 /**
- * The nodes that take pods of the set. The next one tolerates what the last one
- * does, which a roll-out replaces first.
+ * The nodes that can run a new pod. Uses the tolerations of the highest
+ * ordinal, because a rollout updates that pod first.
  *
  * @internal
  */
@@ -59,7 +63,7 @@ function schedulableNodes(
   });
 }
 
-/** The nodes on which the volumes of an identity can be used. @internal */
+/** The nodes that can mount a replica's volumes. @internal */
 function filterByVolumes(
   context: AssessContext,
   slot: IdentitySlot,
@@ -83,7 +87,7 @@ function filterByVolumes(
       blocker: {
         reason: 'PinnedVolume',
         object: `PersistentVolume/${name}`,
-        sentence: `The volume of ${slot.name} can be used on ${where} only: its pod waits until that takes pods.`,
+        sentence: `The volume of ${slot.name} can be mounted only on ${where}. The pod stays Pending until a node there is schedulable.`,
       },
     };
   }
@@ -92,7 +96,7 @@ function filterByVolumes(
 
 type Rule = SeparationFacts['rules'][number];
 
-/** Whether a rule lets a pod be on a node beside its siblings. */
+/** Whether a rule allows a node, given the nodes of the other replicas. */
 function allowedBy(
   { by, topologyKey }: Rule,
   known: AssessContext['nodes'],
@@ -107,7 +111,8 @@ function allowedBy(
   }
   const countAt = (place: string | undefined) => counts.get(place) ?? 0;
   if (by === 'podAntiAffinity') return node => countAt(placeAt(node)) === 0;
-  // Places whose nodes take no pods count too, and nodes without the label do not.
+  // Domains with only unschedulable nodes count too. Nodes without the label do
+  // not.
   const places = [...known.values()].flatMap(node => placeAt(node) ?? []);
   const fewest = Math.min(...places.map(countAt));
   return node => {
@@ -116,7 +121,7 @@ function allowedBy(
   };
 }
 
-/** Why a pod waits that finds no node by a rule. */
+/** Explains that a rule leaves a pod no node. */
 function blockerOf(
   setName: string,
   name: string,
@@ -127,20 +132,20 @@ function blockerOf(
     ? {
         reason: 'AntiAffinity',
         object,
-        sentence: `${name} may not share a place with its siblings (${by} by ${topologyKey}), and no free one takes pods: its pod waits for one.`,
+        sentence: `${name} must be separate from the other replicas (${by} by ${topologyKey}), and no such node is schedulable. The pod stays Pending.`,
       }
     : {
         reason: 'NoNode',
         object,
-        sentence: `${name} may only be where the fewest of its siblings are (${by} by ${topologyKey}), and no node there takes pods: its pod waits for one.`,
+        sentence: `${name} must run where there are the fewest replicas (${by} by ${topologyKey}), and no node there is schedulable. The pod stays Pending.`,
       };
 }
 
 /**
- * The nodes that an identity may use beside its siblings, by the rules that its
- * pod rather waits than breaks.
+ * The nodes that satisfy the required anti-affinity and spread rules.
  *
- * @param siblings - the node of each of them.
+ * @param siblings - the node of each other replica.
+ *
  * @internal
  */
 function applySeparationRules(
@@ -150,11 +155,14 @@ function applySeparationRules(
   siblings: readonly string[],
 ): readonly NodeFacts[] | UnschedulableReason {
   if (!set.separation) {
-    // Where none of them is, none keeps it away.
+    // No rule can exclude a node that has no other replica.
     const free = nodes.filter(node => !siblings.includes(node.name));
     return free.length > 0
       ? free
-      : { found: 'unknown', why: 'what keeps the pods apart is not known' };
+      : {
+          found: 'unknown',
+          why: 'the anti-affinity and spread rules are unknown',
+        };
   }
   let able = nodes;
   for (const rule of set.separation.rules) {
@@ -163,7 +171,7 @@ function applySeparationRules(
     if (able.every(node => placeOf(node, topologyKey) === undefined)) {
       return {
         found: 'unknown',
-        why: `pods are kept apart by the nodes’ label ${topologyKey}, which is not read`,
+        why: `pods are separated by the node label ${topologyKey}, which is not read`,
       };
     }
     able = able.filter(allowedBy(rule, known, siblings));
@@ -174,9 +182,9 @@ function applySeparationRules(
 }
 
 /**
- * Looks for a node for the next pod of an identity: one that takes pods, can
- * use its volumes and breaks no rule that keeps the pods apart. Room for CPU
- * and memory and node selectors are not looked at.
+ * Finds a schedulable node for a replica's next pod that can mount its volumes
+ * and satisfies the separation rules. Ignores free CPU and memory, and node
+ * selectors.
  *
  * @internal
  */
@@ -197,11 +205,11 @@ export function findPlacement(
       blocker: {
         reason: 'NoNode',
         object: `Pod/${name}`,
-        sentence: `No node takes pods: ${name} waits for one.`,
+        sentence: `No node is schedulable, so ${name} stays Pending.`,
       },
     };
   }
-  // What its pod has now, the next one can have as well.
+  // The current pod's node also fits the next pod.
   const home = context.slots.find(each => each.ordinal === ordinal)?.pod;
   const again = open.find(node => node.name === home?.nodeName);
   if (again) return { found: 'yes', node: again.name };

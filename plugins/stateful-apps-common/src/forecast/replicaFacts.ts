@@ -2,10 +2,12 @@ import { leaveFailureReason } from '../assess/consul/leave';
 import { dataSurvival } from '../assess/dataSurvival';
 import { IdentityView, StatefulSetFacts } from '../model';
 
-/** What is known of something that is or is not so. @internal */
+/** A boolean that may be unknown. @internal */
 export type Tristate = 'yes' | 'no' | 'unknown';
 
-/** Pages that a web server has anew with each pod: of its image, or made by an init container. */
+/**
+ * Whether each new web pod gets its pages from the image or an init container.
+ */
 function areRecreated(
   { app, initVolumes }: StatefulSetFacts,
   view: IdentityView,
@@ -20,9 +22,10 @@ function areRecreated(
 }
 
 /**
- * Whether the next pod of an identity has the data that this one has.
+ * Whether a replica's next pod has the current pod's data.
  *
- * @param loses - the pod alone, or its machine too.
+ * @param loses - only the pod, or its node too.
+ *
  * @internal
  */
 export function keepsData(
@@ -42,7 +45,7 @@ export function keepsData(
     case 'dies-with-container':
       return 'no';
     default: {
-      // A claim that cannot be read outlives the pod all the same.
+      // A PVC survives the pod even if its details cannot be read.
       const hasClaims = view.volumes.every(
         ({ source, claim }) =>
           source === 'persistentVolumeClaim' && claim?.phase !== 'Lost',
@@ -52,10 +55,14 @@ export function keepsData(
   }
 }
 
-/** Within this time a leaving server is out of raft, in seconds. */
+/** Seconds within which a leaving server is removed from Raft. */
 const OUT_OF_RAFT = 5;
 
-/** Whether a Consul server leaves the others when its pod is deleted. @internal */
+/**
+ * Whether a Consul server leaves the cluster when its pod is deleted.
+ *
+ * @internal
+ */
 export function leavesGracefully(set: StatefulSetFacts): Tristate {
   const { app, terminationGracePeriodSeconds } = set;
   const { consul, endpoint } = app;
@@ -63,7 +70,7 @@ export function leavesGracefully(set: StatefulSetFacts): Tristate {
   const { preStop, acl, unread } = consul;
   if (terminationGracePeriodSeconds <= OUT_OF_RAFT) return 'no';
   if (consul.leavesOnTerminate) return 'yes';
-  // A configuration that is not read may say leave_on_terminate.
+  // Configuration that is not read may set leave_on_terminate.
   const otherwise = unread.length > 0 ? 'unknown' : 'no';
   if (!preStop || leaveFailureReason(set).length > 0) return otherwise;
   const needsToken = acl !== false && preStop.token !== 'yes';

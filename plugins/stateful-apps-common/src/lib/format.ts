@@ -16,7 +16,7 @@ export function listNames(names: readonly string[]): string {
     : last ?? '';
 }
 
-/** An instant (ISO 8601) without its fraction of a second. @internal */
+/** An ISO 8601 timestamp without fractional seconds. @internal */
 export function wholeSeconds(instant: string): string {
   return instant.replace(/\.\d+/, '');
 }

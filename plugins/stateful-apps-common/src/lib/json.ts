@@ -1,11 +1,11 @@
 import { cleanText } from './text';
 
-/** A whole number that can be counted on; `undefined` for everything else. @internal */
+/** A safe integer, or `undefined`. @internal */
 export function asInteger(value: unknown): number | undefined {
   return Number.isSafeInteger(value) ? (value as number) : undefined;
 }
 
-/** A whole number from 0 up; `fallback` for everything else. @internal */
+/** A non-negative integer, or `fallback`. @internal */
 export function asCount(value: unknown, fallback = 0): number {
   const count = asInteger(value);
   return count !== undefined && count >= 0 ? count : fallback;
@@ -19,8 +19,8 @@ export function asFlag(value: unknown): boolean | undefined {
 const IDENTIFIER = /^[\w.:[\]-]{1,256}$/;
 
 /**
- * A node id, an address or the name of a datacenter: nothing else than letters,
- * digits and `._:[]-`, for such texts get into commands that people copy.
+ * A node ID, address or datacenter name. Allows only letters, digits and
+ * `._:[]-`, because these values end up in commands that users paste.
  *
  * @internal
  */
@@ -33,7 +33,7 @@ export function asIdentifier(value: unknown): string | undefined {
 const RFC_3339 =
   /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** An instant as RFC 3339 text; `undefined` for everything else. @internal */
+/** An RFC 3339 timestamp, or `undefined`. @internal */
 export function asTimestamp(value: unknown): string | undefined {
   if (typeof value !== 'string' || !RFC_3339.test(value)) return undefined;
   return Number.isNaN(Date.parse(value)) ? undefined : value;
@@ -46,8 +46,8 @@ export function asList(value: unknown, limit: number): unknown[] {
 }
 
 /**
- * A text by which something is identified: taken as it is or not at all, for a
- * name that was changed would be the name of something else.
+ * A string that identifies something. It is accepted unchanged or not at all,
+ * because a cleaned name would identify something else.
  *
  * @internal
  */
@@ -63,7 +63,12 @@ export function asRecord(value: unknown): Record<string, unknown> | undefined {
     : undefined;
 }
 
-/** A text that others wrote, with exactly one full stop at its end unless it ends in another mark. @internal */
+/**
+ * Ends external text with exactly one full stop, unless it ends in `?`, `!` or
+ * `…`.
+ *
+ * @internal
+ */
 export function asSentence(text: string): string {
   let end = text.length;
   while (end > 0 && /[.\s]/.test(text[end - 1])) end -= 1;
@@ -71,16 +76,21 @@ export function asSentence(text: string): string {
   return /[?!…]$/.test(bare) ? bare : `${bare}.`;
 }
 
-/** A text, cleaned and cut to `limit`; `undefined` for what is no text and for the empty one. @internal */
+/**
+ * A string, cleaned and truncated to `limit`; `undefined` if it is empty or not
+ * a string.
+ *
+ * @internal
+ */
 export function asText(value: unknown, limit: number): string | undefined {
   if (typeof value !== 'string') return undefined;
   return cleanText(value, limit) || undefined;
 }
 
 /**
- * Labels and the like: texts by text, without a prototype, because
- * `constructor` and `__proto__` are names that a stranger may choose. Entries
- * that are no texts, or longer than Kubernetes allows, are left out.
+ * A string map such as labels. It has no prototype, because a key may be
+ * `constructor` or `__proto__`. Entries that are not strings or are too long
+ * are dropped.
  *
  * @internal
  */

@@ -17,8 +17,9 @@ function matchesRequirement(
 }
 
 /**
- * Whether labels fulfil every requirement of a selector. As in Kubernetes, an
- * empty selector matches everything and `NotIn` matches what lacks the label.
+ * Whether labels meet every requirement of a selector. As in Kubernetes, an
+ * empty selector matches everything, and `NotIn` matches if the label is
+ * absent.
  *
  * @public
  */
@@ -52,7 +53,7 @@ export type ParsedLabelSelector =
   | { requirements: LabelRequirement[]; error?: undefined }
   | { requirements?: undefined; error: string };
 
-/** Splits at the commas that stand outside of parentheses. */
+/** Splits at commas outside parentheses. */
 function splitRequirements(text: string): string[] {
   const parts: string[] = [];
   let depth = 0;
@@ -95,18 +96,18 @@ function readRequirement(part: string): LabelRequirement {
 
 function checkRequirement(requirement: LabelRequirement): string | undefined {
   if (!KEY_PATTERN.test(requirement.key)) {
-    return `"${requirement.key.slice(0, 80)}" is no label key`;
+    return `"${requirement.key.slice(0, 80)}" is not a valid label key`;
   }
   const wrong = requirement.values.find(value => !VALUE_PATTERN.test(value));
   return wrong === undefined
     ? undefined
-    : `"${wrong.slice(0, 80)}" is no label value`;
+    : `"${wrong.slice(0, 80)}" is not a valid label value`;
 }
 
 /**
- * Reads a label selector as `kubectl -l` takes it: `a=b`, `a==b`, `a!=b`,
- * `a in (b,c)`, `a notin (b)`, `a`, `!a`, joined by commas. An empty one is an
- * error: it would select everything.
+ * Parses a label selector in the syntax of `kubectl -l`: `a=b`, `a==b`, `a!=b`,
+ * `a in (b,c)`, `a notin (b)`, `a`, `!a`, joined by commas. An empty selector
+ * is an error, because it would select everything.
  *
  * @public
  */
@@ -123,7 +124,7 @@ export function parseLabelSelector(text: string): ParsedLabelSelector {
     const problem = checkRequirement(requirement);
     if (problem) {
       return {
-        error: `The label selector cannot be read: ${problem}. Write it as for kubectl -l, for example app=consul,tier!=test.`,
+        error: `The label selector is invalid: ${problem}. Write it as for kubectl -l, for example app=consul,tier!=test.`,
       };
     }
     requirements.push(requirement);

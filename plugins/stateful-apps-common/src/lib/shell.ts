@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '../model';
 
 const PLAIN = /^[\w@%+=:,./-]+$/;
 
-/** A word as a shell reads it back. @internal */
+/** Quotes a word for a POSIX shell, if necessary. @internal */
 export function quote(word: string): string {
   return PLAIN.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
@@ -29,11 +29,12 @@ export function shellCommand(
 }
 
 /**
- * The line that runs something in the container of a server.
+ * The `kubectl exec` command for a server's container.
  *
  * @param pod - a name that the API server validated, or a shell variable.
- * @param command - as a shell reads it.
- * @param input - whether it reads standard input.
+ * @param command - already quoted for a shell.
+ * @param input - whether the command reads standard input.
+ *
  * @internal
  */
 export function execCommand(
@@ -51,10 +52,11 @@ export function execCommand(
 }
 
 /**
- * The line that asks a server's HTTP API through the API server of Kubernetes.
- * Only for what Consul tells without a token.
+ * The command that queries a server's HTTP API through the Kubernetes API
+ * server. Works only for endpoints that need no ACL token.
  *
  * @param path - below `/v1/`.
+ *
  * @internal
  */
 export function serverRequestCommand(
@@ -65,7 +67,7 @@ export function serverRequestCommand(
   return `kubectl get --raw ${quote(serverPath(set, pod, path))}`;
 }
 
-/** The path of a server's HTTP API at the API server. @internal */
+/** The pod proxy path of a server's HTTP API. @internal */
 export function serverPath(
   { namespace, app }: StatefulSetFacts,
   pod: string,
@@ -76,7 +78,7 @@ export function serverPath(
   return `/api/v1/namespaces/${namespace}/pods/${server}/proxy/v1/${path}`;
 }
 
-/** The line that changes fields in the spec of a StatefulSet and leaves the others as they are. @internal */
+/** The command that merges fields into a StatefulSet's spec. @internal */
 export function patchSpecCommand(
   { namespace, name }: StatefulSetFacts,
   spec: object,

@@ -29,10 +29,10 @@ function cut(text: string, limit: number): string {
 }
 
 /**
- * Foreign text that is safe to store and to show on one line: terminal
- * sequences and control characters are gone, line breaks are spaces,
- * characters that turn the writing direction are spelled out, and it is at
- * most `limit` UTF-16 units long (a cut ends in `…`).
+ * Makes untrusted text safe to store and to show on one line. Removes terminal
+ * sequences and control characters, turns line breaks into spaces and spells
+ * out bidirectional controls. The result has at most `limit` UTF-16 units;
+ * truncated text ends in `…`.
  *
  * @public
  */
@@ -48,7 +48,7 @@ export function cleanText(text: string, limit: number): string {
   return cut(cleaned, limit);
 }
 
-/** Text that stays text where Markdown is read, whatever stands in it. @public */
+/** Escapes text so that Markdown renders it literally. @public */
 export function escapeMarkdown(text: string): string {
   return (
     text

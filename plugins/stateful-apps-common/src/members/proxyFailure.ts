@@ -2,7 +2,7 @@ import { asRecord, asSentence } from '../lib/json';
 import { cleanText } from '../lib/text';
 import { ProbeError, ProbeErrorKind } from '../model';
 
-/** A body as text; bytes are taken for UTF-8, wrong ones become U+FFFD. @internal */
+/** Decodes a body as UTF-8. Invalid bytes become U+FFFD. @internal */
 export function bodyText(body: Uint8Array | string): string {
   return typeof body === 'string' ? body : new TextDecoder().decode(body);
 }
@@ -33,19 +33,20 @@ function classify(status: number, message: string): ProbeErrorKind {
 }
 
 const NEXT_STEPS: Partial<Record<ProbeErrorKind, string>> = {
-  tls: 'Check whether the port speaks http or https.',
-  forbidden: 'Grant get on pods/proxy to the credential that probes.',
-  timeout: 'The address does not answer; look at the pod and its node.',
+  tls: 'Check whether the port uses HTTP or HTTPS.',
+  forbidden: 'Grant get on pods/proxy to the probe ServiceAccount.',
+  timeout: 'The address does not respond. Check the pod and its node.',
   refused:
-    'Nothing listens on that port; check the port and the address that the app listens on.',
-  unreachable: 'Look at the pod and its events.',
+    'Nothing listens on that port. Check the port and the app’s bind address.',
+  unreachable: 'Check the pod and its events.',
 };
 
 /**
- * Tells an answer that the Kubernetes API server gave in a member's place (no
- * such pod, nothing listens, not allowed) from one of the member's own.
+ * Recognizes an error from the Kubernetes API server's proxy (no such pod,
+ * connection refused, forbidden).
  *
- * @returns `undefined` where the member itself answered.
+ * @returns `undefined` if the response came from the member itself.
+ *
  * @internal
  */
 export function readProxyFailure(
@@ -56,13 +57,14 @@ export function readProxyFailure(
   const message =
     kubernetesStatus(text) ??
     (status >= 400 && TLS_PATTERN.test(text) ? text : undefined);
-  // A rejected credential is an error of the gateway's, never an answer.
+  // A 401 is not a proxy failure: the gateway reports a rejected credential
+  // itself.
   if (message === undefined || status < 400 || status === 401) return undefined;
   const kind = classify(status, message);
-  const said = asSentence(cleanText(message, 200));
+  const detail = asSentence(cleanText(message, 200));
   return {
     kind,
     endpoint,
-    message: `${endpoint} did not reach the member: ${said} ${NEXT_STEPS[kind]}`,
+    message: `${endpoint} did not reach the pod: ${detail} ${NEXT_STEPS[kind]}`,
   };
 }

@@ -19,7 +19,7 @@ export function isWebPath(path: string): boolean {
   );
 }
 
-/** A title that starts later is not looked for. */
+/** Only this much of a page is searched for its title. */
 const SEARCHED_LENGTH = 64 * 1024;
 const TITLE_LENGTH = 120;
 const OPENING = /<title(?:\s[^>]{0,256})?>/i;
@@ -63,7 +63,7 @@ export function readTitle(html: string): string | undefined {
   return asText(detachString(text), TITLE_LENGTH);
 }
 
-/** What a web server answered. @public */
+/** A web server's response. @public */
 export interface WebAnswer {
   /** The requested path. Default: `/`. */
   path?: string;
@@ -71,17 +71,20 @@ export interface WebAnswer {
   status: number;
   contentType?: string;
   body: Uint8Array | string;
-  /** SHA-256 of the body, hexadecimal: computed by the caller, for it differs between platforms. */
+  /**
+   * SHA-256 of the body, in hex. The caller computes it, because the hashing
+   * API differs between platforms.
+   */
   sha256?: string;
 }
 
-/** The part of a {@link WebProbe} that an answer fills. @public */
+/** The part of a {@link WebProbe} that a response fills. @public */
 export type WebAnswerFacts = Omit<WebProbe, 'kind' | 'podUid' | 'at'>;
 
 /**
- * Reads what a web server answered. A status such as 404 is an answer;
- * one that the Kubernetes API server gave in its place is an error. Does not
- * throw; the body is not kept.
+ * Parses a web server's response. A status such as 404 is a result; a failure
+ * of the Kubernetes API server's proxy is an error. Does not throw, and does
+ * not keep the body.
  *
  * @public
  */

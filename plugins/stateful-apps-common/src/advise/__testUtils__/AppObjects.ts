@@ -9,23 +9,26 @@ const NOW = '2026-11-22T10:00:00Z';
 
 type RawObject = Record<string, any>;
 
-/** The objects of one app as a person has them in a file, as inputs and under patches. */
+/**
+ * The objects of one app's manifest. They can be patched and turned into
+ * assessment inputs.
+ */
 export class AppObjects {
   constructor(readonly objects: readonly RawObject[]) {}
 
-  /** Those of a manifest among the fixtures. */
+  /** Loads a manifest from the fixtures. */
   static load(name: string): AppObjects {
     return new AppObjects(loadManifest(name));
   }
 
-  /** A copy in which something is changed. */
+  /** Returns a modified copy. */
   with(change: (set: RawObject, objects: RawObject[]) => void): AppObjects {
     const objects = structuredClone(this.objects) as RawObject[];
     change(objects.find(({ kind }) => kind === 'StatefulSet')!, objects);
     return new AppObjects(objects);
   }
 
-  /** What becomes of the objects when a piece of advice is heeded. */
+  /** Returns the objects after a recommended patch is applied. */
   patched({ type, object, yaml }: AdvicePatch): AppObjects {
     const body = parse(yaml);
     if (type === 'create') return new AppObjects([...this.objects, body]);
@@ -42,7 +45,7 @@ export class AppObjects {
     );
   }
 
-  /** As they are gathered, with all resources read, and pods that serve these pages. */
+  /** Assessment inputs with every resource readable, and one pod per page. */
   inputs(options: { pages?: Array<Partial<WebProbe>> } = {}): AppInputs {
     const of = (kind: string) =>
       this.objects

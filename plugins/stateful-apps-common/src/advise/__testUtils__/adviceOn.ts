@@ -2,7 +2,7 @@ import { AdviceItem, AdviceReason } from '../../model';
 import { advise } from '../advise';
 import { AppObjects } from './AppObjects';
 
-/** One piece of advice, where it is given. */
+/** The recommendation with this reason, if the app gets it. */
 export function adviceOn(
   app: AppObjects,
   reason: AdviceReason,

@@ -1,7 +1,7 @@
 import { AppInputs, ConsulConfigFacts, ConsulProbe } from '../../model';
 import { AppObjects } from './AppObjects';
 
-/** The app of a manifest, with three servers that tell what they run with. */
+/** The app of a manifest, with three servers that report this configuration. */
 export function askedInputs(
   manifest: string,
   config: ConsulConfigFacts,

@@ -66,7 +66,7 @@ const all =
   (set, objects) =>
     changes.forEach(change => change(set, objects));
 
-/** Changes of the course's objects, by what they change. */
+/** Modifications of the course manifest. */
 export const change = {
   HOST,
   OWN,

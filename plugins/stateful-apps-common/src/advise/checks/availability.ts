@@ -6,7 +6,11 @@ import { AdviceCase, AdviceCheck, PatchPlan } from '../AdviceCheck';
 import { patchFields, patchTemplate } from '../patch';
 import { describeRolloutEffect, isReplicated } from '../replicaHelpers';
 
-/** Drains and upgrades of nodes ask a budget before they evict a pod; there is none. @internal */
+/**
+ * No PodDisruptionBudget limits evictions during drains and node upgrades.
+ *
+ * @internal
+ */
 export const noDisruptionBudget: AdviceCheck = {
   reason: 'NoDisruptionBudget',
   check(subject) {
@@ -14,7 +18,7 @@ export const noDisruptionBudget: AdviceCheck = {
     const { context, set, kind, object } = subject;
     if (!hasData(context, 'poddisruptionbudgets')) {
       return {
-        notChecked: `Not known whether there is a disruption budget: ${unknownReason(
+        notChecked: `Unknown whether a PodDisruptionBudget exists: ${unknownReason(
           context,
           'poddisruptionbudgets',
         )}.`,
@@ -42,10 +46,10 @@ export const noDisruptionBudget: AdviceCheck = {
       sentence: 'No PodDisruptionBudget covers the pods.',
       risk:
         kind === 'consul'
-          ? 'A drain or an upgrade of nodes may evict several servers at once, and with them the quorum.'
-          : 'A drain or an upgrade of nodes may evict several identities at once.',
+          ? 'A node drain or upgrade can evict several servers at once and cause quorum loss.'
+          : 'A node drain or upgrade can evict several replicas at once.',
       remedy:
-        'Allow one pod to be unavailable at a time. A drain then waits for the one before; it does not bind those who delete pods.',
+        'Create a PodDisruptionBudget with maxUnavailable: 1. A drain then waits for each evicted pod to return. It does not prevent kubectl delete pod.',
       evidence: [
         evidence(
           `Namespace/${set.namespace}`,
@@ -71,7 +75,10 @@ export const noDisruptionBudget: AdviceCheck = {
 const HOST = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 
-/** A patch replaces the list of terms as a whole; where there are terms about other pods, one is added. */
+/**
+ * A strategic patch replaces the whole list of terms, so existing terms require
+ * a JSON patch that appends.
+ */
 function patchOf(subject: AdviceCase, requiredTerms: number): PatchPlan {
   const { matchLabels, matchExpressions } = subject.set;
   const term = {
@@ -94,7 +101,11 @@ function patchOf(subject: AdviceCase, requiredTerms: number): PatchPlan {
       });
 }
 
-/** Pods that may be on one node, and are lost with it together. @internal */
+/**
+ * Pods can share a node, so one node failure can stop several of them.
+ *
+ * @internal
+ */
 export const notKeptApart: AdviceCheck = {
   reason: 'NotKeptApart',
   check(subject) {
@@ -102,28 +113,30 @@ export const notKeptApart: AdviceCheck = {
     const { context, set, kind, name } = subject;
     const { separation } = set;
     if (!separation) {
-      return { notChecked: 'Not known what keeps the pods apart.' };
+      return { notChecked: 'The anti-affinity and spread rules are unknown.' };
     }
     const rule = separationOf(context);
     if (rule?.holds === 'yes') return undefined;
     if (rule?.holds === 'unknown') {
       return {
-        notChecked: `Not known whether pods share a ${rule.topologyKey}.`,
+        notChecked: `Unknown whether pods share a ${rule.topologyKey}.`,
       };
     }
-    const why = rule?.required ? 'fewer places than pods' : 'not required';
+    const why = rule?.required
+      ? 'fewer topology domains than pods'
+      : 'not required';
     return {
       severity: kind === 'consul' ? 'high' : 'medium',
       sentence: rule
-        ? `Pods are kept on different nodes only where that is possible (${rule.by}, ${why}).`
+        ? `Pods run on different nodes only if possible (${rule.by}, ${why}).`
         : 'Nothing keeps the pods on different nodes.',
       risk:
         kind === 'consul'
-          ? 'The loss or the drain of one node may take several servers at once, and with them the quorum.'
-          : 'The loss or the drain of one node may take several identities at once.',
-      remedy: `Require different nodes. It takes at least ${
+          ? 'One node failure or drain can stop several servers at once and cause quorum loss.'
+          : 'One node failure or drain can stop several replicas at once.',
+      remedy: `Require pod anti-affinity by node. This needs at least ${
         set.replicas
-      } nodes that the pods may run on; a pod that finds none waits. ${describeRolloutEffect(
+      } schedulable nodes; a pod without a node stays Pending. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [
@@ -134,7 +147,7 @@ export const notKeptApart: AdviceCheck = {
               ? rule.by
               : 'affinity.podAntiAffinity'
           }`,
-          rule ? `${why}, by ${rule.topologyKey}` : 'nothing about these pods',
+          rule ? `${why}, by ${rule.topologyKey}` : 'no rule for these pods',
         ),
         ...sharedNodes(context.slots).map(([node, pods]) =>
           evidence(`Node/${node}`, 'pods', pods.join(', ')),

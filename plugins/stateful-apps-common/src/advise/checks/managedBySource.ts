@@ -1,7 +1,12 @@
 import { AdviceCheck } from '../AdviceCheck';
 import { describeSource, findSource, pauseCommand } from '../source';
 
-/** Argo CD, Flux or Helm has the manifest; whatever is changed in the cluster is not in it. @internal */
+/**
+ * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts
+ * changes made in the cluster.
+ *
+ * @internal
+ */
 export const managedBySource: AdviceCheck = {
   reason: 'ManagedBySource',
   check({ set }) {
@@ -22,20 +27,20 @@ export const managedBySource: AdviceCheck = {
     return {
       severity: 'low',
       sentence: source.isInferred
-        ? `The StatefulSet is probably made from ${describeSource(
+        ? `The StatefulSet is probably managed by ${describeSource(
             source,
-          )}: it has the label that Argo CD tracks resources by.`
-        : `The StatefulSet is made from ${describeSource(source)}.`,
+          )}: it has Argo CD's tracking label.`
+        : `The StatefulSet is managed by ${describeSource(source)}.`,
       risk: isHelm
-        ? 'What is changed in the cluster is undone by the next upgrade of the release, or keeps it from being made.'
-        : 'What is changed in the cluster is undone, at once or with the next synchronisation, also in the middle of a repair.',
-      remedy: `Make the changes that are advised here in that source. ${
+        ? 'A change made in the cluster is reverted by the next Helm upgrade, or makes that upgrade fail.'
+        : 'A change made in the cluster is reverted immediately or at the next sync, even during a repair.',
+      remedy: `Make the recommended changes in that source. ${
         isHelm
-          ? 'Let nobody upgrade the release during a repair by hand.'
-          : 'Before a repair by hand, pause it, and have it go on afterwards.'
+          ? 'Do not upgrade the release during a manual repair.'
+          : 'Pause the sync before a manual repair, and resume it afterwards.'
       }`,
       evidence: [found.evidence],
-      // Helm does nothing by itself.
+      // Helm has no sync to pause.
       ...(!isHelm && { commands: [pauseCommand(set, source)] }),
     };
   },

@@ -13,12 +13,12 @@ import {
 } from '../consul/rollingRestart';
 import { formatServerCount } from '../consul/serverCount';
 
-/** Sources that are made for a pod and go with it. */
-const OF_THE_POD = new Set(['emptyDir', 'ephemeral', 'csi', 'gitRepo']);
+/** Volume sources that are deleted with the pod. */
+const EPHEMERAL_SOURCES = new Set(['emptyDir', 'ephemeral', 'csi', 'gitRepo']);
 
 const SIZE = '1Gi';
 
-/** A name that neither a volume nor a template of a claim has. */
+/** A name that no volume or PVC template uses. */
 function freeName({ set }: AdviceCase): string {
   const taken = new Set(
     [...set.templateVolumes, ...set.claimTemplates].map(({ name }) => name),
@@ -28,7 +28,7 @@ function freeName({ set }: AdviceCase): string {
   return name;
 }
 
-/** Claims in place of nothing, or of the volume that goes with the pod. */
+/** Adds a PVC template, which replaces the ephemeral volume if there is one. */
 function patchOf(
   subject: AdviceCase,
   data: { container: string; path: string },
@@ -63,7 +63,10 @@ function patchOf(
   };
 }
 
-/** A strategic patch replaces the list of templates as a whole, so further ones can only be added by place, which needs the places of the mounts. */
+/**
+ * A strategic patch replaces the whole list of PVC templates. Appending one
+ * needs a JSON patch, and the indexes of the mounts are not known.
+ */
 function hasOtherClaims({ set }: AdviceCase): boolean {
   return set.claimTemplates.length > 0;
 }
@@ -71,31 +74,31 @@ function hasOtherClaims({ set }: AdviceCase): boolean {
 function consulRisk(servers: number, restartLoses: boolean): string {
   const enough = Math.floor(servers / 2) + 1;
   const each = restartLoses
-    ? 'A restart of the container, the loss of the pod and the loss of its node'
-    : 'A restart of the container costs nothing; the loss of the pod and the loss of its node';
-  if (servers === 1) return `${each} each lose all data.`;
+    ? 'A container restart, or the loss of a pod or its node,'
+    : 'A container restart keeps the data. The loss of a pod or its node';
+  if (servers === 1) return `${each} loses all data.`;
   const many = servers - enough + 1;
-  return `${each} each empty one server, which copies everything from the others again. ${formatServerCount(
+  return `${each} empties one server, which then resyncs from the others. Emptying ${formatServerCount(
     many,
-  )} emptied at the same time lose the quorum, and what is left cannot be restarted without losing it. All ${servers} lost, all data are lost, and an empty cluster forms in their place.`;
+  )} at once loses quorum, and restarting a surviving server loses its data too. Losing all ${servers} loses all data, and an empty cluster forms.`;
 }
 
-/** The words that depend on what runs there. */
+/** The parts of the remedy that depend on the kind of app. */
 function describeStorage({ kind, voters }: AdviceCase) {
   if (kind !== 'consul') {
     return {
       save: 'the files',
       back: 'is ready',
-      then: 'Each new one starts empty: put its files back.',
+      then: 'Each new pod starts empty: restore its files.',
     };
   }
   return {
     save: 'a snapshot',
-    back: 'votes again',
+    back: 'is a voter again',
     then:
       voters > 1
-        ? 'Each new one starts empty and copies from the others, so that all have to vote before you begin.'
-        : 'The new one starts empty: restore the snapshot.',
+        ? 'Each new pod starts empty and resyncs from the others, so all servers must be voters before you begin.'
+        : 'The new pod starts empty: restore the snapshot.',
   };
 }
 
@@ -103,10 +106,10 @@ function remedyOf(subject: AdviceCase): string {
   const { save, back, then } = describeStorage(subject);
   return [
     `Save ${save} first.`,
-    'Give each identity a claim, with a size and a storage class that fit.',
-    'Kubernetes does not change volumeClaimTemplates of a StatefulSet that exists, so the set is made anew while its pods stay.',
-    'These have no claim, and until all have one, a pod that is lost may not come back.',
-    `So delete them at once, one by one, the lowest ordinal first, each when the one before ${back}.`,
+    'Give each replica a PVC with a suitable size and StorageClass.',
+    'volumeClaimTemplates is immutable, so the StatefulSet is recreated while its pods keep running.',
+    'Until every pod has a PVC, a lost pod may not be recreated.',
+    `So delete the pods right away, one at a time, lowest ordinal first, and wait until each ${back}.`,
     then,
   ].join(' ');
 }
@@ -124,11 +127,11 @@ function finding(
   return {
     severity: isConsul ? 'high' : 'medium',
     sentence: volume
-      ? `${data.path} lies on a volume of source ${volume.source}, which goes with the pod.`
-      : `${data.path} lies on no volume: it is part of the container and goes with it.`,
+      ? `${data.path} is on an ephemeral volume (${volume.source}), which is deleted with the pod.`
+      : `${data.path} is not on a volume, so it is lost with the container.`,
     risk: isConsul
       ? consulRisk(voters, volume === undefined)
-      : 'A restart of the container costs nothing; the loss of the pod and the loss of its node each lose what the identity serves.',
+      : 'A container restart keeps the files. The loss of a pod or its node loses the files that the replica serves.',
     remedy: remedyOf(subject),
     evidence: [
       evidence(
@@ -200,7 +203,7 @@ function bypassesVolume(
   };
 }
 
-/** Data that do not outlive the pod. @internal */
+/** The data does not survive the pod. @internal */
 export const noPersistence: AdviceCheck = {
   reason: 'NoPersistence',
   check(subject) {
@@ -208,14 +211,14 @@ export const noPersistence: AdviceCheck = {
     if (kind === 'other') return undefined;
     const { data } = set.app;
     if (!data) {
-      return { notChecked: 'Not known which directory holds the data.' };
+      return { notChecked: 'The data directory is unknown.' };
     }
     const bypass = kind === 'consul' && bypassesVolume(subject, data);
     if (bypass) return bypass;
     const mount = coveringMount(set.templateMounts, data);
     if (mount && hiddenMount(set.templateMounts, data)) {
       return {
-        notChecked: `Not known whether the image declares ${data.path} as a VOLUME, which would hide the volume at ${mount.mountPath}.`,
+        notChecked: `Unknown whether the image declares ${data.path} as a VOLUME, which would hide the volume at ${mount.mountPath}.`,
       };
     }
     if (!mount) {
@@ -225,8 +228,8 @@ export const noPersistence: AdviceCheck = {
     const { volume: name } = mount;
     if (set.claimTemplates.some(each => each.name === name)) return undefined;
     const volume = set.templateVolumes.find(each => each.name === name);
-    if (!volume || !OF_THE_POD.has(volume.source)) return undefined;
-    // An init container makes them again with every pod.
+    if (!volume || !EPHEMERAL_SOURCES.has(volume.source)) return undefined;
+    // An init container recreates the pages in every pod.
     if (kind === 'web' && set.initVolumes?.includes(name)) return undefined;
     return finding(subject, data, volume);
   },

@@ -2,32 +2,32 @@ import { evidence } from '../../assess/checks/check';
 import { hasData, unknownReason } from '../../assess/contextQueries';
 import { AdviceCheck } from '../AdviceCheck';
 
-/** A governing Service with an address of its own. @internal */
+/** The governing Service has a cluster IP. @internal */
 export const serviceNotHeadless: AdviceCheck = {
   reason: 'ServiceNotHeadless',
   check({ context, set }) {
     if (!set.serviceName) return undefined;
     if (!hasData(context, 'services')) {
       return {
-        notChecked: `Not known whether the governing Service is headless: ${unknownReason(
+        notChecked: `Unknown whether the governing Service is headless: ${unknownReason(
           context,
           'services',
         )}.`,
       };
     }
     const { service } = context.inputs;
-    // That it is missing is told with the identities' names.
+    // A missing Service is reported with the replicas' DNS names.
     if (!service || service.headless) return undefined;
     const isPlain = service.type === undefined;
     return {
       severity: 'low',
       sentence: `The governing Service ${service.name} is not headless.`,
-      risk: `Kubernetes promises names like ${set.name}-${set.startOrdinal}.${service.name} for headless Services only. Some DNS servers give them all the same; by others the identities have no names.`,
+      risk: `Kubernetes guarantees DNS names such as ${set.name}-${set.startOrdinal}.${service.name} only for headless Services. With some DNS servers, the pods have no names.`,
       remedy: isPlain
-        ? 'Make it headless. Its address cannot be changed, so it is made anew; clients that use its name then reach the pods themselves, at the ports of the pods. Those that use its address lose it: give them a Service of their own first.'
-        : `It is of type ${service.type} and serves clients from outside. Give them a Service of their own, then make this one headless.`,
+        ? 'Make the Service headless. clusterIP is immutable, so the Service is recreated. Clients that use its name then connect directly to the pods, on the pods’ ports. Clients that use its IP lose it: create a separate Service for them first.'
+        : `The Service is of type ${service.type} and serves external clients. Create a separate Service for them, then make this one headless.`,
       evidence: [
-        evidence(`Service/${service.name}`, 'spec.clusterIP', 'an address'),
+        evidence(`Service/${service.name}`, 'spec.clusterIP', 'a cluster IP'),
         evidence(`StatefulSet/${set.name}`, 'spec.serviceName', service.name),
       ],
       ...(isPlain && {
@@ -39,7 +39,7 @@ export const serviceNotHeadless: AdviceCheck = {
             name: service.name,
             namespace: service.namespace,
           },
-          // What the API server gave the old one goes.
+          // Drop the IPs that the API server assigned to the old Service.
           body: () => ({ spec: { clusterIP: 'None', clusterIPs: null } }),
           remakes: true,
         },

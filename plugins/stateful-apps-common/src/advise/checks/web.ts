@@ -4,10 +4,12 @@ import { assessPages, expectsIndex } from '../../assess/web';
 import { shellCommand } from '../../lib/shell';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 
-/** What nginx answers for a directory without an index, and for a page that is not there. */
+/**
+ * What nginx returns for a directory without an index, and for a missing page.
+ */
 const NO_PAGE = new Set([403, 404]);
 
-/** A web identity that has nothing to serve at `/`. @internal */
+/** A web replica has no page at `/`. @internal */
 export const noIndexPage: AdviceCheck = {
   reason: 'NoIndexPage',
   check({ context, kind, set }) {
@@ -26,10 +28,10 @@ export const noIndexPage: AdviceCheck = {
     return {
       severity: 'high',
       sentence: `${without
-        .map(({ name, page }) => `${name} answers / with ${page.status}`)
-        .join(', ')}: the server finds no page there.`,
-      risk: 'Whoever is sent to that identity gets an error. A claim that is new is empty.',
-      remedy: `Look whether ${directory} has an index.html that the server may read, and put one there.`,
+        .map(({ name, page }) => `${name} returns ${page.status} for /`)
+        .join(', ')}: there is no index page.`,
+      risk: 'Requests to that replica get an error. A new PVC starts empty.',
+      remedy: `Check that ${directory} has an index.html that the server can read, and add one if it is missing.`,
       evidence: without.map(({ name, page }) =>
         evidence(`Pod/${name}`, 'GET /', page.status, page.probedAt),
       ),
@@ -43,7 +45,10 @@ export const noIndexPage: AdviceCheck = {
   },
 };
 
-/** Only where each has a volume of its own are identities meant to have pages of their own. */
+/**
+ * Replicas are expected to serve different pages only if each has its own
+ * volume.
+ */
 function hasOwnVolumes({ set }: AdviceCase): boolean {
   const { data } = set.app;
   const mount = data && coveringMount(set.templateMounts, data);
@@ -56,7 +61,7 @@ function hasOwnVolumes({ set }: AdviceCase): boolean {
   );
 }
 
-/** Identities that each have a volume, and serve the same page. @internal */
+/** Replicas with separate volumes serve the same page. @internal */
 export const samePage: AdviceCheck = {
   reason: 'SamePage',
   check(subject) {
@@ -72,10 +77,10 @@ export const samePage: AdviceCheck = {
     const { data, endpoint } = set.app;
     return {
       severity: 'low',
-      sentence: `${names} serve the same page as another, though each has a volume of its own.`,
-      risk: 'If each was to have its own pages, some have got those of another, by a copy or by an init container that does not look at its ordinal.',
+      sentence: `${names} serve the same page as another replica, although each has its own volume.`,
+      risk: 'If each replica should have its own pages, some have the wrong files, from a copy or from an init container that ignores the ordinal.',
       remedy:
-        'Compare the files of the identities. If they are meant to be the same, there is nothing to do.',
+        'Compare the replicas’ files. If they are meant to be identical, no action is needed.',
       evidence: same.map(({ name, page }) =>
         evidence(`Pod/${name}`, 'GET / (sha256)', page.sha256, page.probedAt),
       ),

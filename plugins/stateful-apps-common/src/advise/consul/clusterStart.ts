@@ -165,7 +165,12 @@ export const probeOnWrongPort: AdviceCheck = {
   },
 };
 
-/** A probe that fails when there is no leader has the kubelet kill those that still have the data. @internal */
+/**
+ * A probe that needs a leader makes the kubelet kill the surviving servers
+ * after quorum loss.
+ *
+ * @internal
+ */
 export const leaderProbe: AdviceCheck = {
   reason: 'LeaderProbeKillsSurvivors',
   check(subject) {
@@ -175,10 +180,13 @@ export const leaderProbe: AdviceCheck = {
     return {
       severity: 'high',
       sentence: `${probes
-        .map(({ probe, asks }) => `The ${probe} asks ${asks}`)
-        .join('. ')}, which fails when there is no leader.`,
-      risk: 'When the quorum is lost, the kubelet kills the servers that still have the data, over and over. Without a volume the first time costs their data.',
-      remedy: `Take the probe away: Consul ends by itself when it cannot go on. A readiness probe may ask for the leader, as it kills nothing. ${describeRolloutEffect(
+        .map(
+          ({ probe, asks }) =>
+            `The ${probe} uses ${asks}, which fails without a leader.`,
+        )
+        .join(' ')}`,
+      risk: 'After quorum loss, the kubelet keeps killing the servers that still have the data. Without a volume, the first restart destroys their data.',
+      remedy: `Remove the probe: Consul exits on a fatal error. A readiness probe may depend on the leader, because it does not restart the container. ${describeRolloutEffect(
         set,
       )}`,
       evidence: probes.map(({ container, probe, asks }) =>
@@ -195,7 +203,7 @@ export const leaderProbe: AdviceCheck = {
             ...Object.fromEntries(
               probes
                 .filter(each => each.container === container)
-                // In a patch, what is null is taken away.
+                // In a strategic patch, null removes a field.
                 .map(({ probe }) => [probe, null]),
             ),
           }),

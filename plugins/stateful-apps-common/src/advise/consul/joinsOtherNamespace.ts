@@ -4,7 +4,7 @@ import { AdviceCheck } from '../AdviceCheck';
 import { changeArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
 
-/** The same words, looking in the set's own namespace. */
+/** The `retry-join` argument, changed to the StatefulSet's namespace. */
 function corrected({ value }: ArgumentFacts, namespace: string): string {
   const words = value.replace(
     /(\s)namespace=(?:"[^"]*"|'[^']*'|\S*)/,
@@ -24,7 +24,7 @@ function joinPatch(
   );
 }
 
-/** Servers that look for others outside of their own namespace. @internal */
+/** Servers look for their peers in another namespace. @internal */
 export const joinsOtherNamespace: AdviceCheck = {
   reason: 'JoinsOtherNamespace',
   check(subject) {
@@ -37,9 +37,9 @@ export const joinsOtherNamespace: AdviceCheck = {
     const changes = joinPatch(consul, joins, namespace);
     return {
       severity: 'high',
-      sentence: `The servers look for each other in namespace ${others}, and run in ${namespace}. Without namespace= Consul looks in default.`,
-      risk: `Where they may list pods there, they join the servers of that namespace, and two clusters become one; else none of them finds another, and no cluster forms after a restart.`,
-      remedy: `Have them look in namespace ${namespace}. ${describeRolloutEffect(
+      sentence: `The servers run in namespace ${namespace}, but retry-join searches ${others}. Without namespace=, Consul searches default.`,
+      risk: 'If the servers can list pods there, they join that namespace’s servers and two clusters merge. Otherwise they find no peers, and no cluster forms after a restart.',
+      remedy: `Set the namespace in retry-join to ${namespace}. ${describeRolloutEffect(
         set,
       )}`,
       evidence: joins.map(({ argument, namespace: found }) =>

@@ -9,10 +9,15 @@ import {
 } from '../patch';
 import { describeRolloutEffect, isReplicated } from '../replicaHelpers';
 
-/** How long a server is to have to leave: what Kubernetes and Consul's own chart give. @internal */
+/**
+ * The recommended grace period: the default of Kubernetes and of Consul's Helm
+ * chart.
+ *
+ * @internal
+ */
 const GRACE_SECONDS = 30;
 
-/** Servers that nothing has leave before they end. @internal */
+/** Servers shut down without leaving the cluster. @internal */
 export const doesNotLeave: AdviceCheck = {
   reason: 'DoesNotLeave',
   check(subject) {
@@ -21,9 +26,9 @@ export const doesNotLeave: AdviceCheck = {
     if (consul.preStop || consul.leavesOnTerminate) return undefined;
     if (consul.unread.length > 0) {
       return {
-        notChecked: `Not known whether servers leave before they end: ${consul.unread.join(
+        notChecked: `Unknown whether servers leave gracefully: leave_on_terminate may be set in ${consul.unread.join(
           ', ',
-        )} may set leave_on_terminate and is not read.`,
+        )}, which the plugin does not read.`,
       };
     }
     const operations = leaveOnTerminate(consul);
@@ -31,10 +36,10 @@ export const doesNotLeave: AdviceCheck = {
     return {
       severity: 'low',
       sentence:
-        'Servers end without leaving: no preStop hook runs consul leave, and leave_on_terminate is off.',
-      risk: 'The others take each server that ends for failed. A pod that follows without its data is not let in before its name is free: it votes after a minute or more, in place of half a minute.',
-      remedy: `Have Consul leave by itself when it is ended (leave_on_terminate)${
-        isShort ? `, and give it ${GRACE_SECONDS} s for it` : ''
+        'Servers shut down without leaving the cluster: no preStop hook runs consul leave, and leave_on_terminate is off.',
+      risk: 'The other servers treat each shutdown as a failure. An empty replacement cannot join until its node name is free, so it becomes a voter after a minute or more instead of half a minute.',
+      remedy: `Set leave_on_terminate, so that Consul leaves on shutdown${
+        isShort ? `, and raise the grace period to ${GRACE_SECONDS} s` : ''
       }. ${describeRolloutEffect(set)}`,
       evidence: [
         evidence(
@@ -62,7 +67,12 @@ export const doesNotLeave: AdviceCheck = {
   },
 };
 
-/** `consul leave` in the preStop hook that is refused, or that asks where nobody listens. @internal */
+/**
+ * `consul leave` in the preStop hook lacks a token or connects to the wrong
+ * address.
+ *
+ * @internal
+ */
 export const leaveCannotWork: AdviceCheck = {
   reason: 'LeaveCannotWork',
   check(subject) {
@@ -74,9 +84,9 @@ export const leaveCannotWork: AdviceCheck = {
     if (why.length === 0) {
       if (token === 'no' && consul.acl === undefined) {
         return {
-          notChecked: `Not known whether consul leave needs a token: ${consul.unread.join(
+          notChecked: `Unknown whether consul leave needs a token: ACLs may be enabled in ${consul.unread.join(
             ', ',
-          )} may switch access control on and is not read.`,
+          )}, which the plugin does not read.`,
         };
       }
       return undefined;
@@ -88,8 +98,8 @@ export const leaveCannotWork: AdviceCheck = {
       sentence: `The preStop hook runs consul leave, which fails: ${why.join(
         ', and ',
       )}.`,
-      risk: 'Servers end without leaving, and quietly: the others take each for failed, and the pod that follows is not let in before its name is free, for half a minute and more.',
-      remedy: `Have Consul leave by itself when it is ended (leave_on_terminate), which needs neither a token nor an address, and take the hook away. ${describeRolloutEffect(
+      risk: 'Servers silently fail to leave, and the others treat each shutdown as a failure. The replacement cannot join until its node name is free, which takes half a minute or more.',
+      remedy: `Set leave_on_terminate, which needs no token or address, and remove the hook. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [
@@ -127,7 +137,7 @@ export const leaveCannotWork: AdviceCheck = {
   },
 };
 
-/** A grace period that ends before the leave does. @internal */
+/** The grace period can expire before the server has left. @internal */
 export const leaveCutShort: AdviceCheck = {
   reason: 'LeaveCutShort',
   check(subject) {
@@ -139,9 +149,9 @@ export const leaveCutShort: AdviceCheck = {
     if (grace > LEAVE_SECONDS) return undefined;
     return {
       severity: 'medium',
-      sentence: `A pod has ${grace} s to end, and leaving takes Consul up to ${LEAVE_SECONDS} s.`,
-      risk: 'The server is killed in the middle of leaving. It may still be in raft, where it counts as lost until it is removed.',
-      remedy: `Give it ${GRACE_SECONDS} s. A pod that has left ends sooner. ${describeRolloutEffect(
+      sentence: `The termination grace period is ${grace} s, but Consul takes up to ${LEAVE_SECONDS} s to leave.`,
+      risk: 'The server is killed while it leaves. It may remain a Raft peer and count as failed until it is removed.',
+      remedy: `Set terminationGracePeriodSeconds to ${GRACE_SECONDS}. A pod stops sooner once its server has left. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

@@ -7,7 +7,7 @@ import { quote, shellCommand } from '../../lib/shell';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { snapshotJob } from './snapshotJob';
 
-/** One snapshot by hand, for want of a way that a CronJob could take. */
+/** Takes one snapshot manually, for apps that a CronJob could not reach. */
 function commandsByHand({ set }: AdviceCase): string[] {
   const { container = 'consul' } = set.app.endpoint ?? {};
   const pod = `${set.name}-${set.startOrdinal}`;
@@ -20,7 +20,10 @@ function commandsByHand({ set }: AdviceCase): string[] {
   ];
 }
 
-/** Has the new CronJob run at once: the advice may end only when there is a snapshot. */
+/**
+ * Runs the new CronJob immediately, so the recommendation is cleared only once
+ * a snapshot exists.
+ */
 function commandsAfter({ set }: AdviceCase, jobName: string): string[] {
   const job = quote(jobName);
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
@@ -55,7 +58,7 @@ function noSchedule({
   };
 }
 
-/** Consul of which no snapshots are known to be taken. @internal */
+/** Nothing is known to take snapshots of this Consul cluster. @internal */
 export const noBackup: AdviceCheck = {
   reason: 'NoBackup',
   check(subject) {
@@ -67,14 +70,14 @@ export const noBackup: AdviceCheck = {
     if (backups) return noSchedule(subject);
     const patch = snapshotJob(subject);
     const how = patch
-      ? 'This CronJob saves one a day to a claim and keeps the last seven, to be copied from there. Where access control is on, it takes a token that may do everything, in the Secret that the CronJob names.'
-      : 'Where access control is on, it takes a token that may do everything.';
+      ? 'This CronJob saves one snapshot a day to a PVC and keeps the last seven; copy them from there. With ACLs, put a management token in the Secret that the CronJob references.'
+      : 'With ACLs, a snapshot requires a management token.';
     return {
       severity: 'medium',
       sentence:
-        'No snapshots are known: no container of the pods takes any. What else may take them is not known here.',
-      risk: 'Without a snapshot, what is deleted by mistake or lost with all servers is lost for good.',
-      remedy: `Take snapshots regularly and keep them outside of the cluster, in a safe place: they hold all keys and tokens. ${how} Name what takes them in the annotation ${ANNOTATION_SNAPSHOTS} of the StatefulSet.`,
+        'No backups were found: no container in the pods takes snapshots. Other backup tools are not detected.',
+      risk: 'Without a snapshot, data that is deleted by mistake or lost with all servers is lost permanently.',
+      remedy: `Take snapshots regularly and store them securely outside the cluster: they contain all keys and tokens. ${how} Name your backup tool in the StatefulSet's annotation ${ANNOTATION_SNAPSHOTS}.`,
       evidence: [
         evidence(
           name,

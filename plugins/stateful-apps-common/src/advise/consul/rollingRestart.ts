@@ -12,9 +12,9 @@ import { podNameArguments } from '../replicaHelpers';
 const LIST_PEERS = 'consul operator raft list-peers';
 
 /**
- * Whether the server of the pod `$1` votes where it is now, and no server of before
- * does in its place. One that has its data again is listed at its former
- * address until the leader takes it in.
+ * Shell test that pod `$1` is a voter at its current IP, with no stale peer
+ * left. A server that kept its data is listed at its old address until the
+ * leader updates it.
  */
 function votes({ set, voters }: AdviceCase, directory: string): string {
   const nodeId = quote(`${directory}/node-id`);
@@ -28,11 +28,12 @@ function votes({ set, voters }: AdviceCase, directory: string): string {
 }
 
 /**
- * The lines by which Consul's servers are asked from within whether they vote.
- * The first defines the shell function `votes POD`, the second `all_vote`,
- * which fails with a sentence, and the last one calls that. Other apps have none.
+ * Shell lines that check the voters from inside the pods. They define
+ * `votes POD` and `all_vote`, which fails with a message, and then call
+ * `all_vote`. Empty for apps other than Consul.
  *
- * @param directory - where the data lie.
+ * @param directory - Consul's data directory.
+ *
  * @internal
  */
 export function voterCheckCommands(
@@ -41,7 +42,7 @@ export function voterCheckCommands(
 ): string[] {
   if (subject.kind !== 'consul') return [];
   const refuse =
-    'echo "No server may go now: $each does not vote, or raft has other voters than these pods." >&2; return 1';
+    'echo "Cannot delete a server now: $each is not a voter, or Raft has voters other than these pods." >&2; return 1';
   return [
     `votes() { ${votes(subject, directory)}; }`,
     `all_vote() { for each in ${podNameArguments(
@@ -52,11 +53,10 @@ export function voterCheckCommands(
 }
 
 /**
- * The line that deletes the pods of a StatefulSet one after another, each once
- * the one before is back. The lowest ordinal goes first: a StatefulSet makes no
- * pod anew behind one that it cannot bring into line with its claims. No server
- * of Consul goes unless all vote, as the quorum may rest on it: `voteCommands`
- * have to come before.
+ * A command that deletes the pods one at a time and waits for each to return.
+ * It starts at the lowest ordinal, because the controller recreates no pod
+ * after one that does not match its PVC templates. A Consul server is deleted
+ * only while all are voters, so `voterCheckCommands` must run first.
  *
  * @internal
  */
@@ -65,24 +65,28 @@ export function replacePodsCommand(subject: AdviceCase): string {
   const pods = podNameArguments(subject);
   const inTurn = (isBack: string) =>
     `for pod in ${pods}; do ${kubectl} delete pod $pod || exit; until ${isBack}; do sleep 2; done; done`;
-  // The others may know a server at its new address later than it does itself.
+  // The other servers may learn a server's new address after it does.
   return subject.kind === 'consul'
     ? `(all_vote && ${inTurn('votes $pod && all_vote')})`
     : `(${inTurn(`${kubectl} wait --for=condition=Ready pod/$pod`)})`;
 }
 
-/** Whether Kubernetes replaces pods once this is applied, and makes no more of them. */
+/** Whether the patch replaces pods without changing their number. */
 function changesPods({ type, object, body }: PatchPlan): boolean {
   if (object.kind !== 'StatefulSet') return false;
   if (type !== 'json') return true;
   const operations = body() as Array<{ path: string }>;
   const changes = (field: string) =>
     operations.some(({ path }) => path.startsWith(field));
-  // One more server votes as well: the count of now would never be met.
+  // An added server becomes a voter too, so the current count would never
+  // match.
   return changes('/spec/template/') && !changes('/spec/replicas');
 }
 
-/** A server that does not answer may be the last one with data. */
+/**
+ * Requires an answer from every server, because a silent one may be the last
+ * with data.
+ */
 function hasNeverFormed({ context }: AdviceCase): boolean {
   const { raft, pods } = context.inputs;
   const { empty, views } = assessConsul(context);
@@ -90,10 +94,10 @@ function hasNeverFormed({ context }: AdviceCase): boolean {
 }
 
 /**
- * The commands that apply a patch, among others that have Consul's servers
- * replaced each once the one before votes. Kubernetes goes on as soon as a pod
- * is ready, which is before the others have taken its server in: the quorum
- * would be lost for a while, and more than that if a server fails meanwhile.
+ * Wraps the patch commands so that each Consul server is replaced only after
+ * the previous one is a voter. A plain rollout continues as soon as a pod is
+ * ready, before it is a voter. That loses quorum temporarily, or for longer if
+ * a server fails meanwhile.
  *
  * @internal
  */
@@ -107,7 +111,7 @@ export function rollingRestartCommands(
   const isRolledOut = set.updateStrategy !== 'OnDelete' && set.partition === 0;
   if (kind !== 'consul' || set.replicas < 2 || !data) return commands;
   if (patch.remakes || !isRolledOut || !changesPods(patch)) return commands;
-  // Its servers could not be asked from within whether they vote.
+  // Without access, the voters cannot be listed from inside the pods.
   if (missingAccess(set, consul?.env).length > 0) return commands;
   // A cluster that has not formed has no votes to wait for, and no data to lose.
   if (hasNeverFormed(subject)) return commands;

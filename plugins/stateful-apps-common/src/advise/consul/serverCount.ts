@@ -12,7 +12,12 @@ export function formatServerCount(count: number): string {
   return count === 1 ? '1 server' : `${count} servers`;
 }
 
-/** Operations that have Consul wait for so many servers; none where the number is not an argument of its own. @internal */
+/**
+ * Patch operations that set `bootstrap-expect`. Empty if the value is not a
+ * separate argument.
+ *
+ * @internal
+ */
 function bootstrapExpectPatch(consul: ConsulTraits, servers: number): object[] {
   const argument = consul.bootstrapExpect;
   if (!argument || !/\d+$/.test(argument.value)) return [];
@@ -20,7 +25,7 @@ function bootstrapExpectPatch(consul: ConsulTraits, servers: number): object[] {
   return changeArgument(consul, argument, value);
 }
 
-/** Servers that wait for another number of servers than there are to be. @internal */
+/** `bootstrap-expect` differs from the number of servers. @internal */
 export const wrongBootstrapExpect: AdviceCheck = {
   reason: 'BootstrapExpectUnlikeReplicas',
   check(subject) {
@@ -31,7 +36,7 @@ export const wrongBootstrapExpect: AdviceCheck = {
       if (lacksBootstrapExpect(subject)) return undefined;
       return {
         notChecked:
-          'Not known for how many servers Consul waits: bootstrap-expect is not told in the pod template.',
+          'The value of bootstrap-expect is unknown: the pod template does not show it.',
       };
     }
     if (expected === voters) return undefined;
@@ -65,11 +70,11 @@ export const wrongBootstrapExpect: AdviceCheck = {
       sentence: `Consul waits for ${expected} servers before it forms a cluster, and the StatefulSet has ${set.replicas}.`,
       risk:
         expected > set.replicas
-          ? 'Should all servers start empty, they wait for ever and no cluster forms.'
-          : `Should all servers start empty, the first ${expected} form a cluster without the others; those that do not see each other may form two.`,
+          ? 'If all servers start empty, they wait indefinitely and no cluster forms.'
+          : `If all servers start empty, the first ${expected} form a cluster without the others. Servers that cannot reach each other may form two clusters.`,
       remedy: `Set bootstrap-expect to ${
         set.replicas
-      }. It matters only for servers without data, and is wanted to be the same on all. ${describeRolloutEffect(
+      }. It affects only servers without data, and must be the same on all servers. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [
@@ -91,35 +96,39 @@ export const wrongBootstrapExpect: AdviceCheck = {
   },
 };
 
-/** An even number of servers costs a server and bears no more losses than one less. @internal */
+/**
+ * An even number of servers tolerates no more failures than one server fewer.
+ *
+ * @internal
+ */
 export const evenServers: AdviceCheck = {
   reason: 'EvenServers',
   check(subject) {
     const { consul, set, name, voters: replicas, outside } = subject;
     if (!consul || set.replicas === 0 || replicas === 0 || replicas % 2 === 1)
       return undefined;
-    const isWhole = outside.length === 0 && replicas === set.replicas;
+    const isSingleSet = outside.length === 0 && replicas === set.replicas;
     const wanted = replicas + 1;
     const canLose = replicas / 2 - 1;
     return {
       severity: 'medium',
-      sentence: isWhole
-        ? `${replicas} servers are an even number.`
+      sentence: isSingleSet
+        ? `The cluster has ${replicas} servers, an even number.`
         : `The cluster has ${replicas} voters, ${outside.length} of them outside this StatefulSet: an even number.`,
-      risk: `${replicas} servers bear the loss of ${formatServerCount(
+      risk: `${replicas} servers tolerate the failure of ${formatServerCount(
         canLose,
-      )}, no more than ${
+      )}, the same as ${
         replicas - 1
-      } do, and one more can fail. Cut in two halves, neither has a quorum. ${wanted} bear the loss of ${
+      }, and add a server that can fail. An even network split leaves no quorum. ${wanted} servers tolerate the failure of ${
         canLose + 1
       }.`,
-      remedy: `Run ${wanted} servers. There must be a node for each, where they are kept apart.`,
+      remedy: `Run ${wanted} servers. With required anti-affinity, each needs its own node.`,
       evidence: [evidence(name, 'spec.replicas', set.replicas)],
-      ...(isWhole && {
+      ...(isSingleSet && {
         patch: patchFields(subject, [
           { op: 'test', path: '/spec/replicas', value: replicas },
           { op: 'replace', path: '/spec/replicas', value: wanted },
-          // One that is wrong has an advice of its own.
+          // A wrong `bootstrap-expect` gets its own recommendation.
           ...(set.app.bootstrapExpect === replicas
             ? bootstrapExpectPatch(consul, wanted)
             : []),
@@ -129,10 +138,17 @@ export const evenServers: AdviceCheck = {
   },
 };
 
-/** With two servers there is no dead one that autopilot could remove without losing the quorum. */
+/**
+ * With two servers, autopilot cannot remove a dead one, because quorum is
+ * already lost.
+ */
 const FEWEST = 3;
 
-/** Autopilot that may shrink the cluster below a quorum of what it is to be. @internal */
+/**
+ * Autopilot can shrink the cluster below a majority of its intended size.
+ *
+ * @internal
+ */
 export const minQuorumZero: AdviceCheck = {
   reason: 'MinQuorumZero',
   check(subject) {
@@ -141,13 +157,14 @@ export const minQuorumZero: AdviceCheck = {
     if ((consul.minQuorum ?? 0) > 0) return undefined;
     if (consul.minQuorum === undefined && consul.unread.length > 0) {
       return {
-        notChecked: `Not known what autopilot's min_quorum is: ${consul.unread.join(
+        notChecked: `Autopilot's min_quorum is unknown: it may be set in ${consul.unread.join(
           ', ',
-        )} may set it and is not read.`,
+        )}, which the plugin does not read.`,
       };
     }
     const wanted = Math.floor(voters / 2) + 1;
-    // A second autopilot block beside one that says 0 would leave it to their order.
+    // If an autopilot block already sets 0, the result of adding another would
+    // depend on their order.
     const operations =
       consul.minQuorum === undefined
         ? addArgument(consul, `-hcl=autopilot { min_quorum = ${wanted} }`)
@@ -157,8 +174,8 @@ export const minQuorumZero: AdviceCheck = {
       sentence: `Servers are started with autopilot's min_quorum 0${
         consul.minQuorum === undefined ? ', which is Consul’s default' : ''
       }.`,
-      risk: `Autopilot removes dead servers one after another and the quorum shrinks with them: a cluster of ${voters} may go on with a single one, which then alone has what is written.`,
-      remedy: `Have it keep ${wanted}. A cluster that has formed keeps the value that it has: set it there with consul operator autopilot set-config -min-quorum=${wanted}, if that has not been done; the manifest does not show it. ${describeRolloutEffect(
+      risk: `Autopilot removes dead servers one by one, and the quorum shrinks with them. A cluster of ${voters} can end up as one server that holds the only copy of the data.`,
+      remedy: `Set min_quorum to ${wanted}. A running cluster keeps its stored value, which the manifest does not show, so also run consul operator autopilot set-config -min-quorum=${wanted}. ${describeRolloutEffect(
         set,
       )}`,
       evidence: [

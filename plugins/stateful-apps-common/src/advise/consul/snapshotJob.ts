@@ -6,10 +6,13 @@ import { quote } from '../../lib/shell';
 import { AppEndpoint } from '../../model';
 import { AdviceCase, PatchPlan } from '../AdviceCheck';
 
-/** Names of CronJobs end at 52 characters. */
+/** CronJob names are limited to 52 characters, including the suffix. */
 const NAME_LENGTH = 42;
 
-/** The new one is the seventh. The first server that can gives it; without a leader none does. */
+/**
+ * Keeps six old snapshots and tries each server for the seventh. Fails without
+ * a leader.
+ */
 function scriptOf(servers: readonly string[], save: string): string {
   return `rm -f $(ls -t *.snap | tail -n +7)
 for server in ${servers.map(quote).join(' ')}; do
@@ -32,7 +35,7 @@ function mounts({ set }: AdviceCase, path: string): boolean {
   return set.templateMounts.some(({ mountPath }) => mountPath === path);
 }
 
-/** The claim and the CronJob, whose pod reaches the servers at their endpoint. */
+/** The PVC and the CronJob, whose pod connects to the servers' API. */
 function objectsOf(
   subject: AdviceCase,
   endpoint: AppEndpoint,
@@ -45,10 +48,10 @@ function objectsOf(
   const address = `${endpoint.scheme}://$server.${quote(set.serviceName)}:${
     endpoint.port
   }`;
-  const authority = isSecure ? ' -ca-file=/tls/ca.crt' : '';
+  const caFlag = isSecure ? ' -ca-file=/tls/ca.crt' : '';
   const script = scriptOf(
     serversOf(subject).map(server => server.name),
-    `consul snapshot save -http-addr=${address}${authority}`,
+    `consul snapshot save -http-addr=${address}${caFlag}`,
   );
   const token = {
     name: mounts(subject, CONSUL_PATHS.acl) ? `${set.name}-acl` : name,
@@ -61,7 +64,7 @@ function objectsOf(
   };
   const pod: PodSpec = {
     restartPolicy: 'OnFailure',
-    // The image's own user: a namespace may take no root.
+    // The image's own user, because the namespace may forbid root.
     securityContext: {
       runAsNonRoot: true,
       runAsUser: 100,
@@ -117,11 +120,12 @@ function objectsOf(
 }
 
 /**
- * A CronJob that saves a snapshot of Consul each day, and the claim on which it
- * keeps the last seven.
+ * A CronJob that saves a daily Consul snapshot, and a PVC that keeps the last
+ * seven.
  *
- * @returns `undefined` where it is not known by which image and certificates a
- * pod of its own would reach the servers.
+ * @returns `undefined` if the image, address or CA that a separate pod would
+ * need is unknown.
+ *
  * @internal
  */
 export function snapshotJob(subject: AdviceCase): PatchPlan | undefined {
@@ -133,7 +137,8 @@ export function snapshotJob(subject: AdviceCase): PatchPlan | undefined {
   if (!endpoint || !image || !set.serviceName) return undefined;
   const client = settings.find(({ name }) => name === 'client')?.value ?? '';
   if (/^(127\.|localhost|$)/.test(client)) return undefined;
-  // Only of apps that were created here it is known which Secret has what.
+  // The Secret that holds the CA is known only for apps that this plugin
+  // created.
   if (endpoint.scheme === 'https' && !mounts(subject, CONSUL_PATHS.tls)) {
     return undefined;
   }

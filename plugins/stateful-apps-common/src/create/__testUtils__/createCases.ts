@@ -92,7 +92,7 @@ function entityOf(name: string, entity: Varied<ConsulInput>['entity']) {
 }
 
 /**
- * Requests that walk all options pairwise, each with a name of its own.
+ * Requests that cover all pairs of options, each with a unique name.
  *
  * @public
  */

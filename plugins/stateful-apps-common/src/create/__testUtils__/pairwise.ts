@@ -1,4 +1,4 @@
-/** The values of two parameters, by the numbers of parameter and value. */
+/** Two values of different parameters, as parameter and value indexes. */
 type Pair = readonly [number, number, number, number];
 
 function allPairs(sizes: number[]): Map<string, Pair> {
@@ -19,7 +19,9 @@ function key(a: number, i: number, b: number, j: number): string {
   return a < b ? `${a}:${i} ${b}:${j}` : `${b}:${j} ${a}:${i}`;
 }
 
-/** How many open pairs a value would close with those that are chosen. */
+/**
+ * How many uncovered pairs a value would cover together with the chosen values.
+ */
 function gain(
   open: ReadonlyMap<string, Pair>,
   chosen: ReadonlyMap<number, number>,
@@ -57,8 +59,8 @@ function nextRow(
 }
 
 /**
- * Combinations in which every two values of two parameters meet at least once,
- * always the same ones, and far fewer than all combinations.
+ * A small, deterministic set of combinations that covers every pair of values
+ * of two parameters.
  *
  * @public
  */

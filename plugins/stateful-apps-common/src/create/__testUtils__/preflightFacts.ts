@@ -5,7 +5,7 @@ import { PreflightFacts, StandingObject } from '../preflight/PreflightFacts';
 
 const meta = { uid: 'u', resourceVersion: '1' };
 
-/** A node that takes pods. @internal */
+/** A schedulable node. @internal */
 export function nodeFacts(
   name: string,
   changes: Partial<NodeFacts> = {},
@@ -21,7 +21,7 @@ export function nodeFacts(
   };
 }
 
-/** A storage class like most. @internal */
+/** A typical StorageClass. @internal */
 export function classFacts(
   name: string,
   changes: Partial<StorageClassFacts> = {},
@@ -38,7 +38,7 @@ export function classFacts(
   };
 }
 
-/** What an API server would make of the objects that stand, its defaults aside. */
+/** Simulates the dry run of each existing object, without server defaults. */
 function tryChanges(
   request: CreateAppRequest,
   objects: StandingObject[],
@@ -54,7 +54,7 @@ function tryChanges(
   });
 }
 
-/** The facts of a cluster in which nothing is in the way. @internal */
+/** The facts of a cluster in which every check passes. @internal */
 export function preflightFacts(
   request: CreateAppRequest,
   changes: Partial<PreflightFacts> = {},
@@ -88,7 +88,7 @@ export function preflightFacts(
   };
 }
 
-/** All objects of an app as they stand once it is written. @internal */
+/** All objects of an app after it was created. @internal */
 export function existingObjects(
   request: CreateAppRequest,
   change: (set: any) => void = () => {},

@@ -6,7 +6,7 @@ import { servicePorts } from './layout';
 import { consulSecrets } from './secrets';
 import { buildConsulSet } from './statefulSet';
 
-/** Servers find each other by asking the API server for pods. */
+/** RBAC for `retry-join`: servers find each other by listing pods. */
 function buildAccess(context: BuildContext): KubernetesObject[] {
   const { name, namespace } = context;
   return [
@@ -32,9 +32,10 @@ function buildAccess(context: BuildContext): KubernetesObject[] {
 }
 
 /**
- * All of which a Consul cluster consists.
+ * Builds the manifests of a Consul cluster.
  *
- * @param request - checked, as `parseCreateAppRequest` gives it.
+ * @param request - validated by `parseCreateAppRequest`.
+ *
  * @public
  */
 export function buildConsulApp(
@@ -57,7 +58,7 @@ export function buildConsulApp(
         servicePorts(options.tls),
         options.publishNotReadyAddresses,
       ),
-      // The course has none.
+      // The course manifest has no PodDisruptionBudget.
       ...(options.preset === 'recommended' ? [budget] : []),
       buildConsulSet(context, options),
     ],

@@ -13,10 +13,11 @@ function rowOf(member: MemberView): string[] {
 }
 
 /**
- * The members of a Consul cluster as a table, as `consul members` prints it,
- * for where that command cannot be run. What is not known is `-` or `unknown`.
+ * Formats the members of a Consul cluster like `consul members`, for callers
+ * that cannot run that command. Unknown values are `-` or `unknown`.
  *
- * @returns lines; the headings alone where no member is known.
+ * @returns the table; only the headings if no member is known.
+ *
  * @public
  */
 export function formatMembers(view: AppView): string {

@@ -2,9 +2,8 @@ import type { ContainerPort, ServicePort } from 'kubernetes-types/core/v1';
 import { ConsulOptions } from '../../model';
 
 /**
- * Where things lie in a container of Consul. Secrets have a folder of their
- * own, as the image's entry point takes /consul/data and /consul/config for
- * itself and changes their owner.
+ * Paths in the Consul container. Secrets have their own directory, because the
+ * image's entrypoint changes the owner of /consul/data and /consul/config.
  *
  * @internal
  */
@@ -15,7 +14,7 @@ export const CONSUL_PATHS = {
   acl: '/consul/secrets/acl',
 } as const;
 
-/** The HTTP API: in the open, or by TLS alone. @internal */
+/** The API port: HTTP, or HTTPS only. @internal */
 export function apiPort(tls: boolean): {
   name: 'http' | 'https';
   port: number;
@@ -23,7 +22,7 @@ export function apiPort(tls: boolean): {
   return tls ? { name: 'https', port: 8501 } : { name: 'http', port: 8500 };
 }
 
-/** What servers listen on for each other. @internal */
+/** The ports for traffic between servers. @internal */
 export const MEMBER_PORTS = [
   { name: 'server-rpc', port: 8300, protocol: 'TCP' },
   { name: 'serf-lan-tcp', port: 8301, protocol: 'TCP' },
@@ -67,16 +66,16 @@ export function servicePorts(tls: boolean): {
 }
 
 /**
- * How long a server of the course’s cluster has to end. Leaving may take longer
- * than that; the preset is the cluster as the course has it.
+ * The grace period of the `course` preset. Leaving can take longer, but the
+ * preset matches the course manifest.
  *
  * @internal
  */
 export const COURSE_GRACE_SECONDS = 10;
 
 /**
- * Whether pods run as the image's user from the start. The course runs the
- * image as it comes, whose entry point starts as root and gives that up.
+ * Whether pods start as the image's non-root user. The `course` preset uses the
+ * stock entrypoint, which starts as root and drops privileges.
  *
  * @internal
  */

@@ -7,10 +7,10 @@ import { COURSE_GRACE_SECONDS } from './layout';
 const IMAGE = 'hashicorp/consul:1.22';
 const TOPOLOGY_KEY = 'kubernetes.io/hostname';
 
-/** The action's input, but for the place. @public */
+/** The action's input without cluster, namespace and name. @public */
 export type ConsulChoices = Omit<ConsulInput, 'cluster' | 'namespace' | 'name'>;
 
-/** The course's cluster, as its manifest has it. */
+/** The defaults that match the course manifest. */
 function course() {
   return {
     persistence: { type: 'none' },
@@ -36,8 +36,8 @@ function recommended(servers: number) {
 }
 
 /**
- * Makes every choice that the input leaves open, as its preset has it. Checks
- * nothing: see `parseConsulInput`.
+ * Fills in omitted options from the preset. Does not validate: see
+ * `parseConsulInput`.
  *
  * @public
  */

@@ -1,13 +1,17 @@
 import type { Volume, VolumeMount } from 'kubernetes-types/core/v1';
+import { shellCommand } from '../../lib/shell';
 import { AppRef, ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
 import { SecretNeed } from '../manifests';
 import { CONSUL_PATHS, isUnprivileged } from './layout';
 
-/** Where the pod has a group of its own; else the image's own user, whose group is not the files', must be let in by the mode. */
+/**
+ * Only for pods with an fsGroup. Otherwise the image's user is not in the
+ * files' group and needs the default mode.
+ */
 const GROUP_READS = 0o440;
 
-/** By this name servers of the datacenter know each other's certificates. */
+/** The name that servers verify in each other's certificates. */
 const SERVER_NAME = 'server.dc1.consul';
 
 function dnsNames({ name, namespace }: BuildContext): string[] {
@@ -17,7 +21,7 @@ function dnsNames({ name, namespace }: BuildContext): string[] {
     `${service}.${namespace}.svc`,
     `${service}.${namespace}.svc.cluster.local`,
   ]);
-  // Pods by their DNS names, whatever their number.
+  // Wildcards cover any number of pods.
   const pods = [
     `*.${name}`,
     `*.${name}.${namespace}`,
@@ -27,12 +31,12 @@ function dnsNames({ name, namespace }: BuildContext): string[] {
   return [SERVER_NAME, 'localhost', ...services, ...pods];
 }
 
-/** Name of the Secret with the key of an app's gossip. @internal */
+/** The name of the Secret with an app's gossip key. @internal */
 export function gossipSecret(app: string): string {
   return `${app}-gossip`;
 }
 
-/** The Secrets that the options call for. @internal */
+/** The Secrets that the options require. @internal */
 export function consulSecrets(
   context: BuildContext,
   options: ConsulOptions,
@@ -65,7 +69,11 @@ export function consulSecrets(
   return needs;
 }
 
-/** Where the container finds them; the authority's own key is not among them. @internal */
+/**
+ * The Secret volumes and mounts. The CA's private key is not mounted.
+ *
+ * @internal
+ */
 export function consulSecretVolumes(
   name: string,
   options: ConsulOptions,
@@ -92,9 +100,9 @@ export function consulSecretVolumes(
 }
 
 /**
- * Has every server of a Consul cluster read its certificate again, without a
- * restart. By a signal, as `consul reload` reaches no server whose certificate
- * has ended.
+ * The command that makes every Consul server reload its certificate without a
+ * restart. It sends SIGHUP, because `consul reload` cannot reach a server whose
+ * certificate has expired.
  *
  * @public
  */
@@ -102,5 +110,5 @@ export function reloadCommand({
   namespace,
   name,
 }: Pick<AppRef, 'namespace' | 'name'>): string {
-  return `for pod in $(kubectl -n ${namespace} get pods -l app=${name} -o name); do kubectl -n ${namespace} exec $pod -- sh -c 'kill -HUP $(pidof consul)'; done`;
+  return shellCommand`for pod in $(kubectl -n ${namespace} get pods -l app=${name} -o name); do kubectl -n ${namespace} exec $pod -- sh -c 'kill -HUP $(pidof consul)'; done`;
 }

@@ -17,7 +17,7 @@ import {
 } from './layout';
 import { consulSecretVolumes, gossipSecret } from './secrets';
 
-/** Settings that Consul has no flag for, one fragment of configuration each. */
+/** HCL fragments for the settings that Consul has no flag for. */
 function fragments(options: ConsulOptions): string[] {
   const all: string[] = [];
   if (options.minQuorum > 0) {
@@ -37,8 +37,8 @@ function fragments(options: ConsulOptions): string[] {
 }
 
 /**
- * The arguments of `consul`. Everything stands here, where it can be read,
- * but for keys and tokens, which stand in files of Secrets.
+ * The arguments of `consul`. All settings are visible here, except keys and
+ * tokens, which are in Secret files.
  *
  * @internal
  */
@@ -99,8 +99,8 @@ function affinity(
 }
 
 /**
- * A server that comes back becomes a voter 16 to 20 s after it has joined: until
- * then the next one must not be replaced.
+ * A returning server becomes a voter 16 to 20 s after it joins. The next server
+ * must not be replaced before then.
  */
 const VOTER_SECONDS = 30;
 
@@ -129,7 +129,7 @@ function environment(options: ConsulOptions): Container['env'] {
           },
         ]
       : []),
-    // The entry point then leaves owners as they are, which only root can change.
+    // Stops the entrypoint from changing file owners, which requires root.
     ...(isUnprivileged(options)
       ? [{ name: 'CONSUL_DISABLE_PERM_MGMT', value: 'true' }]
       : []),
@@ -159,7 +159,7 @@ function buildContainer(
     }),
     ...(options.readinessProbe && {
       readinessProbe: {
-        // Answered by the server itself, and 200 without a leader, too.
+        // The server answers this itself, with 200 even without a leader.
         httpGet: {
           path: '/v1/status/leader',
           port: api.name,
@@ -212,7 +212,7 @@ export function buildConsulSet(
     serviceName: context.name,
     replicas: options.servers,
     podManagementPolicy: options.podManagementPolicy,
-    // The course has none.
+    // The course manifest has no minReadySeconds.
     ...(options.preset === 'recommended' && { minReadySeconds: VOTER_SECONDS }),
     selector: { matchLabels: context.selector },
     template: { metadata: { labels: context.labels }, spec: pod },

@@ -1,10 +1,11 @@
 const REF = /^[A-Za-z0-9_][A-Za-z0-9_./+-]{0,254}$/;
 
 /**
- * Whether this can name a branch, a tag or a commit, by the rules of
- * `git check-ref-format` and without the characters that only cause trouble.
+ * Validates a branch, tag or commit by the rules of `git check-ref-format`,
+ * with a narrower character set.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkGitRef(ref: string): string | undefined {
@@ -13,41 +14,45 @@ export function checkGitRef(ref: string): string | undefined {
   return wrong
     ? `${JSON.stringify(
         ref.slice(0, 80),
-      )} is no name of a branch, a tag or a commit: letters, digits and \`_./+-\`, not beginning with \`-\`, for example \`main\`.`
+      )} is not a valid branch, tag or commit. Use letters, digits and \`_./+-\`, without a leading \`-\`, for example \`main\`.`
     : undefined;
 }
 
-/** Written out: nothing in it means anything to a shell, to git's options or to Kubernetes' `$(VAR)`. */
+/**
+ * An allowlist: none of these characters is special to a shell, git options or
+ * Kubernetes' `$(VAR)`.
+ */
 const PATH = /^(?:\/[A-Za-z0-9._~+-]+)+\/?$/;
 const HOST = /^[A-Za-z0-9](?:[-A-Za-z0-9.]*[A-Za-z0-9])?(?::\d{1,5})?$/;
 const PREFIX = 'https://';
 
 /**
- * Whether a repository may be cloned from this address: over HTTPS, and with
- * nothing secret in it, as it stands in the manifest for all to read.
+ * Validates a repository URL. It must use HTTPS and contain no secret, because
+ * it is visible in the manifest.
  *
- * @returns what is wrong, in one sentence that does not repeat the address;
- * `undefined` if nothing is.
+ * @returns an error message that does not repeat the URL, or `undefined` if it
+ * is valid.
+ *
  * @public
  */
 export function checkGitRepository(url: string): string | undefined {
-  if (url.length > 512) return 'The address has more than 512 characters.';
+  if (url.length > 512) return 'The repository URL exceeds 512 characters.';
   if (!url.startsWith(PREFIX)) {
-    return 'The address of the repository must begin with `https://`.';
+    return 'The repository URL must begin with `https://`.';
   }
   const rest = url.slice(PREFIX.length);
   const slash = rest.indexOf('/');
   const host = slash < 0 ? rest : rest.slice(0, slash);
   const path = slash < 0 ? '' : rest.slice(slash);
   if (host.includes('@')) {
-    return 'The address has a user or a password in it. It would stand in the manifest for all to read: use a repository that can be cloned without one.';
+    return 'The repository URL contains a user or password, which would be visible in the manifest. Use a repository that can be cloned without credentials.';
   }
   if (/[?#]/.test(url)) {
-    return 'The address has a query or a fragment, which may carry a token and which git does not need: leave it out.';
+    return 'The repository URL has a query or fragment, which may contain a token. Remove it; git does not need it.';
   }
-  if (!HOST.test(host)) return 'The address has no well-formed host name.';
+  if (!HOST.test(host)) return 'The repository URL has an invalid host name.';
   if (!PATH.test(path) || /(?:^|\/)\.\.?(?:\/|$)/.test(path)) {
-    return 'The path of the address may have letters, digits and `._~+-` in its parts, for example `https://github.com/course/two-sites`.';
+    return 'The path of the repository URL may contain only letters, digits and `._~+-`, for example `https://github.com/course/two-sites`.';
   }
   return undefined;
 }

@@ -1,6 +1,8 @@
 import { defaultTreeAdapter, DefaultTreeAdapterTypes, parse } from 'parse5';
 
-/** A tag is compared with all that are open, which takes longer than to compare two attributes. */
+/**
+ * Comparing a tag with all open tags costs more than comparing two attributes.
+ */
 const TAG_STEPS = 8;
 
 function countOf(text: string, pattern: RegExp): number {
@@ -10,9 +12,9 @@ function countOf(text: string, pattern: RegExp): number {
 }
 
 /**
- * How many steps a parser takes at most to read a page, roughly: its time grows
- * with the square of the number of tags, as each may lie within all others, and
- * with that of the attributes of one tag.
+ * Estimates the worst-case parser steps for a page. Parse time is quadratic in
+ * the number of tags, which may all be nested, and in the attributes of one
+ * tag.
  *
  * @internal
  */
@@ -25,18 +27,18 @@ export function htmlCost(html: string): number {
   return TAG_STEPS * tags.length ** 2 + attributes;
 }
 
-/** As many as take a fifth of a second. What people write stays far below. @internal */
+/** About 0.2 s of parsing. Ordinary pages stay far below this. @internal */
 export const MAX_HTML_COST = 50_000_000;
 
 /**
- * Elements that a parser makes for one tag, on average. It repeats `b`, `i` and
- * the like in each paragraph that follows them unclosed: of a page of 25 KB it
- * could make millions of elements.
+ * The allowed average of elements per tag. The parser repeats unclosed `b`, `i`
+ * and similar tags in every following paragraph, so a 25 KB page could expand
+ * to millions of elements.
  */
 const ELEMENTS_OF_TAG = 3;
 const ALWAYS = 100;
 
-/** The page makes more of itself than it is. @internal */
+/** The page expands to far more elements than it has tags. @internal */
 class HtmlBomb extends Error {}
 
 /**
@@ -78,11 +80,11 @@ const ELEMENTS = new Set([
   'script',
 ]);
 
-/** Addresses that run: also as one of the values of an SVG animation. */
+/** URLs that run scripts, also as one of the values of an SVG animation. */
 const SCRIPT_ADDRESS =
   /(?:^|[;,])(?:javascript|vbscript|data:text\/html|data:[^,;]*xml)/i;
 
-/** Browsers pass over control characters and blanks wherever they stand in the scheme of an address. */
+/** Browsers ignore control characters and whitespace in a URL's scheme. */
 const IGNORED = /[\p{Cc}\s]/gu;
 
 function isElement(node: ChildNode): node is Element {
@@ -99,7 +101,7 @@ function offencesOf(element: Element): string[] {
     if (key.startsWith('on') || key === 'srcdoc') {
       offences.push(`the attribute \`${key}\` of \`${name}\``);
     } else if (SCRIPT_ADDRESS.test(value)) {
-      offences.push(`a script as \`${key}\` of \`${name}\``);
+      offences.push(`a script in \`${key}\` of \`${name}\``);
     } else if (key === 'http-equiv' && /^refresh$/i.test(value)) {
       offences.push('a `meta` refresh');
     }
@@ -108,8 +110,8 @@ function offencesOf(element: Element): string[] {
 }
 
 /**
- * What in a page runs a script or brings in a page of its own, in the order of
- * the page, in words.
+ * Describes everything in a page that runs a script or embeds another page, in
+ * document order.
  *
  * @internal
  */
@@ -117,7 +119,7 @@ function findActiveContent(
   document: DefaultTreeAdapterTypes.Document,
 ): string[] {
   const offences: string[] = [];
-  // A stack of our own: pages may be nested deeper than calls can be.
+  // An explicit stack, because nesting can exceed the call stack.
   const waiting: ChildNode[] = [...document.childNodes].reverse();
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     if (!isElement(node)) continue;
@@ -135,12 +137,12 @@ function findActiveContent(
 
 const PAGE_BYTES = 64 * 1024;
 const TOO_LONG =
-  'The page has too many tags, or attributes in one tag, to be looked through. Serve it from a git repository.';
+  'The page has too many tags, or too many attributes in one tag, to be checked. Serve it from a Git repository.';
 const SHOWN = 5;
 
 function offencesIn(html: string): string[] {
   const documents = [parseHtml(html, { scriptingEnabled: true })];
-  // What a browser makes of `noscript` depends on whether it runs scripts.
+  // A browser parses `noscript` differently with scripts enabled and disabled.
   if (/<noscript/i.test(html)) {
     documents.push(parseHtml(html, { scriptingEnabled: false }));
   }
@@ -148,17 +150,18 @@ function offencesIn(html: string): string[] {
 }
 
 /**
- * Whether a page is small and still: no scripts and no way to one, no frames
- * or plugins, no `base`, no refresh. It is read as a browser reads it.
+ * Checks that a page is small and static: no scripts, frames, plugins, `base`
+ * or refresh. It is parsed as a browser would parse it.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkHtml(html: string): string | undefined {
-  if (html.includes('\0')) return 'The page has a NUL character in it.';
+  if (html.includes('\0')) return 'The page contains a NUL character.';
   const bytes = new TextEncoder().encode(html).length;
   if (bytes > PAGE_BYTES) {
-    return `The page has ${bytes} bytes; at most ${PAGE_BYTES} may be given here. Serve larger pages from a git repository.`;
+    return `The page has ${bytes} bytes; the limit is ${PAGE_BYTES}. Serve larger pages from a Git repository.`;
   }
   if (htmlCost(html) > MAX_HTML_COST) return TOO_LONG;
   let offences: string[];

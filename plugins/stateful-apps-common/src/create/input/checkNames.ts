@@ -1,36 +1,38 @@
 /**
- * The longest name of an app. A StatefulSet's name and a hash of up to ten
- * letters stand in the label `controller-revision-hash`, whose values end at
- * 63; pods (`<name>-N`), Services and claims (`html-<name>-N`) fit with it.
+ * The maximum length of an app name. The label `controller-revision-hash` holds
+ * the name plus a hash of up to ten characters, and label values are limited to
+ * 63. Pod (`<name>-N`), Service and PVC (`html-<name>-N`) names then fit too.
  */
 const LENGTH = 52;
 
-/** Services must begin with a letter, so all objects of an app do. */
+/** Service names must begin with a letter, so app names must too. */
 const NAME = /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/;
 
 /**
- * Whether an app, and so its StatefulSet and Services, may be called this.
+ * Validates the name of an app, which its StatefulSet and Services share.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkAppName(name: string): string | undefined {
   if (name.length > LENGTH) {
-    return `A name may have ${LENGTH} characters, this one has ${name.length}: its pods, claims and labels add to it, and Kubernetes ends them at 63.`;
+    return `The name has ${name.length} characters; the limit is ${LENGTH}. Pod names, PVC names and labels add to it, and Kubernetes allows 63.`;
   }
   return NAME.test(name)
     ? undefined
     : `${JSON.stringify(
         name,
-      )} is no name for an app: lower-case letters, digits and hyphens, beginning with a letter and not ending with a hyphen, for example \`web\`.`;
+      )} is not a valid app name. Use lower-case letters, digits and hyphens, begin with a letter and do not end with a hyphen, for example \`web\`.`;
 }
 
 const NAMESPACE = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /**
- * Whether a namespace may be called this.
+ * Validates a namespace name.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkNamespaceName(name: string): string | undefined {
@@ -38,16 +40,17 @@ export function checkNamespaceName(name: string): string | undefined {
     ? undefined
     : `${JSON.stringify(
         name.slice(0, 80),
-      )} is no name of a namespace: at most 63 lower-case letters, digits and hyphens, with a letter or digit at either end.`;
+      )} is not a valid namespace name. Use at most 63 lower-case letters, digits and hyphens, with a letter or digit at each end.`;
 }
 
 const SUBDOMAIN =
   /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 
 /**
- * Whether an object, such as a storage class, may be called this.
+ * Validates the name of an object such as a StorageClass.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkObjectName(name: string): string | undefined {
@@ -55,7 +58,7 @@ export function checkObjectName(name: string): string | undefined {
     ? undefined
     : `${JSON.stringify(
         name.slice(0, 80),
-      )} is no name of an object: at most 253 lower-case letters, digits, hyphens and dots, with a letter or digit at either end of each part.`;
+      )} is not a valid object name. Use at most 253 lower-case letters, digits, hyphens and dots, with a letter or digit at each end of every part.`;
 }
 
 const ENTITY_NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
@@ -64,21 +67,22 @@ const KIND = /^[A-Za-z][A-Za-z0-9]{0,62}$/;
 const REF = /^([^:/]+):([^:/]+)\/([^:/]+)$/;
 
 /**
- * Whether this is a whole entity reference: `kind:namespace/name`.
+ * Validates a full entity reference: `kind:namespace/name`.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkEntityRef(ref: string): string | undefined {
   const [, kind, namespace, name] = REF.exec(ref) ?? [];
-  const right =
+  const isValid =
     kind !== undefined &&
     KIND.test(kind) &&
     ENTITY_NAMESPACE.test(namespace) &&
     ENTITY_NAME.test(name);
-  return right
+  return isValid
     ? undefined
     : `${JSON.stringify(
         ref.slice(0, 80),
-      )} is no entity reference with kind, namespace and name, for example \`component:default/web\`.`;
+      )} is not a valid entity reference. Give kind, namespace and name, for example \`component:default/web\`.`;
 }

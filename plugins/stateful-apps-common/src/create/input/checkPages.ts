@@ -1,19 +1,19 @@
 import { checkHtml, htmlCost, MAX_HTML_COST } from './checkHtml';
 
-/** A ConfigMap may have 1 MiB with all that belongs to it. */
+/** A ConfigMap is limited to 1 MiB, including its metadata. */
 const TOTAL_BYTES = 900_000;
 
 /** One thing that is wrong with the pages. @internal */
 export interface PageProblem {
-  /** Left out where it is about all of them. */
+  /** Absent if the problem concerns all pages. */
   ordinal?: string;
   sentence: string;
 }
 
 /**
- * Whether pages by ordinal can be served: each for an ordinal that there is,
- * small and still, and together small enough for one ConfigMap. To look through
- * all of them takes no longer than through one.
+ * Validates pages by ordinal: each ordinal must exist, each page must be small
+ * and static, and all must fit one ConfigMap. The pages share one parsing
+ * budget.
  *
  * @internal
  */
@@ -30,7 +30,7 @@ export function checkPages(
     return [
       {
         sentence:
-          'The pages have too many tags together, or attributes in one tag, to be looked through. Serve them from a git repository.',
+          'Together, the pages have too many tags, or too many attributes in one tag, to be checked. Serve them from a Git repository.',
       },
     ];
   }
@@ -41,17 +41,17 @@ export function checkPages(
       /^(?:0|[1-9]\d?)$/.test(ordinal) && Number(ordinal) < replicas;
     const sentence = known
       ? checkHtml(html)
-      : `There is no identity ${JSON.stringify(
+      : `There is no replica ${JSON.stringify(
           ordinal.slice(0, 20),
         )}: with ${replicas} replicas, ordinals are 0 to ${replicas - 1}.`;
     if (sentence) problems.push({ ordinal, sentence });
   }
   if (Object.keys(pages).length === 0) {
-    problems.push({ sentence: 'There is no page: give one for ordinal "0".' });
+    problems.push({ sentence: 'There is no page. Add one for ordinal "0".' });
   }
   if (total > TOTAL_BYTES) {
     problems.push({
-      sentence: `The pages have ${total} bytes together; a ConfigMap holds ${TOTAL_BYTES}. Serve them from a git repository.`,
+      sentence: `The pages have ${total} bytes in total; the limit for the ConfigMap is ${TOTAL_BYTES}. Serve them from a Git repository.`,
     });
   }
   return problems;

@@ -5,25 +5,26 @@ const PREFIX =
 const NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 /**
- * Whether this can be the key of a node's label.
+ * Validates a node label key.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkTopologyKey(key: string): string | undefined {
   const slash = key.indexOf('/');
   const prefix = slash < 0 ? undefined : key.slice(0, slash);
-  const right =
+  const isValid =
     NAME.test(key.slice(slash + 1)) &&
     (prefix === undefined || (prefix.length <= 253 && PREFIX.test(prefix)));
-  return right
+  return isValid
     ? undefined
     : `${JSON.stringify(
         key.slice(0, 80),
-      )} is no key of a node's label, such as \`kubernetes.io/hostname\` or \`topology.kubernetes.io/zone\`.`;
+      )} is not a valid node label key, such as \`kubernetes.io/hostname\` or \`topology.kubernetes.io/zone\`.`;
 }
 
-/** `10Gb`, `10 GiB`, `10gi`: what people write and what they mean by it. */
+/** Common misspellings of a quantity: `10Gb`, `10 GiB`, `10gi`. */
 const LOOKALIKE = /^(\d{1,12})\s*([kmgtpe])(?:i?b|i)?$/i;
 
 function hint(text: string): string {
@@ -34,10 +35,11 @@ function hint(text: string): string {
 }
 
 /**
- * Whether this is a Kubernetes quantity above zero, and for bytes a whole
- * number of them.
+ * Validates a Kubernetes quantity. It must be positive, and at least 1 for
+ * bytes.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkQuantity(
@@ -47,11 +49,11 @@ export function checkQuantity(
   const shown = JSON.stringify(text.slice(0, 80));
   const value = parseQuantity(text);
   if (value === undefined) {
-    return `${shown} is no Kubernetes quantity. ${hint(text)}`;
+    return `${shown} is not a valid Kubernetes quantity. ${hint(text)}`;
   }
-  if (!(value > 0)) return `${shown} is not more than zero.`;
+  if (!(value > 0)) return `${shown} must be greater than zero.`;
   if (unit === 'bytes' && value < 1) {
-    return `${shown} is less than one byte: \`m\` stands for a thousandth. Did you mean \`Mi\`?`;
+    return `${shown} is less than one byte: \`m\` means a thousandth. Did you mean \`Mi\`?`;
   }
   return undefined;
 }
@@ -63,15 +65,16 @@ const TAG = '[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}';
 const DIGEST =
   '[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}';
 
-/** The grammar of a reference in the OCI distribution's own words. */
+/** The reference grammar of OCI distribution. */
 const REFERENCE = new RegExp(
   `^((?:${HOST}/)?${PATH_PART}(?:/${PATH_PART})*)(?::${TAG})?(?:@${DIGEST})?$`,
 );
 
 /**
- * Whether this names an image, as container runtimes read it.
+ * Validates an image reference as container runtimes parse it.
  *
- * @returns what is wrong, in one sentence; `undefined` if nothing is.
+ * @returns an error message, or `undefined` if it is valid.
+ *
  * @public
  */
 export function checkImageReference(image: string): string | undefined {
@@ -80,5 +83,5 @@ export function checkImageReference(image: string): string | undefined {
     ? undefined
     : `${JSON.stringify(
         image.slice(0, 80),
-      )} is no reference of an image: \`[registry/]name[:tag][@digest]\`, for example \`hashicorp/consul:1.22\`.`;
+      )} is not a valid image reference. Use \`[registry/]name[:tag][@digest]\`, for example \`hashicorp/consul:1.22\`.`;
 }

@@ -10,7 +10,11 @@ import {
 } from './checkNames';
 import { checkQuantity, checkTopologyKey } from './checkPodSettings';
 
-/** Makes a rule of a check that answers with what is wrong. @internal */
+/**
+ * Turns a check that returns an error message into a Zod refinement.
+ *
+ * @internal
+ */
 function toRefinement(
   check: (value: string) => string | undefined,
 ): (value: string, context: z.RefinementCtx) => void {
@@ -30,9 +34,11 @@ const quantity = (unit: 'bytes' | 'cores') =>
 const amounts = z
   .object({
     cpu: quantity('cores')
-      .describe('Cores, for example `100m` for a tenth.')
+      .describe('CPU cores, for example `100m` for a tenth of a core.')
       .optional(),
-    memory: quantity('bytes').describe('For example `128Mi`.').optional(),
+    memory: quantity('bytes')
+      .describe('Memory, for example `128Mi`.')
+      .optional(),
   })
   .strict();
 
@@ -44,20 +50,23 @@ const claim = z
       .trim()
       .toLowerCase()
       .superRefine(toRefinement(checkObjectName))
-      .describe('Left out: the cluster’s default class.')
+      .describe(
+        'StorageClass of the PVC. Default: the cluster’s default StorageClass.',
+      )
       .optional(),
     size: quantity('bytes').describe(
-      'A Kubernetes quantity, for example `1Gi`.',
+      'Size of the PVC as a Kubernetes quantity, for example `1Gi`.',
     ),
     accessMode: z
       .enum(['ReadWriteOnce', 'ReadWriteOncePod', 'ReadWriteMany'])
-      .describe(
-        'Who may mount the volume at a time, for example `ReadWriteOnce`.',
-      ),
+      .describe('Access mode of the PVC, for example `ReadWriteOnce`.'),
   })
   .strict();
 
-/** As the annotation holds it, which the projection of StatefulSets takes as it is or not at all. */
+/**
+ * Text for an annotation. The StatefulSet projection drops a value that would
+ * need cleaning.
+ */
 const line = (length: number) =>
   z
     .string()
@@ -66,15 +75,15 @@ const line = (length: number) =>
     .max(length)
     .refine(text => asName(text, length) !== undefined, {
       message:
-        'Must be one line of text, without characters that turn the writing direction.',
+        'Must be a single line without bidirectional control characters.',
     });
 
 const emptyDir = z.object({ type: z.literal('emptyDir') }).strict();
 const none = z.object({ type: z.literal('none') }).strict();
 
 /**
- * The fields of which inputs and requests are made, each with its rule. Every
- * object refuses fields that it does not know.
+ * The schemas of the fields that inputs and requests share. Every object
+ * rejects unknown keys.
  *
  * @internal
  */
@@ -85,7 +94,7 @@ export const fields = {
     .min(1)
     .max(253)
     .describe(
-      'Name of the cluster as plugin-kubernetes has it, for example `one`.',
+      'Name of the cluster in the Kubernetes plugin, for example `one`.',
     ),
   namespace: z
     .string()
@@ -99,14 +108,14 @@ export const fields = {
     .toLowerCase()
     .superRefine(toRefinement(checkAppName))
     .describe(
-      'Name of the StatefulSet and beginning of the names of all that belongs to it, at most 52 characters, for example `web`.',
+      'Name of the StatefulSet and prefix of its related objects, at most 52 characters, for example `web`.',
     ),
   entityRef: z
     .string()
     .trim()
     .superRefine(toRefinement(checkEntityRef))
     .describe(
-      'The catalog entity that the StatefulSet points back at, for example `component:default/web`.',
+      'The catalog entity to link the StatefulSet to, for example `component:default/web`.',
     ),
   entity: z
     .object({
@@ -116,27 +125,28 @@ export const fields = {
         .superRefine(toRefinement(checkEntityRef))
         .describe('Owner, for example `group:default/guests`.'),
       title: line(100)
-        .describe('Its title in the catalog, for example `Greetings`.')
+        .describe('Title in the catalog, for example `Greetings`.')
         .optional(),
       description: line(500)
-        .describe(
-          'What it is for, in a sentence, for example `Greets visitors`.',
-        )
+        .describe('One-line description, for example `Greets visitors`.')
         .optional(),
       system: z
         .string()
         .trim()
         .superRefine(toRefinement(checkEntityRef))
         .describe(
-          'The system that it is part of, for example `system:default/shop`.',
+          'The system that the component belongs to, for example `system:default/shop`.',
         )
         .optional(),
     })
     .strict()
     .describe(
-      'How the catalog describes the component where no file in a repository does; only with `entityRef`.',
+      'Describes the component in the catalog if no repository has a catalog-info.yaml for it. Requires `entityRef`.',
     ),
-  /** Whether it is well-formed is told by the preflight, with all else. */
+  /**
+   * The preflight validates the reference, so it is reported with all other
+   * findings.
+   */
   image: z.string().trim().min(1).max(512),
   claim,
   emptyDir,
@@ -146,16 +156,14 @@ export const fields = {
     .trim()
     .superRefine(toRefinement(checkTopologyKey))
     .describe(
-      'Label of the nodes by which pods are kept apart, for example `kubernetes.io/hostname`.',
+      'The node label that separates the pods, for example `kubernetes.io/hostname`.',
     ),
   gracePeriodSeconds: z
     .number()
     .int()
     .min(1)
     .max(600)
-    .describe(
-      'How long the end of a pod may take, in seconds, for example 30.',
-    ),
+    .describe('Termination grace period of a pod in seconds, for example 30.'),
   resources: z
     .object({ requests: amounts.optional(), limits: amounts.optional() })
     .strict()
@@ -165,14 +173,14 @@ export const fields = {
     .trim()
     .superRefine(toRefinement(checkGitRepository))
     .describe(
-      'HTTPS address without credentials of a repository with a folder for each ordinal, for example `https://github.com/course/two-sites`.',
+      'HTTPS URL, without credentials, of a repository with one folder per ordinal, for example `https://github.com/course/two-sites`.',
     ),
   ref: z
     .string()
     .trim()
     .superRefine(toRefinement(checkGitRef))
     .describe(
-      'Branch, tag or commit; left out: what the repository has as its default, for example `main`.',
+      'Branch, tag or commit, for example `main`. Default: the repository’s default branch.',
     ),
   servers: z
     .number()
@@ -181,7 +189,7 @@ export const fields = {
     .max(9)
     .refine(servers => servers % 2 === 1, {
       message:
-        'Must be odd, 1 to 9: an even number of servers bears no more losses than one server less.',
+        'Must be odd, 1 to 9: an even number of servers tolerates no more failures than one server fewer.',
     })
     .describe('Number of servers: 1, 3, 5, 7 or 9.'),
   replicas: z
@@ -189,7 +197,7 @@ export const fields = {
     .int()
     .min(1)
     .max(50)
-    .describe('Number of identities, for example 2.'),
+    .describe('Number of replicas, for example 2.'),
 };
 
 /** @internal */
@@ -201,7 +209,7 @@ export const expectedOwnerField = z
   )
   .optional();
 
-/** The fields that every create action has beside those of its kind of app. @internal */
+/** The fields that all create actions share. @internal */
 export const createFields = {
   cluster: fields.cluster,
   namespace: fields.namespace,
@@ -212,7 +220,7 @@ export const createFields = {
   mode: z
     .enum(['apply', 'render'])
     .describe(
-      '`apply` writes to the cluster; `render` writes files into the workspace, for a pull request. Left out: `apply`.',
+      '`apply` writes to the cluster; `render` writes files to the workspace, for a pull request. Default: `apply`.',
     )
     .optional(),
   targetPath: z
@@ -224,7 +232,7 @@ export const createFields = {
       'Must be a relative path that stays inside the workspace, for example `manifests`.',
     )
     .describe(
-      'Folder of the workspace for `render`, for example `manifests`. Left out: the workspace itself.',
+      'Workspace folder for `render`, for example `manifests`. Default: the workspace root.',
     )
     .optional(),
   resources: fields.resources.optional(),
@@ -236,7 +244,7 @@ export const createFields = {
     .optional(),
 };
 
-/** A claim of which everything but its type may be left out. @internal */
+/** PVC options in which only `type` is required. @internal */
 export const claimField = fields.claim.partial({
   size: true,
   accessMode: true,

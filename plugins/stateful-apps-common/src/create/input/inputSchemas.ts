@@ -10,13 +10,13 @@ const antiAffinity = z
     topologyKey: fields.topologyKey.optional(),
   })
   .strict()
-  .describe('How servers are kept apart. Left out: required, by node.');
+  .describe('Pod anti-affinity of the servers. Default: required, by node.');
 
 const leave = z
   .object({
     enabled: z
       .boolean()
-      .describe('Whether a pod that is shut down runs `consul leave` first.'),
+      .describe('Runs `consul leave` before a pod shuts down.'),
     gracePeriodSeconds: fields.gracePeriodSeconds.optional(),
   })
   .strict();
@@ -33,48 +33,48 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
     preset: z
       .enum(['course', 'recommended'])
       .describe(
-        'What is taken for all that is left out. `course`: the course’s cluster, without a volume. `recommended`: with volumes, a readiness probe, a disruption budget and encrypted gossip. Left out: `recommended`.',
+        'Supplies the defaults of all other options. `course`: the course’s cluster, without a volume. `recommended`: with PVCs, a readiness probe, a PodDisruptionBudget and gossip encryption. Default: `recommended`.',
       )
       .optional(),
     servers: fields.servers.optional(),
     image: fields.image
-      .describe('Image of Consul, for example `hashicorp/consul:1.22`.')
+      .describe('Consul image, for example `hashicorp/consul:1.22`.')
       .optional(),
     persistence: z
       .discriminatedUnion('type', [fields.none, fields.emptyDir, claimField])
       .describe(
-        'Where the data of a server lie. `none`: in the container, and gone with it. `emptyDir`: gone with the pod. `claim`: on a volume of its own.',
+        'Where a server stores its data. `none`: in the container, and lost with it. `emptyDir`: lost with the pod. `claim`: on its own PVC.',
       )
       .optional(),
     antiAffinity: antiAffinity.optional(),
     leave: leave.optional(),
     gossipEncryption: z
       .boolean()
-      .describe('Whether gossip is encrypted, by a key made for this cluster.')
+      .describe(
+        'Enables gossip encryption with a key generated for this cluster.',
+      )
       .optional(),
     tls: z
       .boolean()
       .describe(
-        'Whether servers speak TLS to each other and HTTPS to clients, by certificates of an authority made for this cluster.',
+        'Enables TLS between servers and HTTPS for clients, with a CA generated for this cluster.',
       )
       .optional(),
     acls: z
       .boolean()
-      .describe(
-        'Whether access needs a token; the bootstrap token lies in a Secret.',
-      )
+      .describe('Enables ACLs. The bootstrap token is stored in a Secret.')
       .optional(),
     readinessProbe: z
       .boolean()
-      .describe('A probe that asks the server itself, leader or not.')
+      .describe('Adds a readiness probe that passes even without a leader.')
       .optional(),
     podManagementPolicy: z
       .enum(['OrderedReady', 'Parallel'])
-      .describe('Whether pods come up one after another or all at once.')
+      .describe('Whether pods start one at a time or all at once.')
       .optional(),
     publishNotReadyAddresses: z
       .boolean()
-      .describe('Whether DNS knows servers before they are ready.')
+      .describe('Publishes the servers in DNS before they are ready.')
       .optional(),
     minQuorum: z
       .number()
@@ -82,7 +82,7 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
       .min(0)
       .max(9)
       .describe(
-        'Number of servers below which autopilot removes none; 0 is Consul’s own default. For example 2 for three servers.',
+        'Autopilot does not remove dead servers below this number, for example 2 for three servers. Consul’s own default is 0.',
       )
       .optional(),
     backupSchedule: z
@@ -105,7 +105,7 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
     ...createFields,
     replicas: fields.replicas.optional(),
     image: fields.image
-      .describe('Image of nginx, for example `nginx:stable`.')
+      .describe('nginx image, for example `nginx:stable`.')
       .optional(),
     html: z
       .discriminatedUnion('source', [
@@ -116,7 +116,7 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
             pages: z
               .record(z.string())
               .describe(
-                'Pages by ordinal, without scripts, for example `{"0": "<h1>First</h1>"}`. An identity without a page gets a generated one.',
+                'Pages by ordinal, without scripts, for example `{"0": "<h1>First</h1>"}`. A replica without a page gets a generated one.',
               ),
           })
           .strict(),
@@ -132,13 +132,13 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
           .strict(),
       ])
       .describe(
-        'What each identity serves. `generated`: a page that states who it is. `inline`: pages given here. `git`: a folder of a repository. Left out: `generated`.',
+        'What each replica serves. `generated`: a page with the replica’s name. `inline`: the pages in this input. `git`: a folder of a repository. Default: `generated`.',
       )
       .optional(),
     volume: z
       .discriminatedUnion('type', [fields.emptyDir, claimField])
       .describe(
-        'Where the pages lie. `emptyDir`: gone with the pod. `claim`: on a volume of its own. Left out: a claim of 1Gi.',
+        'Where the pages are stored. `emptyDir`: lost with the pod. `claim`: on a PVC per replica. Default: a PVC of 1Gi.',
       )
       .optional(),
   })

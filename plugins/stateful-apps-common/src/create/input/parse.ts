@@ -12,10 +12,12 @@ import { CreateInput } from './types';
 const SHOWN = 20;
 
 /**
- * What an outside input is by its schema.
+ * Parses external input with a schema.
  *
- * @param root - path of the part of the schema whose name the sender does not know.
- * @throws InputError with all that is wrong, field by field.
+ * @param root - a leading path segment to omit from errors, because the sender
+ * does not use it.
+ * @throws InputError that lists the problems by field.
+ *
  * @internal
  */
 export function parseWith<T>(
@@ -38,7 +40,7 @@ export function parseWith<T>(
   );
 }
 
-/** No preflight looks at what is rendered. */
+/** Render mode has no preflight, so images are validated here. */
 const renderedRequestSchema = createAppRequestSchema.superRefine(
   ({ options }, context) => {
     for (const { path, image } of imagesOf(options)) {
@@ -50,10 +52,11 @@ const renderedRequestSchema = createAppRequestSchema.superRefine(
 );
 
 /**
- * The request of an action's input and its resolved options, checked by every
- * rule that does not wait for a preflight.
+ * Builds a request from an action's input and resolved options, and checks
+ * every rule that needs no preflight.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError that lists the problems by field.
+ *
  * @internal
  */
 function toRequest(input: CreateInput, options: AppOptions): CreateAppRequest {
@@ -71,11 +74,12 @@ function toRequest(input: CreateInput, options: AppOptions): CreateAppRequest {
 }
 
 /**
- * What the input of `stateful-apps:consul:create` asks for, with every
- * choice made and checked by every rule. Whether an image is well-formed is
- * checked for `mode: render` only: else the preflight tells it.
+ * Validates the input of `stateful-apps:consul:create` and fills in defaults.
+ * Image references are validated only for `mode: render`; otherwise the
+ * preflight reports them.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError that lists the problems by field.
+ *
  * @public
  */
 export function parseConsulInput(input: unknown): CreateAppRequest {
@@ -84,11 +88,12 @@ export function parseConsulInput(input: unknown): CreateAppRequest {
 }
 
 /**
- * What the input of `stateful-apps:nginx:create` asks for, with every
- * choice made and checked by every rule. Whether an image is well-formed is
- * checked for `mode: render` only: else the preflight tells it.
+ * Validates the input of `stateful-apps:nginx:create` and fills in defaults.
+ * Image references are validated only for `mode: render`; otherwise the
+ * preflight reports them.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError that lists the problems by field.
+ *
  * @public
  */
 export function parseNginxInput(input: unknown): CreateAppRequest {
@@ -97,9 +102,10 @@ export function parseNginxInput(input: unknown): CreateAppRequest {
 }
 
 /**
- * A request to create an app, as it came from outside.
+ * Validates an API request to create an app.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError that lists the problems by field.
+ *
  * @public
  */
 export function parseCreateAppRequest(body: unknown): CreateAppRequest {

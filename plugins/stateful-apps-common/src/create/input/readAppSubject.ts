@@ -16,10 +16,11 @@ const schema = z.object({
 });
 
 /**
- * Which app a request to create one is about, and no more: to read the rest
- * takes time, which only those get who may ask for it.
+ * Reads only which app a create request is about. Full validation is expensive,
+ * so it runs after authorization.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError that lists the problems by field.
+ *
  * @public
  */
 export function readAppSubject(body: unknown): AppSubject {

@@ -30,7 +30,7 @@ function leaveProblems(options: ConsulOptions): OptionProblem[] {
   return [
     {
       path: ['leave', 'gracePeriodSeconds'],
-      message: `Must be ${least} or more${orCourse}: \`consul leave\` takes up to ${LEAVE_SECONDS} seconds, and a pod that is killed before its end has not left.`,
+      message: `Must be ${least} or more${orCourse}: \`consul leave\` takes up to ${LEAVE_SECONDS} seconds, and a server that is killed earlier has not left the cluster.`,
     },
   ];
 }
@@ -61,18 +61,14 @@ function resourceProblems(resources: ResourceOptions): OptionProblem[] {
     if (parseQuantity(request)! > parseQuantity(limit)!) {
       problems.push({
         path: ['resources', 'requests', name],
-        message: `${request} is more than the limit, ${limit}.`,
+        message: `${request} exceeds the limit of ${limit}.`,
       });
     }
   }
   return problems;
 }
 
-/**
- * What does not go together in options whose fields are right each by itself.
- *
- * @internal
- */
+/** Finds conflicts between options that are each valid alone. @internal */
 function findOptionProblems(options: AppOptions): OptionProblem[] {
   const problems = resourceProblems(options.resources);
   if (options.kind === 'consul') {
@@ -157,7 +153,7 @@ const nginxOptions = z
   })
   .strict();
 
-/** Where an app is, and what it is called. @internal */
+/** The cluster, namespace and name of an app. @internal */
 export const appRefSchema: z.ZodType<AppRef> = z
   .object({
     cluster: fields.cluster,
@@ -167,9 +163,8 @@ export const appRefSchema: z.ZodType<AppRef> = z
   .strict();
 
 /**
- * A request to create an app, with every rule: those of its fields, those
- * between them and those on pages. Whether an image is well-formed is told by
- * the preflight.
+ * A request to create an app, including rules between fields and rules for
+ * pages. The preflight validates image references.
  *
  * @public
  */
@@ -196,7 +191,7 @@ export const createAppRequestSchema: z.ZodType<CreateAppRequest> = z
         code: 'custom',
         path: ['entity'],
         message:
-          'Needs an `entityRef` of a component, which it describes, for example `component:default/web`.',
+          'Requires the `entityRef` of the component that it describes, for example `component:default/web`.',
       });
     }
   });

@@ -7,7 +7,7 @@ import {
   ResourceOptions,
 } from '../../model';
 
-/** A claim of which everything but its type may be left out. @public */
+/** PVC options in which only `type` is required. @public */
 export type ClaimInput = { type: 'claim' } & Partial<
   Extract<PersistenceOptions, { type: 'claim' }>
 >;
@@ -22,9 +22,9 @@ export interface CreateInput {
   entity?: EntityDescription;
   /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
   expectedOwner?: string;
-  /** Left out: `apply`. */
+  /** Default: `apply`. */
   mode?: 'apply' | 'render';
-  /** Folder of the workspace for `render`, relative; left out: the workspace itself. */
+  /** Relative workspace folder for `render`. Default: the workspace root. */
   targetPath?: string;
   resources?: ResourceOptions;
   /** Default: `default`, which starts nginx and the Consul preset `course` as root. */
@@ -32,8 +32,7 @@ export interface CreateInput {
 }
 
 /**
- * Input of `stateful-apps:consul:create`. What is left out is as the preset
- * has it.
+ * Input of `stateful-apps:consul:create`. The preset supplies the defaults.
  *
  * @public
  */

@@ -27,7 +27,7 @@ function buildContainer({ image, resources }: NginxOptions): Container {
     image,
     ports: [{ name: 'http', containerPort: 80, protocol: 'TCP' }],
     readinessProbe: {
-      // Also what answers 404 or 403 serves: which pages there are is the author's.
+      // A TCP probe, because a server that returns 403 or 404 is still ready.
       tcpSocket: { port: 'http' },
       periodSeconds: 5,
     },
@@ -53,7 +53,7 @@ function buildSet(
       : [{ name: HTML_VOLUMES.pages, configMap: { name: pages } }]),
   ];
   const pod: PodSpec = {
-    // Nothing in it speaks to the API server.
+    // Nothing in the pod calls the API server.
     automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 10,
     securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
@@ -87,9 +87,10 @@ function buildSet(
 }
 
 /**
- * All of which a web app of nginx consists.
+ * Builds the manifests of an nginx app.
  *
- * @param request - checked, as `parseCreateAppRequest` gives it.
+ * @param request - validated by `parseCreateAppRequest`.
+ *
  * @public
  */
 export function buildNginxApp(

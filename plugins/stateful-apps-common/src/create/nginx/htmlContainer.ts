@@ -6,8 +6,7 @@ const OFFSET = 0xcbf29ce484222325n;
 const PRIME = 0x100000001b3n;
 
 /**
- * A checksum (FNV-1a, 64 bits) by which a change is noticed; it protects
- * nothing.
+ * A 64-bit FNV-1a checksum to detect changes. It is not cryptographic.
  *
  * @internal
  */
@@ -19,12 +18,12 @@ function checksumOf(text: string): string {
   return hash.toString(16).padStart(16, '0');
 }
 
-/** Volumes by the names under which the pod has them. @internal */
+/** The names of the pod's volumes. @internal */
 export const HTML_VOLUMES = { html: 'html', pages: 'pages' } as const;
 
 /**
- * Takes away what an earlier source has brought, by the names in `.pages`: it
- * would still be served. What others have put beside it stays.
+ * Removes the files of an earlier source, listed in `.pages`, so they are no
+ * longer served. Other files are kept.
  */
 const CLEAR = `IFS='
 '
@@ -34,8 +33,8 @@ for name in .source $(cat /html/.pages 2>/dev/null); do
 done`;
 
 /**
- * A volume that has been filled from this source is left alone, so that what
- * was changed in it outlives the pod; one that was interrupted is filled again.
+ * Skips a volume that was already filled from this source, so edits survive the
+ * pod. An interrupted copy is repeated.
  */
 const COPY_PAGE = `set -eu
 page="/pages/\${HOSTNAME##*-}"
@@ -54,7 +53,10 @@ cp "$page" /html/.source
 echo "The volume of $HOSTNAME has its page."
 `;
 
-/** Fetches one commit and takes one folder of it; \`REF\` may be a branch, a tag or, where the server allows it, a commit. */
+/**
+ * Fetches one commit and copies one folder. `REF` may be a branch, a tag or, if
+ * the server allows it, a commit.
+ */
 const CLONE_FOLDER = `set -eu
 ordinal=\${HOSTNAME##*-}
 if [ "$(cat /html/.source 2>/dev/null)" = "$SOURCE" ]; then
@@ -76,10 +78,15 @@ echo "$SOURCE" > /html/.source
 echo "The volume of $HOSTNAME has its pages."
 `;
 
-/** What git takes to fetch large files; nginx serves them with less. */
+/**
+ * The memory that git needs to fetch large files. nginx serves them with less.
+ */
 const GIT_MEMORY = '256Mi';
 
-/** With a limit that is enough for git, and the request that Kubernetes would have made of the old one. */
+/**
+ * Raises the memory limit for git, and keeps the request that Kubernetes would
+ * have derived from the old limit.
+ */
 function resourcesForGit(resources: ResourceOptions): ResourceOptions {
   const { requests, limits } = resources;
   const memory = limits?.memory;
@@ -93,18 +100,14 @@ function resourcesForGit(resources: ResourceOptions): ResourceOptions {
 
 const MOUNT = { name: HTML_VOLUMES.html, mountPath: '/html' };
 
-/**
- * The init container that brings each identity its own files.
- *
- * @internal
- */
+/** The init container that writes each replica's files. @internal */
 export function htmlContainer(
   request: CreateAppRequest & { options: NginxOptions },
 ): Container {
   const { html, image, resources: asked } = request.options;
   const resources = html.source === 'git' ? resourcesForGit(asked) : asked;
   const shared = {
-    // A namespace with a quota takes no pod of which one container names none.
+    // A ResourceQuota rejects a pod if any container has no resources.
     ...(Object.keys(resources).length > 0 && { resources }),
     securityContext: { allowPrivilegeEscalation: false },
   };
@@ -118,7 +121,7 @@ export function htmlContainer(
         { name: 'REPOSITORY', value: repository },
         { name: 'REF', value: ref },
         { name: 'SOURCE', value: checksumOf(`${repository} ${ref}`) },
-        // Without it git would wait for a password that nobody gives.
+        // Without this, git would wait for a password.
         { name: 'GIT_TERMINAL_PROMPT', value: '0' },
       ],
       ...shared,
@@ -129,7 +132,8 @@ export function htmlContainer(
     name: 'html',
     image,
     command: ['sh', '-c', COPY_PAGE],
-    // With it the pods change when the pages do that were given; generated ones only come and go with their identities.
+    // The checksum triggers a rollout when inline pages change. Generated pages
+    // never change.
     ...(html.source === 'inline' && {
       env: [{ name: 'PAGES', value: checksumOf(JSON.stringify(html.pages)) }],
     }),

@@ -6,7 +6,7 @@ import { resolvePodSecurity } from '../podSecurity';
 const IMAGE = 'nginx:stable';
 const GIT_IMAGE = 'alpine/git:latest';
 
-/** The action's input, but for the place. @public */
+/** The action's input without cluster, namespace and name. @public */
 export type NginxChoices = Omit<NginxInput, 'cluster' | 'namespace' | 'name'>;
 
 function resolveHtml(html: NginxChoices['html']): HtmlOptions {
@@ -17,8 +17,7 @@ function resolveHtml(html: NginxChoices['html']): HtmlOptions {
 }
 
 /**
- * Makes every choice that the input leaves open. Checks nothing: see
- * `parseNginxInput`.
+ * Fills in omitted options. Does not validate: see `parseNginxInput`.
  *
  * @public
  */

@@ -8,12 +8,12 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Text as it stands in a page, also between the quotes of an attribute. @internal */
+/** Escapes text for HTML content and quoted attributes. @internal */
 function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, character => ENTITIES[character]);
 }
 
-/** A page that states which identity serves it. @internal */
+/** A page that names the replica that serves it. @internal */
 export function generatePage(identity: {
   name: string;
   namespace: string;
@@ -37,8 +37,8 @@ export function generatePage(identity: {
 }
 
 /**
- * The page of each ordinal, those that are given and generated ones for the
- * rest; `undefined` where pages come from a repository.
+ * The page of each ordinal, inline or generated. `undefined` if the pages come
+ * from a repository.
  *
  * @internal
  */

@@ -9,7 +9,7 @@ import {
 } from '../../model';
 import { NeededRight } from './permissions';
 
-/** What is known of a kind of object, or why nothing is. @public */
+/** The objects of one kind, or why they could not be listed. @public */
 export type Known<T> =
   | { known: true; items: T[] }
   | {
@@ -18,39 +18,45 @@ export type Known<T> =
       message: string;
     };
 
-/** What an API server answers that was asked to try a change of an object. @public */
+/** The result of a server-side dry run of a change. @public */
 export type TriedChange =
   /** The object as it would be. */
   | { after: unknown }
   | {
-      /** `conflict`: somebody else owns a field; `invalid`: the object can never become this. */
+      /**
+       * `conflict`: another field manager owns a field; `invalid`: the API
+       * server rejects the resulting object.
+       */
       refused: 'conflict' | 'invalid' | 'other';
       message: string;
     };
 
-/** One object that the app needs, as it is in the cluster. @public */
+/** The current state of one object that the app needs. @public */
 export type StandingObject = {
   object: ObjectRef;
 } & (
   | { state: 'absent' }
   | {
       state: 'present';
-      /** As the API server gave it, parsed from JSON and no more. */
+      /** The raw object from the API server. */
       found: unknown;
-      /** What would become of it; left out of Secrets and of what was not created here. */
+      /**
+       * The dry run's result. Absent for Secrets and for objects that this
+       * plugin did not create.
+       */
       tried?: TriedChange;
     }
   | { state: 'unknown'; message: string }
 );
 
-/** What the catalog has by the name of the app's entity. @public */
+/** The catalog's entry for the app's entity. @public */
 export type CatalogFacts =
   | { state: 'absent' }
   | {
       state: 'present';
       /** Entity references of its owners, in lower case. */
       owners: string[];
-      /** Where the catalog has it from: its `backstage.io/managed-by-origin-location`. */
+      /** The entity's `backstage.io/managed-by-origin-location`. */
       origin: string;
     }
   | {
@@ -83,48 +89,54 @@ export interface AdmissionFacts {
 }
 
 /**
- * Everything that a preflight may look at: gathered in one place, decided in
- * another.
+ * The input of a preflight. The backend gathers it, and `assessPreflight`
+ * decides.
  *
  * @public
  */
 export interface PreflightFacts {
   request: CreateAppRequest;
   cluster: {
-    /** Whether apps may be created in it, by configuration. */
+    /** Whether the config allows creating apps in this cluster. */
     enabled: boolean;
-    /** Names of those in which they may. */
+    /** The clusters in which apps can be created. */
     choices: string[];
-    /** Why it cannot be reached; left out where it can. */
+    /** Why the cluster is unreachable. Absent if it is reachable. */
     unreachable?: string;
   };
   namespace: {
-    /** Whether the configuration names it for this cluster. */
+    /** Whether the config allows this namespace in the cluster. */
     enabled: boolean;
-    /** Names of those that it does. */
+    /** The namespaces that the config allows. */
     choices: string[];
-    /** `unknown` where it could not be asked, with the reason in `message`. */
+    /** `unknown` if the query failed; `message` has the reason. */
     state: 'exists' | 'missing' | 'terminating' | 'unknown';
     /** Why it is unknown. */
     message?: string;
-    /** Whether it is made where it does not exist. */
+    /** Whether a missing namespace is created. */
     mayCreate: boolean;
   };
-  /** Answers to each of `listNeededRights`. */
+  /** The access review of each permission from `listNeededRights`. */
   rights: Array<{
     right: NeededRight;
-    /** Left out where it could not be asked. */
+    /** Absent if the review failed. */
     allowed?: boolean;
-    /** The API server's reason, or why it could not be asked. */
+    /** The API server's reason, or why the review failed. */
     message?: string;
   }>;
-  /** Each of `listNeededObjects`; left out, or empty, where the namespace does not exist. */
+  /**
+   * The state of each object from `listNeededObjects`. Empty if the namespace
+   * does not exist.
+   */
   objects: StandingObject[];
-  /** The verdict on the app that stands; left out where there is none. */
+  /** The status of the existing app, if there is one. */
   verdict?: Pick<Verdict, 'state' | 'sentence'>;
-  /** Left out where the request names no entity. */
+  /** Absent if the request names no entity. */
   catalog?: CatalogFacts;
-  /** Whether whoever asks may read the app once it belongs to the owner that is named; left out where none is. */
+  /**
+   * Whether the caller can view the app once it belongs to the named owner.
+   * Absent if no owner is named.
+   */
   readable?: boolean;
   /** Absent if the namespace does not exist or cannot be queried. */
   admission?: AdmissionFacts;
@@ -134,11 +146,17 @@ export interface PreflightFacts {
     | { state: 'blocked' | 'unknown'; message: string };
   nodes: Known<NodeFacts>;
   storageClasses: Known<StorageClassFacts>;
-  /** Claims of the namespace, in which leftovers of an earlier app are looked for; left out where they are not looked at. */
+  /**
+   * The namespace's PVCs, to find leftovers of an earlier app. Absent if they
+   * are not checked.
+   */
   claims?: Known<
     Pick<ClaimFacts, 'name' | 'labels' | 'annotations' | 'deletionTimestamp'>
   >;
-  /** Pods of the namespace, among which those are looked for that the app would take for its own; left out where they are not looked at. */
+  /**
+   * The namespace's pods, to find foreign pods that match the app's selector.
+   * Absent if they are not checked.
+   */
   pods?: Known<
     Pick<PodFacts, 'name' | 'labels' | 'phase' | 'deletionTimestamp'>
   >;

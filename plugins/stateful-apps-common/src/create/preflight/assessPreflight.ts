@@ -49,8 +49,11 @@ function backupFindings({ backups }: PreflightFacts): PreflightFinding[] {
   }
 }
 
-/** Room for pods and their volumes: of an app that stands it is needed only once it loses some. */
-function roomFindings(facts: PreflightFacts): PreflightFinding[] {
+/**
+ * Checks nodes and storage. These only warn if the request schedules no new
+ * pod.
+ */
+function capacityFindings(facts: PreflightFacts): PreflightFinding[] {
   const findings = [...nodesFindings(facts), ...storageFindings(facts)];
   if (!schedulesNoPod(facts)) return findings;
   return findings.map(finding =>
@@ -59,8 +62,8 @@ function roomFindings(facts: PreflightFacts): PreflightFinding[] {
 }
 
 /**
- * Everything that keeps an app from being created, and what else a person
- * should know before, all at once.
+ * Reports everything that blocks the creation of an app, and all warnings, at
+ * once.
  *
  * @public
  */
@@ -76,7 +79,7 @@ export function assessPreflight(facts: PreflightFacts): PreflightReport {
     ...ownerFindings(facts),
     ...changeFindings(facts),
     ...imageFindings(facts),
-    ...roomFindings(facts),
+    ...capacityFindings(facts),
     ...secretsFindings(facts),
     ...gossipKeyFindings(facts),
     ...admissionFindings(facts),

@@ -7,7 +7,10 @@ const check = 'entity';
 
 type Present = Extract<CatalogFacts, { state: 'present' }>;
 
-/** The catalog knows components by their names, whatever cluster and namespace their apps are in. */
+/**
+ * Component names are global in the catalog, whatever the cluster and namespace
+ * of their apps.
+ */
 function describedTwice(
   { request }: PreflightFacts,
   entityRef: string,
@@ -18,8 +21,8 @@ function describedTwice(
     return {
       check,
       level: 'refusal',
-      sentence: `The catalog has ${entityRef} already, from another source; it is not replaced.`,
-      next: 'Choose another name for the component. Or have the app belong to the one that there is: name its repository in the form, which is not made again then; in a template, leave `entity` out.',
+      sentence: `The catalog already has ${entityRef} from another source, and it is not replaced.`,
+      next: 'Choose another component name, or link the app to the existing component. To link it, enter its repository in the form (the repository is not recreated), or omit `entity` in a template.',
     };
   }
   const other = origin.slice(ORIGIN_PREFIX.length);
@@ -27,7 +30,7 @@ function describedTwice(
     return {
       check,
       level: 'refusal',
-      sentence: `${entityRef} is the component of ${other}, and belongs to somebody else than ${owner}.`,
+      sentence: `${entityRef} is the component of ${other} and is not owned by ${owner}.`,
       next: 'Choose another name.',
     };
   }
@@ -37,29 +40,29 @@ function describedTwice(
     sentence:
       other === stringifyAppRef(request.ref)
         ? `${entityRef} is the component of this app.`
-        : `${entityRef} is the component of ${other} and gets this app as another one.`,
+        : `${entityRef} is the component of ${other}, and this app is added to it.`,
   };
 }
 
-/** Whoever owns the entity gets the app, whomever the form names. */
+/** The entity's owner gets the app, whatever owner the form names. */
 function describedElsewhere(
   facts: PreflightFacts,
   entityRef: string,
   { owners }: Present,
 ): PreflightFinding {
   const whose = owners.length > 0 ? owners.join(', ') : 'nobody';
-  const sentence = `The catalog has ${entityRef}, which belongs to ${whose}`;
+  const sentence = `The catalog has ${entityRef}, owned by ${whose}`;
   return statefulSetExists(facts)
     ? { check, level: 'pass', sentence: `${sentence}.` }
     : {
         check,
         level: 'warning',
-        sentence: `${sentence}; so will the app, also where another owner is named.`,
-        next: 'Choose another name if that is not meant.',
+        sentence: `${sentence}. The app gets the same owner, even if you named another.`,
+        next: 'Choose another name if you did not intend this.',
       };
 }
 
-/** Whether the entity that the app is to belong to can be, or is, its own. @internal */
+/** Checks whether the app can be linked to the requested entity. @internal */
 export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
   const { catalog, request } = facts;
   const entityRef = request.entityRef?.toLowerCase();
@@ -70,8 +73,8 @@ export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
         {
           check,
           level: 'unknown',
-          sentence: `Whether the catalog has ${entityRef} could not be asked: ${catalog.message}`,
-          next: 'If it has it from another source, the app gets no page of its own.',
+          sentence: `Cannot check whether the catalog has ${entityRef}: ${catalog.message}`,
+          next: 'If the catalog has it from another source, the app does not get its own entity page.',
         },
       ];
     case 'absent':
@@ -85,7 +88,7 @@ export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
           : {
               check,
               level: 'warning',
-              sentence: `The catalog does not have ${entityRef} yet: until it does, nobody owns the app.`,
+              sentence: `The catalog does not have ${entityRef} yet. Until it does, the app has no owner.`,
               next: 'Register its catalog-info.yaml.',
             },
       ];
@@ -98,7 +101,11 @@ export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
   }
 }
 
-/** Forms offer every owner, also one whose apps whoever asks may not see. @internal */
+/**
+ * Forms offer every owner, including owners whose apps the caller cannot view.
+ *
+ * @internal
+ */
 export function ownerFindings({
   request,
   readable,
@@ -108,8 +115,8 @@ export function ownerFindings({
     {
       check: 'entity',
       level: 'warning',
-      sentence: `Once the app belongs to ${request.entity.owner}, you may not see it, nor wait until it is ready.`,
-      next: 'Choose yourself or a group of yours as its owner if that is not meant.',
+      sentence: `Once ${request.entity.owner} owns the app, you lack permission to view it or to wait until it is ready.`,
+      next: 'If you did not intend this, choose yourself or one of your groups as the owner.',
     },
   ];
 }

@@ -1,25 +1,25 @@
 import { projectObject } from '../../kubernetes/projectObject';
 import { asCount, asRecord } from '../../lib/json';
-import { patchSpecCommand } from '../../lib/shell';
+import { patchSpecCommand, shellCommand } from '../../lib/shell';
 import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
 import { diffObject } from '../diff';
 import { isOurs } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
-/** Whether Consul servers leave the cluster before their pods end. @internal */
+/** Whether Consul servers leave the cluster on shutdown. @internal */
 export function leavesOnShutdown({ app }: StatefulSetFacts): boolean {
   return app.consul?.preStop !== undefined || !!app.consul?.leavesOnTerminate;
 }
 
 /** What a change of a StatefulSet does to its pods. @internal */
 interface SetChange {
-  /** Its pods are replaced, one after another. */
+  /** Whether a rollout replaces the pods. */
   replaces: boolean;
-  /** How many of them go for good. */
+  /** The number of replicas removed. */
   removes: number;
-  /** How many new ones it gets. */
+  /** The number of replicas added. */
   adds: number;
-  /** How long one has to be ready before the next is replaced. */
+  /** How long a pod must be ready before the next is replaced. */
   minReadySeconds: number;
 }
 
@@ -28,10 +28,11 @@ function specOf(set: unknown): Record<string, unknown> {
 }
 
 /**
- * Compares a StatefulSet that stands with what it would become.
+ * Compares an existing StatefulSet with the result of a dry run.
  *
- * @param found - as the API server has it.
- * @param after - as the API server would have it, with all its defaults.
+ * @param found - the current object.
+ * @param after - the dry run's result, with the API server's defaults.
+ *
  * @internal
  */
 function describeSetChange(found: unknown, after: unknown): SetChange {
@@ -49,9 +50,8 @@ function describeSetChange(found: unknown, after: unknown): SetChange {
 const check = 'change';
 
 /**
- * A server that comes back becomes a voter 16 to 20 s after it has joined.
- * Without that time between them a healthy cluster of three lost its quorum
- * when its pods were replaced.
+ * A returning server becomes a voter 16 to 20 s after it joins. A faster
+ * rollout loses quorum in a healthy cluster of three.
  */
 const VOTER_SECONDS = 20;
 
@@ -60,36 +60,39 @@ interface ExistingSet {
   change: SetChange;
 }
 
-/** The app that stands, with what becomes of its pods; `undefined` where there is none of ours or the change is refused. */
+/**
+ * The existing app and the change to its pods. `undefined` if this plugin did
+ * not create one, or the change is rejected.
+ */
 function existingSet({
   request,
   objects,
 }: PreflightFacts): ExistingSet | undefined {
-  const standing = objects.find(({ object }) => object.kind === 'StatefulSet');
-  if (standing?.state !== 'present') return undefined;
-  const { found, tried } = standing;
+  const existing = objects.find(({ object }) => object.kind === 'StatefulSet');
+  if (existing?.state !== 'present') return undefined;
+  const { found, tried } = existing;
   const set = projectObject('statefulsets', found);
   if (!set || !isOurs(found, request.ref.name)) return undefined;
-  // What is refused never comes about.
+  // A rejected change affects no pod.
   if (!tried || 'refused' in tried) return undefined;
   return { set, change: describeSetChange(found, tried.after) };
 }
 
-/** What happens to the pods of the app that stands; `undefined` where nothing does. */
+/** The existing app, if the change replaces or removes pods. */
 function podsAtStake(facts: PreflightFacts): ExistingSet | undefined {
-  const standing = existingSet(facts);
-  if (!standing || standing.set.replicas === 0) return undefined;
-  const { replaces, removes } = standing.change;
-  return replaces || removes > 0 ? standing : undefined;
+  const existing = existingSet(facts);
+  if (!existing || existing.set.replicas === 0) return undefined;
+  const { replaces, removes } = existing.change;
+  return replaces || removes > 0 ? existing : undefined;
 }
 
-/** Whether the app stands and no pod of it has to be placed for what is asked. @internal */
+/** Whether the app exists and the request schedules no new pod. @internal */
 export function schedulesNoPod(facts: PreflightFacts): boolean {
-  const standing = existingSet(facts);
+  const existing = existingSet(facts);
   return (
-    standing !== undefined &&
-    !standing.change.replaces &&
-    standing.change.adds === 0
+    existing !== undefined &&
+    !existing.change.replaces &&
+    existing.change.adds === 0
   );
 }
 
@@ -99,9 +102,9 @@ export function addsNoPod(facts: PreflightFacts): boolean {
 }
 
 /**
- * The version of the StatefulSet by which its pods were judged, where the
- * change puts them at stake: another version, also of its status alone, has to
- * be judged anew.
+ * The resourceVersion that the preflight checked, if the change replaces or
+ * removes pods. Any other version needs a new preflight, even if only the
+ * status changed.
  *
  * @public
  */
@@ -112,14 +115,17 @@ export function judgedVersion(facts: PreflightFacts): string | undefined {
 function describe({ replaces, removes }: SetChange): string {
   const servers = removes === 1 ? 'a server' : `${removes} servers`;
   const parts = [
-    ...(removes > 0 ? [`take away ${servers}`] : []),
-    ...(replaces ? ['replace its pods one after another'] : []),
+    ...(removes > 0 ? [`remove ${servers}`] : []),
+    ...(replaces ? ['replace its pods one at a time'] : []),
   ];
   return parts.join(' and ');
 }
 
-/** Servers leave while others are down: that may take the quorum, and without claims the data. */
-function wholenessFinding(
+/**
+ * Stopping servers while others are down can lose quorum and, without PVCs, the
+ * data.
+ */
+function healthFinding(
   { verdict }: PreflightFacts,
   set: StatefulSetFacts,
   change: SetChange,
@@ -139,8 +145,8 @@ function wholenessFinding(
   return {
     check,
     level: 'refusal',
-    sentence: `${cluster} is not known to be whole, and this would ${what}: it may lose its quorum. ${why}`,
-    next: 'Ask again once it is healthy; its tab tells what keeps it from that. To ask for exactly what stands is always possible.',
+    sentence: `${cluster} is not known to be healthy. This would ${what}, which may lose quorum. ${why}`,
+    next: 'Retry once the cluster is healthy; its Stateful tab shows the cause. A request that changes nothing is always allowed.',
   };
 }
 
@@ -157,13 +163,15 @@ function paceFindings(
       check,
       level: 'refusal',
       sentence:
-        'Its pods would be replaced faster than a new server becomes a voter, and the quorum would be lost.',
-      next: `Give each of them time first, which replaces none: \`${command}\`.`,
+        'The pods would be replaced faster than a new server becomes a voter, and quorum would be lost.',
+      next: `Set minReadySeconds first, which restarts no pod: \`${command}\`.`,
     },
   ];
 }
 
-/** Consul reads it from its arguments only while a cluster forms. */
+/**
+ * Consul reads `min_quorum` from its arguments only when a cluster first forms.
+ */
 function autopilotFindings(
   { minQuorum }: ConsulOptions,
   { namespace, name, app }: StatefulSetFacts,
@@ -173,13 +181,13 @@ function autopilotFindings(
     {
       check,
       level: 'warning',
-      sentence: `Autopilot’s min_quorum does not become ${minQuorum} by this: a cluster that has formed keeps the one that it has.`,
-      next: `Set it once the servers are there: \`kubectl -n ${namespace} exec ${name}-0 -- consul operator autopilot set-config -min-quorum=${minQuorum}\`.`,
+      sentence: `This does not set autopilot’s min_quorum to ${minQuorum}: a running cluster keeps its stored value.`,
+      next: `Set it once the servers are running: \`${shellCommand`kubectl -n ${namespace} exec ${`${name}-0`} -- consul operator autopilot set-config -min-quorum=${minQuorum}`}\`.`,
     },
   ];
 }
 
-/** Data of pods that are replaced, where they lie on no claim. */
+/** Reports the data that a rollout destroys if the pods have no PVCs. */
 function dataFindings(
   { request }: PreflightFacts,
   set: StatefulSetFacts,
@@ -192,7 +200,7 @@ function dataFindings(
         check,
         level: 'warning',
         sentence:
-          'Its pods are replaced one after another, and what was changed in their pages goes with them: they lie on no claim.',
+          'The pods are replaced one at a time. They have no PVCs, so changes to their pages are lost.',
       },
     ];
   }
@@ -201,13 +209,14 @@ function dataFindings(
       {
         check,
         level: 'refusal',
-        // One that has not left is let in again only after the next was replaced.
+        // A server that did not leave can rejoin only after the next one has
+        // been replaced.
         sentence: `${
           set.replicas === 1
-            ? 'Its only server would be replaced'
-            : 'Its servers would be replaced without leaving first'
-        }, and all data would be lost: they lie on no claim.`,
-        next: 'Save a snapshot, delete the app, create it as it shall be, and restore the snapshot.',
+            ? 'The only server would be replaced'
+            : 'The servers would be replaced without leaving first'
+        }, and all data would be lost, because it is not on a PVC.`,
+        next: 'Save a snapshot, delete the app, recreate it with the new settings, and restore the snapshot.',
       },
     ];
   }
@@ -216,13 +225,17 @@ function dataFindings(
       check,
       level: 'warning',
       sentence:
-        'Each server begins empty, as its data lie on no claim, and gets them from the others: while that lasts, the loss of another one may be the loss of all data.',
-      next: 'Save a snapshot before: `consul snapshot save`.',
+        'Without a PVC, each server starts empty and resyncs from the others. Another server failure during the rollout may lose all data.',
+      next: 'Save a snapshot first: `consul snapshot save`.',
     },
   ];
 }
 
-/** What becomes of the pods of an app that stands. @internal */
+/**
+ * Checks the effect of the request on the pods of an existing app.
+ *
+ * @internal
+ */
 export function changeFindings(facts: PreflightFacts): PreflightFinding[] {
   const atStake = podsAtStake(facts);
   if (!atStake) return [];
@@ -231,7 +244,7 @@ export function changeFindings(facts: PreflightFacts): PreflightFinding[] {
   return [
     ...(options.kind === 'consul'
       ? [
-          wholenessFinding(facts, set, change),
+          healthFinding(facts, set, change),
           ...paceFindings(set, change),
           ...autopilotFindings(options, set),
         ]

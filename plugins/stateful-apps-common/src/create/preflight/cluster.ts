@@ -15,7 +15,7 @@ export function clusterFindings({
       {
         check,
         level: 'refusal',
-        sentence: `Apps may not be created in the cluster ${name}.`,
+        sentence: `Creating apps is not enabled for cluster ${name}.`,
         next: choices
           ? `Choose one of ${choices}, or add it to \`statefulApps.create.clusters\`.`
           : 'Add it to `statefulApps.create.clusters`.',
@@ -27,8 +27,8 @@ export function clusterFindings({
       {
         check,
         level: 'refusal',
-        sentence: `The cluster ${name} cannot be written to: ${cluster.unreachable}`,
-        next: 'Ask again once it can.',
+        sentence: `Cannot write to cluster ${name}: ${cluster.unreachable}`,
+        next: 'Retry once the cluster is reachable.',
       },
     ];
   }
@@ -36,7 +36,7 @@ export function clusterFindings({
     {
       check,
       level: 'pass',
-      sentence: `The cluster ${name} can be written to.`,
+      sentence: `Cluster ${name} is reachable and enabled for creating apps.`,
     },
   ];
 }
@@ -55,13 +55,13 @@ export function namespaceFindings({
   ): PreflightFinding[] => [
     { check: 'namespace', level, sentence, ...(next && { next }) },
   ];
-  // Which namespaces there are is a question only where the cluster is one to choose.
+  // Namespaces are checked only in an enabled cluster.
   if (!cluster.enabled) return [];
   if (!namespace.enabled) {
     const choices = namespace.choices.join(', ');
     return finding(
       'refusal',
-      `Apps may not be created in the namespace ${name}.`,
+      `Creating apps is not enabled for namespace ${name}.`,
       `${
         choices ? `Choose one of ${choices}, or add` : 'Add'
       } it to the cluster’s \`namespaces\` in \`statefulApps.create.clusters\`.`,
@@ -69,31 +69,31 @@ export function namespaceFindings({
   }
   switch (namespace.state) {
     case 'exists':
-      return finding('pass', `The namespace ${name} exists.`);
+      return finding('pass', `Namespace ${name} exists.`);
     case 'terminating':
       return finding(
         'refusal',
-        `The namespace ${name} is being deleted, and takes no new objects.`,
-        'Wait until it is gone, or choose another one.',
+        `Namespace ${name} is terminating and accepts no new objects.`,
+        'Wait until it is deleted, or choose another namespace.',
       );
     case 'unknown':
       return finding(
         'unknown',
-        `Whether the namespace ${name} exists could not be asked: ${
+        `Cannot check whether namespace ${name} exists: ${
           namespace.message ?? 'no reason was given.'
         }`,
-        'Writing stops at the first object if it does not.',
+        'If it does not exist, creation fails at the first object.',
       );
     default:
       return namespace.mayCreate
         ? finding(
             'pass',
-            `The namespace ${name} does not exist; it is made first.`,
+            `Namespace ${name} does not exist and will be created.`,
           )
         : finding(
             'refusal',
-            `The namespace ${name} does not exist.`,
-            'Have it made, or set `createNamespaces` of the cluster in `statefulApps.create.clusters`.',
+            `Namespace ${name} does not exist.`,
+            'Create it, or set `createNamespaces` for the cluster in `statefulApps.create.clusters`.',
           );
   }
 }

@@ -4,16 +4,17 @@ import { ObjectRef, PreflightCheckName, PreflightFinding } from '../../model';
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../manifests';
 import { PreflightFacts, TriedChange } from './PreflightFacts';
 
-/** An object as a sentence names it: `Service course/web`. @public */
+/** Names an object for a message: `Service course/web`. @public */
 export function nameObject({ kind, namespace, name }: ObjectRef): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
 }
 
 /**
- * Whether an object was created here for the app of this name. Others of the
- * same name are left alone.
+ * Whether this plugin created the object for this app. Other objects with the
+ * same name are never changed.
  *
- * @param object - as the API server gave it.
+ * @param object - from the API server.
+ *
  * @public
  */
 export function isOurs(object: unknown, app: string): boolean {
@@ -25,8 +26,8 @@ export function isOurs(object: unknown, app: string): boolean {
 }
 
 /**
- * Whether an object is not being deleted. One that ends is in no new app's way:
- * Kubernetes makes nothing of its name before it is gone.
+ * Whether an object is not being deleted. A terminating object does not block a
+ * new app, because Kubernetes reuses its name only after it is gone.
  *
  * @internal
  */
@@ -38,7 +39,12 @@ export function isNotTerminating({
   return deletionTimestamp === undefined;
 }
 
-/** Whether there is a StatefulSet of the app's name. Where there is none, the app is new, and what else carries its name was left. @internal */
+/**
+ * Whether a StatefulSet with the app's name exists. If not, the app is new, and
+ * its other objects are leftovers.
+ *
+ * @internal
+ */
 export function statefulSetExists({
   objects,
 }: Pick<PreflightFacts, 'objects'>): boolean {
@@ -47,18 +53,18 @@ export function statefulSetExists({
   );
 }
 
-/** Who says that the object is theirs, as far as labels tell. */
+/** Describes an object's manager, from its labels. */
 function ownerOf(found: unknown): string {
   const metadata = asRecord(asRecord(found)?.metadata);
   const labels = asRecord(metadata?.labels) ?? {};
   const manager = labels[LABEL_MANAGED_BY];
   const instance = labels[LABEL_INSTANCE];
-  if (typeof manager !== 'string') return 'and was not created here';
+  if (typeof manager !== 'string') return 'and was not created by this plugin';
   const app = typeof instance === 'string' ? ` for ${instance}` : '';
   return `and is managed by ${cleanText(`${manager}${app}`, 128)}`;
 }
 
-/** The refusal to touch an object that is somebody else’s. @internal */
+/** The refusal to change an object that belongs to something else. @internal */
 export function foreignFinding(
   check: PreflightCheckName,
   object: ObjectRef,
@@ -69,28 +75,24 @@ export function foreignFinding(
     level: 'refusal',
     sentence: `${nameObject(object)} exists ${ownerOf(
       found,
-    )}; it is not taken over.`,
-    next: 'Choose another name for the app, or have that object removed.',
+    )}, so it is not modified.`,
+    next: 'Choose another name for the app, or remove that object.',
   };
 }
 
-/**
- * What to do where an API server does not take a change of an object.
- *
- * @public
- */
+/** The fix for a change that the API server rejected. @public */
 export function afterRefusal(
   reason: Extract<TriedChange, { refused: unknown }>['refused'],
   kind: string,
 ): string {
   switch (reason) {
     case 'conflict':
-      return 'Nothing is taken over by force: take back what the other one changed, or ask for what stands now.';
+      return 'Conflicts are not forced. Revert the other change, or request the current values.';
     case 'invalid':
       return kind === 'StatefulSet'
-        ? 'Some fields of a StatefulSet never change: to have them otherwise, delete the app, which keeps its claims, and create it again.'
-        : 'Ask for something that the API server takes.';
+        ? 'Some StatefulSet fields are immutable. To change them, delete the app, which keeps its PVCs, and recreate it.'
+        : 'Change the input to values that the API server accepts.';
     default:
-      return 'Ask again once the cluster answers.';
+      return 'Retry once the cluster responds.';
   }
 }

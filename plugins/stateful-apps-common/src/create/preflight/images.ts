@@ -5,7 +5,9 @@ import { PreflightFacts } from './PreflightFacts';
 
 const check = 'image';
 
-/** Whether each start of a pod may bring another version. */
+/**
+ * Whether the image has no fixed version, so each pod start may pull another.
+ */
 function isFloating(image: string): boolean {
   const name = image.slice(image.lastIndexOf('/') + 1);
   return !image.includes('@') && (!name.includes(':') || /:latest$/.test(name));
@@ -20,20 +22,20 @@ export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
         check,
         level: 'refusal',
         sentence: problem,
-        next: 'Correct the name of the image.',
+        next: 'Correct the image reference.',
       };
     }
     return isFloating(image)
       ? {
           check,
           level: 'warning',
-          sentence: `The image ${image} is whatever is newest when a pod starts: identities may come to run different versions.`,
-          next: 'Name a version or a digest.',
+          sentence: `Image ${image} resolves to the latest version whenever a pod starts, so replicas may run different versions.`,
+          next: 'Pin a version or a digest.',
         }
       : {
           check,
           level: 'pass',
-          sentence: `The image ${image} is well-formed; whether it exists shows when a node pulls it.`,
+          sentence: `Image ${image} is a valid reference. Whether it exists is known only when a node pulls it.`,
         };
   });
 }

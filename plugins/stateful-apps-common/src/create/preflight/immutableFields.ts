@@ -5,6 +5,7 @@ import {
 } from '../../annotations';
 import { pointsBackAt } from '../../entities/entityLink';
 import { projectObject } from '../../kubernetes/projectObject';
+import { shellCommand } from '../../lib/shell';
 import {
   ClaimTemplateFacts,
   ConsulOptions,
@@ -24,7 +25,7 @@ interface SetProblem {
 const SWITCHES = [
   { volume: 'gossip', name: 'Gossip encryption' },
   { volume: 'tls', name: 'TLS' },
-  { volume: 'acl', name: 'Access control' },
+  { volume: 'acl', name: 'ACL enforcement' },
 ] as const;
 
 function describeTemplates(templates: ClaimTemplateFacts[]): string {
@@ -38,69 +39,72 @@ function describeTemplates(templates: ClaimTemplateFacts[]): string {
   );
 }
 
-/** Fields of a set that the API server never lets change. */
-function fixedProblems(
-  standing: StatefulSetFacts,
+/** Changes to immutable StatefulSet fields. */
+function immutableProblems(
+  existing: StatefulSetFacts,
   wanted: StatefulSetFacts,
 ): SetProblem[] {
   const changed = [
-    ...(standing.podManagementPolicy === wanted.podManagementPolicy
+    ...(existing.podManagementPolicy === wanted.podManagementPolicy
       ? []
       : [
-          `podManagementPolicy (${standing.podManagementPolicy} to ${wanted.podManagementPolicy})`,
+          `podManagementPolicy (${existing.podManagementPolicy} to ${wanted.podManagementPolicy})`,
         ]),
-    ...(describeTemplates(standing.claimTemplates) ===
+    ...(describeTemplates(existing.claimTemplates) ===
     describeTemplates(wanted.claimTemplates)
       ? []
-      : ['the volumes of its identities']),
+      : ['volumeClaimTemplates']),
   ];
   return changed.map(what => ({
-    sentence: `StatefulSet ${standing.namespace}/${standing.name} exists, and Kubernetes does not let it change ${what}.`,
-    next: 'Ask for what it has, or delete the app, which keeps its claims, and create it again.',
+    sentence: `StatefulSet ${existing.namespace}/${existing.name} exists, and Kubernetes does not allow changing its ${what}.`,
+    next: 'Keep the current values, or delete the app, which keeps its PVCs, and recreate it.',
   }));
 }
 
-/** Servers with and without one of these do not understand each other while pods are replaced one by one. */
+/**
+ * During a rollout, servers with and without one of these features cannot
+ * communicate.
+ */
 function switchProblems(
-  standing: StatefulSetFacts,
+  existing: StatefulSetFacts,
   wanted: StatefulSetFacts,
 ): SetProblem[] {
   const has = (set: StatefulSetFacts, volume: string) =>
     set.templateVolumes.some(({ name }) => name === volume);
   return SWITCHES.filter(
-    ({ volume }) => has(standing, volume) !== has(wanted, volume),
+    ({ volume }) => has(existing, volume) !== has(wanted, volume),
   ).map(({ volume, name }) => {
     const isOn = has(wanted, volume);
-    // Volumes keep the gossip key, and servers on them would go on with it.
-    const claims = volume === 'gossip' && !isOn ? ', with its claims' : '';
+    // The gossip key is stored on the volumes, and servers would keep using it.
+    const claims = volume === 'gossip' && !isOn ? ', including its PVCs' : '';
     return {
-      sentence: `${name} of the running Consul cluster would be switched ${
-        isOn ? 'on' : 'off'
-      }: servers that have it and servers that do not would lose each other while pods are replaced.`,
-      next: `Create a second cluster and move the data by a snapshot, or delete this one first${claims}.`,
+      sentence: `${name} would be ${
+        isOn ? 'enabled' : 'disabled'
+      } on the running Consul cluster. Updated and old servers could not communicate during the rollout.`,
+      next: `Create a second cluster and move the data with a snapshot, or delete this cluster first${claims}.`,
     };
   });
 }
 
 /**
- * With pods that come up all at once Kubernetes also ends all surplus ones at
- * once, and replaces another one meanwhile. Five servers bear it to become
- * three where each of them leaves; where they do not, the quorum is lost.
+ * With `Parallel`, Kubernetes stops all surplus pods at once and may replace
+ * another meanwhile. Five servers can scale to three only if each leaves
+ * gracefully; otherwise quorum is lost.
  */
 const STEP = 2;
 const LEAST = 3;
 
 function shrinkProblems(
-  standing: StatefulSetFacts,
+  existing: StatefulSetFacts,
   { servers }: ConsulOptions,
 ): SetProblem[] {
-  const { replicas } = standing;
+  const { replicas } = existing;
   if (servers >= replicas) return [];
   if (servers < LEAST) {
     return [
       {
-        sentence: `${servers} of ${replicas} servers would remain, fewer than can keep a quorum while the others leave.`,
-        next: 'Create a cluster of that size and move the data by a snapshot.',
+        sentence: `${servers} of ${replicas} servers would remain, too few to keep quorum while the others leave.`,
+        next: 'Create a new cluster of that size and move the data with a snapshot.',
       },
     ];
   }
@@ -109,61 +113,67 @@ function shrinkProblems(
       {
         sentence: `${
           replicas - servers
-        } of ${replicas} servers would leave at once, which may take the quorum.`,
-        next: `Go down in steps of ${STEP}, first to ${
+        } of ${replicas} servers would leave at once, which may lose quorum.`,
+        next: `Scale down in steps of ${STEP}, first to ${
           replicas - STEP
         }, and wait until the app is healthy.`,
       },
     ];
   }
-  if (leavesOnShutdown(standing)) return [];
+  if (leavesOnShutdown(existing)) return [];
   return [
     {
       sentence:
-        'Its servers do not leave when their pods end: those that are taken away would still count as voters, and the quorum would be lost.',
-      next: 'Switch `leave` on first, and ask for fewer servers once that is rolled out.',
+        'The servers do not leave on shutdown. Removed servers would still count as voters, and quorum would be lost.',
+      next: 'Enable `leave` first, and scale down after that rollout has finished.',
     },
   ];
 }
 
-/** The entity gives its owners rights over the app, deletion among them: to create again must not give them. */
+/**
+ * The entity's owners get permissions on the app, including deletion, so a
+ * rerun must not change the link.
+ */
 function entityProblems(
-  standing: StatefulSetFacts,
+  existing: StatefulSetFacts,
   { entityRef }: CreateAppRequest,
 ): SetProblem[] {
   const entity =
-    standing.annotations[ANNOTATION_ENTITY] ?? standing.labels[LABEL_ENTITY];
+    existing.annotations[ANNOTATION_ENTITY] ?? existing.labels[LABEL_ENTITY];
   if (entity === undefined) {
     if (entityRef === undefined) return [];
-    const { namespace, name } = standing;
+    const { namespace, name } = existing;
     return [
       {
-        sentence: `StatefulSet ${namespace}/${name} belongs to no entity, and to create it again does not give it to the owners of ${entityRef}.`,
-        next: `Leave \`entityRef\` out, or have somebody who may change the StatefulSet name its entity: \`kubectl -n ${namespace} annotate statefulset ${name} ${ANNOTATION_ENTITY}=${entityRef}\`.`,
+        sentence: `StatefulSet ${namespace}/${name} is not linked to an entity, and a rerun cannot give it to the owners of ${entityRef}.`,
+        next: `Omit \`entityRef\`, or link the StatefulSet first: \`${shellCommand`kubectl -n ${namespace} annotate statefulset ${name} ${ANNOTATION_ENTITY}=${entityRef}`}\`.`,
       },
     ];
   }
-  if (entityRef !== undefined && pointsBackAt(standing, entityRef)) return [];
+  if (entityRef !== undefined && pointsBackAt(existing, entityRef)) return [];
   return [
     {
-      sentence: `StatefulSet ${standing.namespace}/${standing.name} belongs to the entity ${entity}.`,
-      next: `Name that entity as \`entityRef\`, or choose another name for the app.`,
+      sentence: `StatefulSet ${existing.namespace}/${existing.name} is linked to the entity ${entity}.`,
+      next: 'Set `entityRef` to that entity, or choose another name for the app.',
     },
   ];
 }
 
-/** An owner that the StatefulSet describes counts as one that the catalog has. */
+/**
+ * An owner in the StatefulSet's description becomes the catalog owner, so a
+ * rerun must not change it.
+ */
 function ownerProblems(
-  standing: StatefulSetFacts,
+  existing: StatefulSetFacts,
   { entity }: CreateAppRequest,
 ): SetProblem[] {
-  const described = describedEntity(standing);
+  const described = describedEntity(existing);
   if (!described) {
     if (!entity) return [];
     return [
       {
-        sentence: `StatefulSet ${standing.namespace}/${standing.name} names no owner of its component, and to create it again does not make ${entity.owner} that.`,
-        next: 'In the form, name the repository of the component again; where none can be made, have the app deleted. In a template, leave `entity` out, and register the catalog-info.yaml of the component where the catalog does not have it.',
+        sentence: `StatefulSet ${existing.namespace}/${existing.name} names no owner for its component, and a rerun cannot make ${entity.owner} the owner.`,
+        next: 'In the form, enter the component’s repository again; if no repository can be created, delete the app. In a template, omit `entity`, and register the component’s catalog-info.yaml if the catalog lacks it.',
       },
     ];
   }
@@ -171,33 +181,33 @@ function ownerProblems(
   const { owner } = described.description;
   return [
     {
-      sentence: `StatefulSet ${standing.namespace}/${standing.name} describes ${
+      sentence: `StatefulSet ${existing.namespace}/${existing.name} describes ${
         described.entityRef
       } as owned by ${owner}, and this would ${
-        entity ? `make ${entity.owner} its owner` : 'take its owner away'
+        entity ? `make ${entity.owner} its owner` : 'remove its owner'
       }.`,
       next: entity
-        ? `Name ${owner} as the owner, as it is now.`
-        : `In the form, leave the repository empty, as it was; in a template, name ${owner} as the owner in \`entity\`. To move the component into a repository, first have the annotation ${ANNOTATION_CATALOG_INFO} taken off the StatefulSet.`,
+        ? `Keep ${owner} as the owner.`
+        : `In the form, leave the repository empty, as before. In a template, set the owner in \`entity\` to ${owner}. To move the component to a repository, first remove the annotation ${ANNOTATION_CATALOG_INFO} from the StatefulSet.`,
     },
   ];
 }
 
 function kindProblems(
-  standing: StatefulSetFacts,
+  existing: StatefulSetFacts,
   { options }: CreateAppRequest,
 ): SetProblem[] {
-  const kind = standing.labels[LABEL_NAME];
+  const kind = existing.labels[LABEL_NAME];
   if (kind === options.kind) return [];
   return [
     {
-      sentence: `StatefulSet ${standing.namespace}/${standing.name} is an app of another kind, ${kind}.`,
+      sentence: `StatefulSet ${existing.namespace}/${existing.name} is another kind of app: ${kind}.`,
       next: 'Choose another name for the app.',
     },
   ];
 }
 
-/** The set that would be written, seen as one that stands. */
+/** Projects the requested StatefulSet, to compare it with the existing one. */
 function projectDesired(request: CreateAppRequest): StatefulSetFacts {
   const set = buildApp(request).objects.find(
     ({ kind }) => kind === 'StatefulSet',
@@ -207,36 +217,40 @@ function projectDesired(request: CreateAppRequest): StatefulSetFacts {
 }
 
 /**
- * Why a StatefulSet of ours that exists cannot become what is asked for.
+ * Why an existing StatefulSet that this plugin created cannot be changed as
+ * requested.
  *
- * @param found - as the API server gave it.
+ * @param found - from the API server.
+ *
  * @internal
  */
 export function findSetProblems(
   request: CreateAppRequest,
   found: unknown,
 ): SetProblem[] {
-  const standing = projectObject('statefulsets', found);
-  if (!standing) {
+  const existing = projectObject('statefulsets', found);
+  if (!existing) {
     const { namespace, name } = request.ref;
     return [
       {
-        sentence: `StatefulSet ${namespace}/${name} exists, and cannot be read.`,
-        next: `Look at it: \`kubectl -n ${namespace} get statefulset ${name} -o yaml\`.`,
+        sentence: `StatefulSet ${namespace}/${name} exists but cannot be parsed.`,
+        next: `Inspect it: \`${shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`}\`.`,
       },
     ];
   }
-  const other = kindProblems(standing, request);
+  const other = kindProblems(existing, request);
   if (other.length > 0) return other;
   const wanted = projectDesired(request);
-  const strange = entityProblems(standing, request);
+  const linkProblems = entityProblems(existing, request);
   return [
-    ...(strange.length > 0 ? strange : ownerProblems(standing, request)),
-    ...fixedProblems(standing, wanted),
+    ...(linkProblems.length > 0
+      ? linkProblems
+      : ownerProblems(existing, request)),
+    ...immutableProblems(existing, wanted),
     ...(request.options.kind === 'consul'
       ? [
-          ...switchProblems(standing, wanted),
-          ...shrinkProblems(standing, request.options),
+          ...switchProblems(existing, wanted),
+          ...shrinkProblems(existing, request.options),
         ]
       : []),
   ];

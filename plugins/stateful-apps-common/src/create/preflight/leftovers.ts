@@ -9,7 +9,7 @@ import {
 } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
-/** Whether the app that is asked for will belong to whom the object belongs. */
+/** Whether the requested app would have the same owner as the object. */
 function isTheirs(
   { entityRef, owner }: Ownership,
   { request, catalog }: PreflightFacts,
@@ -21,7 +21,7 @@ function isTheirs(
 }
 
 function describe({ entityRef, owner }: Ownership): string {
-  return owner === undefined ? entityRef : `${entityRef} of ${owner}`;
+  return owner === undefined ? entityRef : `${entityRef} (owner ${owner})`;
 }
 
 /** An added replica mounts any PVC that has its name, whoever created that PVC. */
@@ -52,8 +52,8 @@ function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
 }
 
 /**
- * Keys and data that an earlier app of this name has left would be those of the
- * new one: they are given to nobody else.
+ * A new app would inherit the keys and data that an earlier app of this name
+ * left, so it must have the same owner.
  *
  * @internal
  */
@@ -89,9 +89,9 @@ export function leftoverFindings(facts: PreflightFacts): PreflightFinding[] {
   return [...owners].map(([owner, names]) => ({
     check: 'names',
     level: 'refusal',
-    sentence: `An earlier app ${app} belonged to ${owner}, and what is left of it is given to nobody else: ${names
+    sentence: `An earlier app ${app} belonged to ${owner}, and another owner cannot reuse its remaining objects: ${names
       .sort()
       .join(', ')}.`,
-    next: 'Choose another name for the app, or have its owner delete what is left: `stateful-apps:delete` with `deleteClaims` and `deleteSecrets`.',
+    next: 'Choose another name for the app, or ask the owner to delete these objects and their data: `stateful-apps:delete` with `deleteClaims` and `deleteSecrets`.',
   }));
 }

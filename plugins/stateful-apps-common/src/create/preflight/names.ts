@@ -15,20 +15,20 @@ const check = 'names';
 
 type PresentObject = Extract<StandingObject, { state: 'present' }>;
 
-/** Why an object of ours cannot become what is asked for. */
+/** Why an object that this plugin created cannot be changed as requested. */
 function problemsOf(
   request: PreflightFacts['request'],
   { object, found, tried }: PresentObject,
 ): Array<{ sentence: string; next: string }> {
   const known =
     object.kind === 'StatefulSet' ? findSetProblems(request, found) : [];
-  // The API server would say the same in its own words.
+  // The dry run's error would repeat the known problems.
   if (known.length > 0 || !tried || 'after' in tried) return known;
   return [
     {
       sentence: `${nameObject(
         object,
-      )} exists, and the API server does not take the change: ${tried.message}`,
+      )} exists, and the API server rejects the change: ${tried.message}`,
       next: afterRefusal(tried.refused, object.kind),
     },
   ];
@@ -44,25 +44,25 @@ export function namesFindings({
   const findings: PreflightFinding[] = [];
   let ours = 0;
   const others = objects.filter(({ object }) => object.kind !== 'Secret');
-  for (const standing of others) {
-    const { object } = standing;
-    if (standing.state === 'unknown') {
+  for (const existing of others) {
+    const { object } = existing;
+    if (existing.state === 'unknown') {
       findings.push({
         check,
         level: 'unknown',
-        sentence: `Whether ${nameObject(object)} exists could not be asked: ${
-          standing.message
+        sentence: `Cannot check whether ${nameObject(object)} exists: ${
+          existing.message
         }`,
-        next: 'Writing stops there if it belongs to somebody else.',
+        next: 'If it belongs to something else, creation stops at this object.',
       });
     }
-    if (standing.state !== 'present') continue;
-    if (!isOurs(standing.found, app)) {
-      findings.push(foreignFinding(check, object, standing.found));
+    if (existing.state !== 'present') continue;
+    if (!isOurs(existing.found, app)) {
+      findings.push(foreignFinding(check, object, existing.found));
       continue;
     }
     ours += 1;
-    for (const problem of problemsOf(request, standing)) {
+    for (const problem of problemsOf(request, existing)) {
       findings.push({ check, level: 'refusal', ...problem });
     }
   }
@@ -72,7 +72,7 @@ export function namesFindings({
       {
         check,
         level: 'pass',
-        sentence: `The app ${app} was created here and is brought to what is asked for.`,
+        sentence: `App ${app} was created by this plugin and will be updated to match the request.`,
       },
     ];
   }
@@ -89,19 +89,18 @@ export function namesFindings({
         {
           check,
           level: 'unknown',
-          sentence: `Whether names that the app ${app} needs are taken is not known.`,
-          next: 'Writing stops at the first object that belongs to somebody else.',
+          sentence: `Unknown whether the object names that app ${app} needs are in use.`,
+          next: 'Creation stops at the first object that belongs to something else.',
         },
       ];
 }
 
-/** Pods that have ended take no requests, and no server looks for them. */
+/** Finished pods get no traffic, and no server tries to join them. */
 const ENDED: readonly string[] = ['Succeeded', 'Failed'];
 
 /**
- * Services, and servers of Consul that look for each other, know the pods of a
- * new app by its label alone: those of somebody else that carry it as well
- * would be taken for its own.
+ * Services and Consul's `retry-join` select pods only by the `app` label, so
+ * they would also select foreign pods that have it.
  *
  * @internal
  */
@@ -116,12 +115,12 @@ export function foreignObjectFindings(
       {
         check,
         level: 'unknown',
-        sentence: `Whether pods of somebody else carry the label app=${app} is not known: ${pods.message}`,
-        next: 'The app would take those that do for its own.',
+        sentence: `Cannot check whether other pods have the label app=${app}: ${pods.message}`,
+        next: 'The app would treat such pods as its own.',
       },
     ];
   }
-  const strangers = pods.items
+  const foreignPods = pods.items
     .filter(isNotTerminating)
     .filter(
       ({ labels, phase }) =>
@@ -129,8 +128,8 @@ export function foreignObjectFindings(
         !ENDED.includes(phase) &&
         !isOurs({ metadata: { labels } }, app),
     );
-  if (strangers.length === 0) return [];
-  const names = listFirst(strangers.map(({ name }) => name).sort());
+  if (foreignPods.length === 0) return [];
+  const names = listFirst(foreignPods.map(({ name }) => name).sort());
   const taken =
     request.options.kind === 'consul'
       ? 'join them and send them requests'
@@ -139,7 +138,7 @@ export function foreignObjectFindings(
     {
       check,
       level: 'refusal',
-      sentence: `Pods of somebody else carry the label app=${app}, by which the app finds its own, and it would ${taken}: ${names}.`,
+      sentence: `Other pods have the label app=${app}, which the app uses as its selector, so it would ${taken}: ${names}.`,
       next: 'Choose another name for the app.',
     },
   ];

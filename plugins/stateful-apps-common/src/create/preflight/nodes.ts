@@ -1,5 +1,5 @@
 import { placeOf, takesPods } from '../../assess/placement';
-import { quote } from '../../lib/shell';
+import { shellCommand } from '../../lib/shell';
 import { NodeFacts, PreflightFinding } from '../../model';
 import { PreflightFacts } from './PreflightFacts';
 
@@ -22,46 +22,46 @@ function apartFindings(
     return {
       check,
       level: 'unknown',
-      sentence: `Whether there are places enough by the nodes’ label ${topologyKey} is not known, as that label is not kept.`,
-      next: `Look for ${servers} values: \`kubectl get nodes -L ${quote(
-        topologyKey,
-      )}\`.`,
+      sentence: `Cannot check whether the node label ${topologyKey} has enough values, because the preflight does not read it.`,
+      next: `Check for at least ${servers} values: \`${shellCommand`kubectl get nodes -L ${topologyKey}`}\`.`,
     };
   }
   const placeOfEach = nodes.map(node => placeOf(node, topologyKey));
   const without = placeOfEach.filter(place => place === undefined).length;
   if (without > 0) {
-    // The scheduler holds the rule only between nodes that have the label.
+    // The scheduler applies the rule only to nodes that have the label.
     return {
       check,
       level: 'warning',
-      sentence: `The label ${topologyKey} is missing on ${without} of ${nodes.length} nodes that take pods: nothing keeps servers apart there.`,
-      next: 'Label them, or keep servers apart by `kubernetes.io/hostname`.',
+      sentence: `The label ${topologyKey} is missing on ${without} of ${nodes.length} schedulable nodes, so anti-affinity does not apply there.`,
+      next: 'Label those nodes, or use the topology key `kubernetes.io/hostname`.',
     };
   }
   const places = new Set(placeOfEach);
-  const count = `${servers} servers and ${places.size} ${noun} that take pods`;
+  const count = `${servers} ${servers === 1 ? 'server' : 'servers'} and ${
+    places.size
+  } schedulable ${places.size === 1 ? noun.slice(0, -1) : noun}`;
   if (places.size >= servers) {
     return {
       check,
       level: 'pass',
-      sentence: `There are ${count}: no two servers need share one.`,
+      sentence: `The app has ${count}, so no servers need to share one.`,
     };
   }
   return type === 'required'
     ? {
         check,
         level: 'refusal',
-        sentence: `There are ${count}, and no two servers may share one: ${
+        sentence: `The app has ${count}, and anti-affinity is required: ${
           servers - places.size
         } would stay Pending.`,
-        next: `Ask for fewer servers, add ${noun}, or make the anti-affinity preferred.`,
+        next: `Use fewer servers, add ${noun}, or make the anti-affinity preferred.`,
       }
     : {
         check,
         level: 'warning',
-        sentence: `There are ${count}: some servers share one, and are lost with it together.`,
-        next: `Add ${noun}, or ask for fewer servers.`,
+        sentence: `The app has ${count}, so some servers share one and would fail together.`,
+        next: `Add ${noun}, or use fewer servers.`,
       };
 }
 
@@ -75,8 +75,8 @@ export function nodesFindings({
       {
         check,
         level: 'unknown',
-        sentence: `Whether there are nodes enough is not known: ${nodes.message}`,
-        next: 'Pods that find none stay Pending.',
+        sentence: `Cannot check whether there are enough nodes: ${nodes.message}`,
+        next: 'Pods that cannot be scheduled stay Pending.',
       },
     ];
   }
@@ -90,11 +90,9 @@ export function nodesFindings({
       {
         check,
         level: 'pass',
-        sentence: `There ${
-          able.length === 1
-            ? 'is 1 node that takes'
-            : `are ${able.length} nodes that take`
-        } pods; identities may share them.`,
+        sentence: `${
+          able.length === 1 ? '1 node is' : `${able.length} nodes are`
+        } schedulable, and replicas can share a node.`,
       },
     ];
   }
@@ -102,8 +100,8 @@ export function nodesFindings({
     {
       check,
       level: 'refusal',
-      sentence: 'There is no node that takes pods: all would stay Pending.',
-      next: 'See `kubectl get nodes` for those that are not ready, cordoned or tainted.',
+      sentence: 'No node is schedulable, so all pods would stay Pending.',
+      next: 'Check `kubectl get nodes` for nodes that are not ready, cordoned or tainted.',
     },
   ];
 }

@@ -2,20 +2,22 @@ import { ObjectRef, PreflightFinding } from '../../model';
 import { AppManifests } from '../manifests';
 import { PreflightFacts } from './PreflightFacts';
 
-/** A right in the words of a SelfSubjectAccessReview. @public */
+/** An RBAC permission, as in a SelfSubjectAccessReview. @public */
 export interface NeededRight {
   verb: 'get' | 'list' | 'create' | 'patch';
   /** `''` for the core group. */
   group: string;
   /** Plural, in lower case. */
   resource: string;
-  /** Left out for cluster-scoped resources; of what is done to a namespace, itself. */
+  /**
+   * Absent for cluster-scoped resources. For an action on a namespace, that
+   * namespace.
+   */
   namespace?: string;
 }
 
 /**
- * Every object of which an app consists, its Secrets first, in the order of
- * writing.
+ * References to all objects of an app in write order, Secrets first.
  *
  * @public
  */
@@ -43,11 +45,12 @@ function groupOf(apiVersion: string): string {
 }
 
 /**
- * The rights that creating an app takes: to look at each kind of its objects
- * and to apply them, which is to create and to patch. Role and RoleBinding
- * also take what the Role grants, as nobody may give what they do not have.
+ * The RBAC permissions needed to create an app: `get`, `create` and `patch` on
+ * each kind of object. Creating the Role and RoleBinding also requires what the
+ * Role grants, because RBAC prevents escalation.
  *
- * @param createNamespace - whether the namespace is to be made first.
+ * @param createNamespace - whether the namespace is created first.
+ *
  * @public
  */
 export function listNeededRights(
@@ -77,8 +80,9 @@ export function listNeededRights(
   if (createNamespace) {
     const { namespace } = manifests.objects[0].metadata;
     for (const verb of VERBS) {
-      // Kubernetes judges what is done to a namespace as if it were done in it,
-      // so that a RoleBinding there may allow it; there is none before it exists.
+      // Kubernetes authorizes an action on a namespace within that namespace,
+      // so a RoleBinding can allow it. For `create`, the namespace does not
+      // exist yet.
       add({
         verb,
         group: '',
@@ -115,7 +119,7 @@ export function permissionFindings({
     findings.push({
       check,
       level: 'refusal',
-      sentence: `The credential that creates apps lacks rights: ${describe(
+      sentence: `The create ServiceAccount lacks RBAC permissions: ${describe(
         lacking.map(({ right }) => right),
       )}.`,
       next: 'Apply docs/rbac/create.yaml to the cluster, with a RoleBinding in this namespace.',
@@ -125,18 +129,17 @@ export function permissionFindings({
     findings.push({
       check,
       level: 'unknown',
-      sentence: `Whether the credential that creates apps has all rights could not be asked: ${
+      sentence: `Cannot check the RBAC permissions of the create ServiceAccount: ${
         unasked[0].message ?? 'no reason was given.'
       }`,
-      next: 'Writing stops at the first object for which they lack.',
+      next: 'Creation stops at the first object for which a permission is missing.',
     });
   }
   if (rights.length > 0 && findings.length === 0) {
     findings.push({
       check,
       level: 'pass',
-      sentence:
-        'The credential that creates apps has all rights that it takes.',
+      sentence: 'The create ServiceAccount has all required RBAC permissions.',
     });
   }
   return findings;

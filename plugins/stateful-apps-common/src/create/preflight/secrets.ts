@@ -19,39 +19,39 @@ export function secretsFindings({
 }: PreflightFacts): PreflightFinding[] {
   const app = request.ref.name;
   const findings: PreflightFinding[] = [];
-  for (const standing of objects) {
-    if (standing.object.kind !== 'Secret') continue;
-    const name = nameObject(standing.object);
-    if (standing.state === 'unknown') {
+  for (const existing of objects) {
+    if (existing.object.kind !== 'Secret') continue;
+    const name = nameObject(existing.object);
+    if (existing.state === 'unknown') {
       findings.push({
         check,
         level: 'unknown',
-        sentence: `Whether ${name} exists could not be asked: ${standing.message}`,
-        next: 'Writing stops there if it belongs to somebody else.',
+        sentence: `Cannot check whether ${name} exists: ${existing.message}`,
+        next: 'If it belongs to something else, creation stops at this object.',
       });
-    } else if (standing.state === 'absent') {
+    } else if (existing.state === 'absent') {
       findings.push({
         check,
         level: 'pass',
-        sentence: `${name} is made along with the app; its values are shown nowhere.`,
+        sentence: `${name} will be created with the app. Its values are never shown.`,
       });
-    } else if (isOurs(standing.found, app)) {
+    } else if (isOurs(existing.found, app)) {
       findings.push({
         check,
         level: 'pass',
-        sentence: `${name} was made here and is kept.`,
+        sentence: `${name} was created by this plugin and is kept.`,
       });
     } else {
-      findings.push(foreignFinding(check, standing.object, standing.found));
+      findings.push(foreignFinding(check, existing.object, existing.found));
     }
   }
   return findings;
 }
 
 /**
- * A server prefers the gossip key that its volume keeps to the one that it is
- * started with. On volumes of an earlier cluster, servers would go on with the
- * old key, and those with new volumes would never find them.
+ * A server prefers the gossip key on its volume to the configured one. Servers
+ * on an earlier cluster's volumes would keep the old key, and servers on new
+ * volumes could never join them.
  *
  * @internal
  */
@@ -83,15 +83,15 @@ export function gossipKeyFindings(facts: PreflightFacts): PreflightFinding[] {
   const [others, keep] = options.gossipEncryption
     ? [
         'with a new key',
-        `Put Secret ${ref.namespace}/${secret} back from a copy`,
+        `Restore Secret ${ref.namespace}/${secret} from a copy`,
       ]
-    : ['without one', 'Switch gossip encryption on'];
+    : ['without a key', 'Enable gossip encryption'];
   return [
     {
       check,
       level: 'refusal',
-      sentence: `Volumes that an earlier cluster has left keep its gossip key, and servers on them would go on with it: ${names}. Servers ${others} would never find them.`,
-      next: `${keep}, or have these claims deleted, and the data on them: \`stateful-apps:delete\` with \`deleteClaims\`.`,
+      sentence: `PVCs of an earlier cluster still hold its gossip key, and servers on them would keep using it: ${names}. Servers ${others} could never join them.`,
+      next: `${keep}, or delete these PVCs and their data: \`stateful-apps:delete\` with \`deleteClaims\`.`,
     },
   ];
 }

@@ -10,7 +10,7 @@ const check = 'storage';
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
 
-/** Of several defaults Kubernetes takes the newest. */
+/** If several StorageClasses are the default, Kubernetes uses the newest. */
 function defaultOf(
   classes: StorageClassFacts[],
 ): StorageClassFacts | undefined {
@@ -24,15 +24,15 @@ function defaultOf(
 function describe(found: StorageClassFacts): string {
   const binding =
     found.bindingMode === 'WaitForFirstConsumer'
-      ? 'a volume is made where the scheduler puts the pod'
-      : 'a volume is made at once, and the pod must go where it is';
+      ? 'a volume is provisioned where the pod is scheduled'
+      : 'a volume is provisioned immediately and determines where the pod runs';
   const reclaim =
     found.reclaimPolicy === 'Delete'
-      ? 'a volume is deleted with its claim'
-      : 'a volume outlives its claim';
-  return `The storage class ${found.name}${
-    found.isDefault ? ', the default,' : ''
-  } is there: ${binding} (${found.bindingMode}), and ${reclaim} (${
+      ? 'it is deleted with its PVC'
+      : 'it is kept when its PVC is deleted';
+  return `StorageClass ${found.name}${
+    found.isDefault ? ' (default)' : ''
+  } exists: ${binding} (${found.bindingMode}), and ${reclaim} (${
     found.reclaimPolicy
   }).`;
 }
@@ -48,15 +48,15 @@ function classFinding(
   if (found) return { check, level: 'pass', sentence: describe(found) };
   const names = classes.map(({ name }) => name).join(', ');
   const next = names
-    ? `Choose one of ${names}, or do without claims.`
-    : 'There is none at all: install a storage provider, or do without claims; data then die with the pod.';
+    ? `Choose one of ${names}, or create the app without PVCs.`
+    : 'The cluster has no StorageClass. Install a storage provisioner, or create the app without PVCs; its data is then lost with the pod.';
   return {
     check,
     level: 'refusal',
     sentence:
       claim.storageClass === undefined
-        ? 'There is no default storage class: claims would stay Pending.'
-        : `There is no storage class ${claim.storageClass}: claims would stay Pending.`,
+        ? 'There is no default StorageClass, so the PVCs would stay Pending.'
+        : `There is no StorageClass ${claim.storageClass}, so the PVCs would stay Pending.`,
     next,
   };
 }
@@ -70,7 +70,7 @@ function withoutClaim(
       check,
       level: 'pass',
       sentence:
-        'Pages lie in an emptyDir: what is changed in them dies with the pod, and the new pod begins with the first ones.',
+        'Pages are stored in an emptyDir. Changes are lost with the pod, and a new pod starts with the original pages.',
     };
   }
   return {
@@ -78,13 +78,16 @@ function withoutClaim(
     level: 'warning',
     sentence:
       type === 'none'
-        ? 'There is no volume: data die with the container, and with all servers at once all data are lost.'
-        : 'Data lie in an emptyDir and die with the pod; with all pods at once all data are lost.',
-    next: 'Ask for claims to keep them, or for backups.',
+        ? 'There is no volume, so a server’s data is lost with its container. Losing all servers at once loses all data.'
+        : 'A server’s data is in an emptyDir and is lost with its pod. Losing all pods at once loses all data.',
+    next: 'Use PVCs to keep the data, or schedule backups.',
   };
 }
 
-/** Claims of an app that is gone: a new StatefulSet takes those that have the right names. */
+/**
+ * PVCs left by a deleted app. A new StatefulSet mounts any PVC with a matching
+ * name.
+ */
 function leftovers(facts: PreflightFacts): PreflightFinding[] {
   const { request, claims } = facts;
   const { ref, options } = request;
@@ -94,8 +97,8 @@ function leftovers(facts: PreflightFacts): PreflightFinding[] {
       {
         check,
         level: 'unknown',
-        sentence: `Whether claims of these names exist is not known: ${claims.message}`,
-        next: 'A new StatefulSet uses those that do, with what lies on them.',
+        sentence: `Cannot check for existing PVCs with the app's names: ${claims.message}`,
+        next: 'A new StatefulSet reuses such PVCs and their data.',
       },
     ];
   }
@@ -122,16 +125,16 @@ function leftovers(facts: PreflightFacts): PreflightFinding[] {
     findings.push({
       check,
       level: 'refusal',
-      sentence: `Claims that the app would use exist and were not made for it; they are not taken over: ${foreign}.`,
-      next: 'Choose another name for the app, or have them removed.',
+      sentence: `The app would mount existing PVCs that were not created for it: ${foreign}.`,
+      next: 'Choose another name for the app, or remove these PVCs.',
     });
   }
   if (left) {
     findings.push({
       check,
       level: 'warning',
-      sentence: `Claims of these names exist and are used as they are, with what lies on them: ${left}.`,
-      next: 'Delete them first if the app is to begin empty.',
+      sentence: `Existing PVCs will be reused with their data: ${left}.`,
+      next: 'Delete them first if the app should start empty.',
     });
   }
   return findings;
@@ -151,8 +154,8 @@ export function storageFindings(facts: PreflightFacts): PreflightFinding[] {
     {
       check,
       level: 'unknown',
-      sentence: `Whether the storage class is there is not known: ${storageClasses.message}`,
-      next: 'Without it claims stay Pending, and their pods with them.',
+      sentence: `Cannot check whether the StorageClass exists: ${storageClasses.message}`,
+      next: 'Without it, the PVCs and their pods stay Pending.',
     },
     ...leftovers(facts),
   ];

@@ -2,8 +2,8 @@ import { AppObjects } from '../../advise/__testUtils__/AppObjects';
 import { AppInputs, StatefulSetFacts } from '../../model';
 
 /**
- * A recorded condition with what a manifest says about its pods: what keeps
- * them apart, and how servers are run.
+ * A recorded state, combined with a manifest's anti-affinity rules and Consul
+ * settings.
  */
 export function withTemplate(
   inputs: AppInputs,

@@ -7,8 +7,11 @@ function isDue({ votesAt }: RaftServer, at: number): boolean {
   return votesAt !== undefined && votesAt <= at;
 }
 
-/** What is due at an instant: voters that return need nobody, all else needs a leader. */
-function turn(raft: RaftState, at: number): RaftServer[] {
+/**
+ * Applies the events due at a time. A voter can return without a leader;
+ * everything else needs one.
+ */
+function applyDueEvents(raft: RaftState, at: number): RaftServer[] {
   const vote = ({ ordinal }: RaftServer): RaftServer => ({
     ordinal,
     voter: true,
@@ -28,7 +31,12 @@ function turn(raft: RaftState, at: number): RaftServer[] {
   return next;
 }
 
-/** Lets time pass: servers return, join and are removed. `Infinity` is until nothing happens any more. @internal */
+/**
+ * Advances time: servers return, join and are removed. `Infinity` runs until
+ * nothing changes.
+ *
+ * @internal
+ */
 export function advance(raft: RaftState, to: number): RaftState {
   const instants = raft.servers
     .flatMap(({ votesAt, lostAt }) => [
@@ -40,12 +48,12 @@ export function advance(raft: RaftState, to: number): RaftState {
   let next = raft;
   for (const instant of instants) {
     const at = Math.max(instant, next.at);
-    next = { ...next, at, servers: turn(next, at) };
+    next = { ...next, at, servers: applyDueEvents(next, at) };
   }
   return { ...next, at: to === Infinity ? next.at : Math.max(to, next.at) };
 }
 
-/** Servers that end without leaving: they still count as voters. @internal */
+/** Servers stop without leaving, so they still count as voters. @internal */
 export function loseServers(
   raft: RaftState,
   ordinals: readonly number[],
@@ -76,9 +84,10 @@ const [, LEAVE] = TYPICAL_DURATIONS.leave;
 export interface Leaving {
   raft: RaftState;
   /**
-   * - `left`: the others have taken them out of raft.
-   * - `narrowly`: as `left`, but only because another server became a voter in the same seconds.
-   * - `lost`: there was no quorum of others to do it.
+   * - `left`: the servers were removed from Raft.
+   * - `narrowly`: as `left`, but only because another server became a voter
+   * just in time.
+   * - `lost`: there was no quorum to remove them.
    */
   how: 'left' | 'narrowly' | 'lost';
 }
@@ -91,8 +100,8 @@ function without(raft: RaftState, ordinals: readonly number[]): RaftState {
 }
 
 /**
- * Servers that leave: the others take them out of raft, and the quorum is
- * counted without them (consul#5947). The last voter has nobody who would.
+ * Servers leave gracefully: they are removed from Raft, and the quorum shrinks
+ * (consul#5947). The last voter cannot leave.
  *
  * @internal
  */
@@ -115,8 +124,8 @@ const [, REJOIN] = TYPICAL_DURATIONS.rejoin;
 const [, RETURN] = TYPICAL_DURATIONS.return;
 
 /**
- * New pods of servers. One that has its data is still the server that it was;
- * one that is empty is a new server, and the one before it never comes back.
+ * Starts new server pods. A pod with data is the same Raft peer as before. An
+ * empty pod is a new peer, and the old peer never returns.
  *
  * @internal
  */

@@ -7,41 +7,49 @@ import { keepsData } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 
 /**
- * One server as it would be in raft. Instants are seconds from the beginning of
- * what is forecast.
+ * A simulated Raft server. Times are seconds from the start of the forecast.
  *
  * @internal
  */
 export interface RaftServer {
-  /** Of the identity that runs it; left out for a server that never comes back. */
+  /** The replica that runs it. Absent for a server that never returns. */
   ordinal?: number;
   voter: boolean;
-  /** `undefined` where nobody can tell. */
+  /** `undefined` if unknown. */
   alive: boolean | undefined;
-  /** It is alive with its data, and does not follow the leader: its vote counts for nothing. */
+  /**
+   * Alive with its data but not following the leader, so its vote does not
+   * count.
+   */
   cutOff?: true;
-  /** When it is a voter that is alive, if there is a quorum to take it in. */
+  /**
+   * When it becomes a live voter, provided that there is a quorum to admit it.
+   */
   votesAt?: number;
   /** When it was lost, if it never comes back. */
   lostAt?: number;
 }
 
-/** Consul's raft as it would be at one moment. @internal */
+/** The simulated Raft state at one moment. @internal */
 export interface RaftState {
-  /** Seconds from the beginning of what is forecast. */
+  /** Seconds from the start of the forecast. */
   at: number;
   servers: readonly RaftServer[];
   /**
-   * Whether voters that are enough have a leader; `undefined` where nobody can
-   * tell. Nothing that is forecast gives them one that they lack now: only an
-   * empty cluster in their place has one of its own.
+   * Whether a majority of voters has a leader; `undefined` if unknown. A
+   * forecast never assumes that a leaderless cluster elects one, unless an
+   * empty cluster replaces it.
    */
   led: boolean | undefined;
-  /** Fewer voters than this are never left by autopilot, which removes the lost ones. */
+  /** Autopilot does not remove failed servers below this number of voters. */
   minQuorum: number;
 }
 
-/** The quorum that there would be, counted as that of now is. @internal */
+/**
+ * The simulated quorum, counted in the same way as the current one.
+ *
+ * @internal
+ */
 export function quorumOf({ servers, led }: RaftState): QuorumCount {
   const voters = servers.filter(server => server.voter);
   return countQuorum(
@@ -50,13 +58,23 @@ export function quorumOf({ servers, led }: RaftState): QuorumCount {
   );
 }
 
-/** Whether there would be a leader, who takes writes, and servers in and out; `false` where nobody can tell. @internal */
+/**
+ * Whether there would be a leader to accept writes and membership changes.
+ * `false` if unknown.
+ *
+ * @internal
+ */
 export function hasQuorum(raft: RaftState): boolean {
   const { aliveVoters, needed } = quorumOf(raft).view;
   return raft.led === true && aliveVoters >= needed;
 }
 
-/** Whether no server with data is left, and none returns: empty ones then start anew. @internal */
+/**
+ * Whether no server with data is left or returning. Empty servers then
+ * bootstrap a new cluster.
+ *
+ * @internal
+ */
 export function hasNoData({ servers }: RaftState): boolean {
   return !servers.some(
     ({ voter, alive, votesAt }) =>
@@ -68,7 +86,7 @@ const [, VOTE] = TYPICAL_DURATIONS.vote;
 const [, REJOIN] = TYPICAL_DURATIONS.rejoin;
 const [, RETURN] = TYPICAL_DURATIONS.return;
 
-/** A leader that went with the quorum has a successor once enough voters are back. */
+/** After quorum loss, a leader is elected once enough voters return. */
 function isLed({
   leader,
   quorum,
@@ -79,11 +97,12 @@ function isLed({
 }
 
 /**
- * Raft as the assessment counts it, with what is already on its way: a lost
- * server that has its data returns, one that has none is followed by another.
- * One that is cut off is taken to stay so, unless it is seen to heal.
+ * The assessed Raft state, including recovery in progress: a failed server with
+ * data returns, and one without is replaced. A server that is cut off stays so,
+ * unless it is recovering.
  *
- * @returns `undefined` where its configuration is not known.
+ * @returns `undefined` if the Raft configuration is unknown.
+ *
  * @internal
  */
 export function currentRaftState(subject: ForecastCase): RaftState | undefined {
@@ -107,7 +126,8 @@ export function currentRaftState(subject: ForecastCase): RaftState | undefined {
       ({ name, role }) =>
         matchesNodeName(entry.name, name) && role === 'replica',
     );
-    // It runs without a pod, and ends once its node's kubelet hears of that.
+    // The server outlived its pod, and stops once the kubelet learns of the
+    // deletion.
     if (owner && alive) return { voter: true, alive: undefined };
     return owner && alive === false && keepsData(set, owner, 'pod') === 'yes'
       ? { ordinal: owner.ordinal, voter: true, alive, votesAt: RETURN }

@@ -18,69 +18,69 @@ function refusal(
     object,
     sentence:
       budgets.length > 1
-        ? `${names}: Kubernetes evicts no pod that several budgets cover (${joinNames(
+        ? `${names}: Kubernetes cannot evict a pod that several PodDisruptionBudgets cover (${joinNames(
             budgets.map(each => each.name),
-          )}). Leave one of them.`
-        : `${object} allows no more disruption: the eviction of ${names} is tried again until it does.`,
+          )}). Keep only one.`
+        : `${object} allows no further disruption. The eviction of ${names} is retried until it does.`,
   };
 }
 
 /** How many pods may be evicted before others are ready again. */
 function allowed(
-  course: Simulation,
+  simulation: Simulation,
   budgets: readonly DisruptionBudgetFacts[],
 ): number {
-  const { context } = course.subject;
+  const { context } = simulation.subject;
   if (!hasData(context, 'poddisruptionbudgets')) {
-    const why = `It is not known whether a disruption budget holds evictions up: ${unknownReason(
+    const why = `Unknown whether a PodDisruptionBudget blocks evictions: ${unknownReason(
       context,
       'poddisruptionbudgets',
     )}.`;
-    return course.assume('unknown', why) ? 1 : Infinity;
+    return simulation.assume('unknown', why) ? 1 : Infinity;
   }
   if (budgets.length === 0) return Infinity;
   return budgets.length > 1 ? 0 : budgets[0].disruptionsAllowed;
 }
 
-/** `kubectl drain` refuses pods with such volumes before it evicts any. */
-function needsFlag(course: Simulation, ordinals: readonly number[]) {
+/** `kubectl drain` refuses pods with an emptyDir before it evicts any pod. */
+function needsFlag(simulation: Simulation, ordinals: readonly number[]) {
   return ordinals.flatMap((ordinal): ForecastBlocker[] => {
-    const { name, volumes } = course.identity(ordinal)!;
+    const { name, volumes } = simulation.identity(ordinal)!;
     if (!volumes.some(({ source }) => source === 'emptyDir')) return [];
     return [
       {
         reason: 'EmptyDir',
         object: `Pod/${name}`,
-        sentence: `kubectl drain refuses ${name}, which has an emptyDir, unless it is told --delete-emptydir-data.`,
+        sentence: `${name} has an emptyDir, so kubectl drain requires --delete-emptydir-data.`,
       },
     ];
   });
 }
 
 /**
- * The node takes no pods any more, and those that it has are evicted, as many
- * at a time as the disruption budget allows.
+ * Cordons the node and evicts its pods, as many at a time as the
+ * PodDisruptionBudget allows.
  *
  * @internal
  */
-export function simulateDrain(course: Simulation, node: string): void {
-  const { context } = course.subject;
+export function simulateDrain(simulation: Simulation, node: string): void {
+  const { context } = simulation.subject;
   const budgets = context.inputs.disruptionBudgets.filter(budget =>
-    matchesLabels(budget, course.set.templateLabels),
+    matchesLabels(budget, simulation.set.templateLabels),
   );
-  let left = podsOn(course, node);
+  let left = podsOn(simulation, node);
   if (left.length === 0) return;
-  course.closed.add(node);
-  const flags = needsFlag(course, left);
-  const most = allowed(course, budgets);
+  simulation.closed.add(node);
+  const flags = needsFlag(simulation, left);
+  const most = allowed(simulation, budgets);
   while (left.length > 0) {
-    const now = Math.max(most - course.waiting.size, 0);
-    const names = joinNames(left.map(ordinal => course.nameOf(ordinal)));
+    const now = Math.max(most - simulation.waiting.size, 0);
+    const names = joinNames(left.map(ordinal => simulation.nameOf(ordinal)));
     if (now === 0) {
-      course.marks.add('held');
-      course.addStep(
+      simulation.marks.add('held');
+      simulation.addStep(
         {
-          sentence: `The drain waits: ${names} may not be evicted.`,
+          sentence: `The drain is blocked: ${names} cannot be evicted.`,
           blockers: [refusal(budgets, names)],
         },
         left,
@@ -89,9 +89,9 @@ export function simulateDrain(course: Simulation, node: string): void {
     }
     const evicted = left.slice(0, now);
     left = left.slice(now);
-    terminatePods(course, evicted, 'deleted');
-    startPods(course, evicted);
+    terminatePods(simulation, evicted, 'deleted');
+    startPods(simulation, evicted);
   }
-  course.steps[0].blockers.push(...flags);
-  settle(course);
+  simulation.steps[0].blockers.push(...flags);
+  settle(simulation);
 }

@@ -5,73 +5,84 @@ import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { describeDataLoss, joinNames } from '../wording';
 
-/** Ordinals of the identities whose pods are on a node. @internal */
+/** Ordinals of the replicas whose pods are on a node. @internal */
 export function podsOn({ subject }: Simulation, node: string): number[] {
   return [...subject.identities.values()]
     .filter(({ pod, place }) => pod && place?.node === node)
     .map(({ ordinal }) => ordinal);
 }
 
-/** Pods of these identities end together, and the StatefulSet makes others. @internal */
+/**
+ * The pods stop at the same time, and the StatefulSet recreates them.
+ *
+ * @internal
+ */
 export function simulatePodLoss(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: readonly number[],
   how: 'lost' | 'deleted',
 ): void {
   const there = [...new Set(ordinals)]
-    .filter(ordinal => course.identity(ordinal)?.pod)
+    .filter(ordinal => simulation.identity(ordinal)?.pod)
     .sort((a, b) => a - b);
   if (there.length === 0) return;
-  terminatePods(course, there, how);
+  terminatePods(simulation, there, how);
   startPods(
-    course,
-    there.filter(ordinal => course.identity(ordinal)?.role === 'replica'),
+    simulation,
+    there.filter(ordinal => simulation.identity(ordinal)?.role === 'replica'),
   );
-  settle(course);
+  settle(simulation);
 }
 
-/** What would be gone with the machine: for Consul only what no other server has. */
+/**
+ * The data lost with a node. For Consul, only data that no other server has.
+ */
 function lostWithNode(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: readonly number[],
 ): string[] {
-  const { raft, isConsul, set } = course;
+  const { raft, isConsul, set } = simulation;
   if (isConsul && (!raft || !hasNoData(raft))) return [];
   const emptied = ordinals.filter(ordinal => {
-    const view = course.identity(ordinal)!;
-    const why = `It is not known whether the data of ${view.name} outlive its node.`;
-    return !course.assume(keepsData(set, view, 'node'), why);
+    const view = simulation.identity(ordinal)!;
+    const why = `Unknown whether the data of ${view.name} survives the loss of its node.`;
+    return !simulation.assume(keepsData(set, view, 'node'), why);
   });
   if (emptied.length === 0) return [];
-  course.marks.add('emptied');
+  simulation.marks.add('emptied');
   return isConsul
-    ? ['All that Consul held: keys, services, sessions, tokens.']
-    : [describeDataLoss(emptied.map(each => course.nameOf(each)))];
+    ? ['All Consul data: keys, services, sessions and tokens.']
+    : [describeDataLoss(emptied.map(each => simulation.nameOf(each)))];
 }
 
-/** A machine is gone for good. Its pods are not replaced before somebody says so. @internal */
-export function simulateNodeLoss(course: Simulation, node: string): void {
-  const ordinals = podsOn(course, node);
+/**
+ * A node is lost permanently. Its pods are not replaced until an operator
+ * confirms that.
+ *
+ * @internal
+ */
+export function simulateNodeLoss(simulation: Simulation, node: string): void {
+  const ordinals = podsOn(simulation, node);
   if (ordinals.length === 0) return;
-  course.closed.add(node);
-  terminatePods(course, ordinals, 'lost');
-  const names = joinNames(ordinals.map(ordinal => course.nameOf(ordinal)));
+  simulation.closed.add(node);
+  terminatePods(simulation, ordinals, 'lost');
+  const names = joinNames(ordinals.map(ordinal => simulation.nameOf(ordinal)));
   for (const ordinal of ordinals) {
-    course.waiting.set(ordinal, {
+    simulation.waiting.set(ordinal, {
       reason: 'NodeLost',
       object: `Node/${node}`,
-      sentence: `Nobody knows whether ${course.nameOf(
+      sentence: `Kubernetes cannot confirm that ${simulation.nameOf(
         ordinal,
-      )} still runs on ${node}, so that no other pod is made. Delete the node if the machine is off for good.`,
+      )} has stopped on ${node}, so it creates no replacement. Delete the node if its host is permanently off.`,
     });
   }
-  course.addStep(
+  simulation.addStep(
     {
-      sentence: `Kubernetes calls ${node} not ready, and some minutes later deletes its pods. It makes no others for ${names}.`,
-      lost: lostWithNode(course, ordinals),
-      blockers: ordinals.flatMap(each => course.waiting.get(each) ?? []),
+      sentence: `Kubernetes marks ${node} NotReady and deletes its pods a few minutes later. It does not recreate ${names}.`,
+      lost: lostWithNode(simulation, ordinals),
+      blockers: ordinals.flatMap(each => simulation.waiting.get(each) ?? []),
     },
     ordinals,
   );
-  settle(course);
+  settle(simulation);
 }

@@ -8,37 +8,37 @@ import { joinNames } from '../wording';
 
 /** With `OrderedReady` nothing is removed or updated while a pod is not ready. @internal */
 export function blockedByUnreadyPod(
-  course: Simulation,
+  simulation: Simulation,
   replicas: number,
 ): ForecastBlocker | undefined {
-  const { set } = course;
+  const { set } = simulation;
   if (set.podManagementPolicy !== 'OrderedReady') return undefined;
   const end = set.startOrdinal + replicas;
   for (let ordinal = set.startOrdinal; ordinal < end; ordinal += 1) {
-    if (course.pods.has(ordinal)) continue;
+    if (simulation.pods.has(ordinal)) continue;
     return {
       reason: 'OrderedReady',
       object: `StatefulSet/${set.name}`,
-      sentence: `Before that, ${course.nameOf(
+      sentence: `${simulation.nameOf(
         ordinal,
-      )} has to be ready (OrderedReady).`,
+      )} must be ready first (OrderedReady).`,
     };
   }
   return undefined;
 }
 
 function hold(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: number[],
   blocker: Omit<ForecastBlocker, 'object'>,
 ): void {
   if (ordinals.length === 0) return;
-  const names = joinNames(ordinals.map(ordinal => course.nameOf(ordinal)));
-  const object = `StatefulSet/${course.set.name}`;
-  course.marks.add('held');
-  course.addStep(
+  const names = joinNames(ordinals.map(ordinal => simulation.nameOf(ordinal)));
+  const object = `StatefulSet/${simulation.set.name}`;
+  simulation.marks.add('held');
+  simulation.addStep(
     {
-      sentence: `No new pods for ${names} yet.`,
+      sentence: `The rollout does not reach ${names} yet.`,
       blockers: [{ object, ...blocker }],
     },
     ordinals,
@@ -54,70 +54,78 @@ function notReady({ set }: Simulation, ordinal: number): ForecastBlocker {
   };
 }
 
-/** Servers are replaced `maxUnavailable` at a time: each that is ready lets the next one go, whether it votes or not (consul-k8s#1929). */
-function replaceServers(course: Simulation, ordinals: readonly number[]): void {
-  const atOnce = updatesAtOnce(course.set);
-  course.remedy = `With ${
+/**
+ * Replaces `maxUnavailable` servers at a time. The rollout continues once a pod
+ * is ready, even if it is not yet a voter (consul-k8s#1929).
+ */
+function replaceServers(
+  simulation: Simulation,
+  ordinals: readonly number[],
+): void {
+  const atOnce = updatesAtOnce(simulation.set);
+  simulation.remedy = `With ${
     atOnce > 1 ? 'maxUnavailable: 1 and ' : ''
-  }minReadySeconds: 30 each server votes before the next one goes.`;
+  }minReadySeconds: 30, each server becomes a voter before the next is replaced.`;
   for (let index = 0; index < ordinals.length; index += atOnce) {
     const batch = ordinals.slice(index, index + atOnce);
-    terminatePods(course, batch, 'deleted');
-    startPods(course, batch);
+    terminatePods(simulation, batch, 'deleted');
+    startPods(simulation, batch);
     const stuck = batch.findLast(
-      it => course.waiting.has(it) || !course.pods.has(it),
+      it => simulation.waiting.has(it) || !simulation.pods.has(it),
     );
     if (stuck !== undefined) {
-      const blocker = course.waiting.get(stuck) ?? notReady(course, stuck);
-      hold(course, ordinals.slice(index + atOnce), blocker);
+      const blocker =
+        simulation.waiting.get(stuck) ?? notReady(simulation, stuck);
+      hold(simulation, ordinals.slice(index + atOnce), blocker);
       return;
     }
-    if (course.raft) {
-      const { at } = course.raft;
-      course.raft = advance(course.raft, at + course.set.minReadySeconds);
+    if (simulation.raft) {
+      const { at } = simulation.raft;
+      simulation.raft = advance(
+        simulation.raft,
+        at + simulation.set.minReadySeconds,
+      );
     }
   }
 }
 
 /** All pods are replaced, the highest ordinal first, as `kubectl rollout restart` does. @internal */
-export function simulateRollout(course: Simulation): void {
-  const { set, subject } = course;
+export function simulateRollout(simulation: Simulation): void {
+  const { set, subject } = simulation;
   const all = [...subject.identities.values()]
     .filter(({ role }) => role === 'replica')
     .map(({ ordinal }) => ordinal)
     .reverse();
   if (set.updateStrategy === 'OnDelete') {
     const sentence =
-      'Each pod is replaced when somebody deletes it (update strategy OnDelete).';
-    hold(course, all, { reason: 'OnDelete', sentence });
+      'A pod is replaced only when you delete it (update strategy OnDelete).';
+    hold(simulation, all, { reason: 'OnDelete', sentence });
     return;
   }
-  const blocker = blockedByUnreadyPod(course, set.replicas);
+  const blocker = blockedByUnreadyPod(simulation, set.replicas);
   if (blocker) {
-    hold(course, all, blocker);
+    hold(simulation, all, blocker);
     return;
   }
   const lowest = set.startOrdinal + set.partition;
   const moving = all.filter(ordinal => ordinal >= lowest);
-  if (course.isConsul) replaceServers(course, moving);
+  if (simulation.isConsul) replaceServers(simulation, moving);
   else if (moving.length > 0) {
-    const names = joinNames(moving.map(ordinal => course.nameOf(ordinal)));
+    const names = joinNames(moving.map(ordinal => simulation.nameOf(ordinal)));
     const atOnce = updatesAtOnce(set);
     const pace =
-      atOnce > 1
-        ? `${atOnce} at a time (maxUnavailable)`
-        : 'one after the other';
-    course.marks.add('stopped');
-    course.addStep({ sentence: `${names} are replaced, ${pace}.` }, moving);
-    startPods(course, moving);
+      atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one at a time';
+    simulation.marks.add('stopped');
+    simulation.addStep({ sentence: `${names} are replaced, ${pace}.` }, moving);
+    startPods(simulation, moving);
   }
   hold(
-    course,
+    simulation,
     all.filter(ordinal => ordinal < lowest),
     {
       reason: 'Partition',
-      sentence: `Partition ${set.partition} keeps them at their revision until it is lowered.`,
+      sentence: `Partition ${set.partition} keeps these pods at their current revision until you lower it.`,
     },
   );
-  settle(course);
+  settle(simulation);
 }

@@ -17,20 +17,21 @@ export function claimsDeletedByScaling(
   );
 }
 
-/** What becomes of the data of pods that are not made again. */
+/** Reports what happens to the data of removed replicas. */
 function reportDataLoss(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: number[],
   replicas: number,
 ): void {
-  const { set, isConsul } = course;
+  const { set, isConsul } = simulation;
   const hasOtherCopy =
-    isConsul && (replicas > 0 || course.subject.outside.some(it => it.isAlive));
+    isConsul &&
+    (replicas > 0 || simulation.subject.outside.some(it => it.isAlive));
   const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
   if (claims.length > 0) {
     const pvcs = `${pluralizeVerb(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;
-    if (!hasOtherCopy) course.marks.add('emptied');
-    course.addStep(
+    if (!hasOtherCopy) simulation.marks.add('emptied');
+    simulation.addStep(
       {
         sentence: `Kubernetes deletes ${pvcs}, because persistentVolumeClaimRetentionPolicy.whenScaled is Delete.`,
         lost: [`The data on ${pvcs} is deleted.`],
@@ -40,29 +41,29 @@ function reportDataLoss(
     return;
   }
   const gone = ordinals.filter(ordinal => {
-    const view = course.identity(ordinal)!;
+    const view = simulation.identity(ordinal)!;
 
-    const why = `It is not known whether the data of ${view.name} outlive its pod.`;
-    return !course.assume(keepsData(set, view, 'pod'), why);
+    const why = `Unknown whether the data of ${view.name} survives its pod.`;
+    return !simulation.assume(keepsData(set, view, 'pod'), why);
   });
-  const names = gone.map(ordinal => course.nameOf(ordinal));
+  const names = gone.map(ordinal => simulation.nameOf(ordinal));
   if (gone.length === 0) {
-    course.addStep(
+    simulation.addStep(
       {
         sentence:
-          'Their claims stay, with what is on them, and are used again when there are as many replicas again.',
+          'The PVCs and their data are kept, and are reused if you scale up again.',
       },
       ordinals,
     );
   } else if (!hasOtherCopy) {
-    course.marks.add('emptied');
-    course.addStep(
+    simulation.marks.add('emptied');
+    simulation.addStep(
       {
         sentence: `${joinNames(names)} ${pluralizeVerb(
           names,
-          'keeps',
-          'keep',
-        )} nothing: what was on disk goes with the ${pluralizeVerb(
+          'has',
+          'have',
+        )} no persistent storage: the data is deleted with the ${pluralizeVerb(
           names,
           'pod',
           'pods',
@@ -75,41 +76,44 @@ function reportDataLoss(
 }
 
 /** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. @internal */
-function simulateScaleDown(course: Simulation, replicas: number): void {
-  const { set } = course;
+function simulateScaleDown(simulation: Simulation, replicas: number): void {
+  const { set } = simulation;
   const end = set.startOrdinal + replicas;
-  const removed = [...course.subject.identities.values()]
+  const removed = [...simulation.subject.identities.values()]
     .filter(({ ordinal, pod }) => pod && ordinal >= end)
     .map(({ ordinal }) => ordinal)
     .sort((a, b) => b - a);
   if (removed.length === 0) return;
-  const blocker = blockedByUnreadyPod(course, replicas);
+  const blocker = blockedByUnreadyPod(simulation, replicas);
   if (blocker) {
-    course.marks.add('held');
-    course.addStep(
-      { sentence: 'Kubernetes removes no pod yet.', blockers: [blocker] },
+    simulation.marks.add('held');
+    simulation.addStep(
+      {
+        sentence: 'Kubernetes does not remove any pod yet.',
+        blockers: [blocker],
+      },
       removed,
     );
     return;
   }
   const isOrdered = set.podManagementPolicy === 'OrderedReady';
   const turns =
-    isOrdered && course.isConsul ? removed.map(each => [each]) : [removed];
-  for (const ordinals of turns) terminatePods(course, ordinals, 'deleted');
-  reportDataLoss(course, removed, replicas);
-  settle(course);
+    isOrdered && simulation.isConsul ? removed.map(each => [each]) : [removed];
+  for (const ordinals of turns) terminatePods(simulation, ordinals, 'deleted');
+  reportDataLoss(simulation, removed, replicas);
+  settle(simulation);
 }
 
-/** Another number of replicas. @internal */
-export function simulateScale(course: Simulation, replicas: number): void {
-  const { startOrdinal } = course.set;
-  course.replicas = replicas;
-  simulateScaleDown(course, replicas);
+/** Scales the StatefulSet up or down. @internal */
+export function simulateScale(simulation: Simulation, replicas: number): void {
+  const { startOrdinal } = simulation.set;
+  simulation.replicas = replicas;
+  simulateScaleDown(simulation, replicas);
   const added = Array.from(
     { length: replicas },
     (_, i) => startOrdinal + i,
-  ).filter(ordinal => course.identity(ordinal)?.role !== 'replica');
+  ).filter(ordinal => simulation.identity(ordinal)?.role !== 'replica');
   if (added.length === 0) return;
-  startPods(course, added);
-  settle(course);
+  startPods(simulation, added);
+  settle(simulation);
 }

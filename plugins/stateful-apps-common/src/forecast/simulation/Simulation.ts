@@ -17,11 +17,11 @@ import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 
 /**
- * - `stopped`: writes, or what an identity serves, stopped for a while.
- * - `narrow`: a server left in the very seconds in which another became a voter.
- * - `hurried`: the quorum hangs on a server that has hardly time enough to leave.
- * - `emptied`: data that nobody else has are gone.
- * - `held`: something waits, and goes no further by itself.
+ * - `stopped`: writes, or a replica's service, stopped temporarily.
+ * - `narrow`: a server left just as another became a voter.
+ * - `hurried`: quorum depends on a server that barely has time to leave.
+ * - `emptied`: the only copy of some data is lost.
+ * - `held`: the change is blocked until an operator acts.
  *
  * @internal
  */
@@ -32,28 +32,28 @@ export type SimulationFlag =
   | 'emptied'
   | 'held';
 
-/** How the app would stand at one moment of a forecast, and what has happened until then. @internal */
+/** The simulated state of the app, and the steps that led to it. @internal */
 export class Simulation {
   readonly steps: ForecastStep[] = [];
   readonly marks = new Set<SimulationFlag>();
-  /** What was taken at its best or worst, for want of knowledge. */
+  /** The unknowns for which the best or worst case was assumed. */
   readonly notKnown = new Set<string>();
   /** Nodes of the pods that are ready or will be, by ordinal. */
   readonly pods = new Map<number, string>();
-  /** Nodes that take no pods any more. */
+  /** Nodes that were cordoned or lost. */
   readonly closed = new Set<string>();
-  /** What pods wait for that find no place. */
+  /** What blocks each pod that cannot start, by ordinal. */
   readonly waiting = new Map<number, ForecastBlocker>();
-  /** Number of pods that are wanted. */
+  /** The desired number of pods. */
   replicas: number;
-  /** Left out where it is not known, and for apps without a quorum. */
+  /** Absent if unknown, and for apps without a quorum. */
   raft?: RaftState;
-  /** What would make it safer. */
+  /** A setting that would make the scenario safer. */
   remedy?: string;
-  /** Ordinal of the server that leads; left out once it is lost. */
+  /** The leader's ordinal. Absent once the leader is lost. */
   leader?: number;
 
-  /** @param hopes - whether what is not known is taken at its best. */
+  /** @param hopes - whether to assume the best case for unknowns. */
   constructor(readonly subject: ForecastCase, private readonly hopes: boolean) {
     for (const { ordinal, pod, place, state } of subject.identities.values()) {
       const comes = pod?.ready || state === 'healthy' || state === 'healing';
@@ -83,14 +83,17 @@ export class Simulation {
     return this.subject.identities.get(ordinal);
   }
 
-  /** Takes an answer as it is; one that is not known at its best or worst, and notes why. */
+  /**
+   * Resolves a tristate. An unknown becomes the best or worst case, and `why`
+   * is recorded.
+   */
   assume(answer: Tristate, why: string): boolean {
     if (answer !== 'unknown') return answer === 'yes';
     this.notKnown.add(why);
     return this.hopes;
   }
 
-  /** Adds what happens; the quorum is the one of this moment. */
+  /** Adds a step with the current quorum. */
   addStep(
     step: Partial<ForecastStep> & { sentence: string },
     ordinals: number[],
@@ -110,14 +113,14 @@ export class Simulation {
   }
 }
 
-/** Lets time pass until nothing changes any more by itself. @internal */
-export function settle(course: Simulation): void {
-  const { raft } = course;
+/** Advances time until the state is stable. @internal */
+export function settle(simulation: Simulation): void {
+  const { raft } = simulation;
   if (!raft) return;
   const before = quorumOf(raft).view;
   const later = advance(raft, Infinity);
   const after = quorumOf(later).view;
-  course.raft = later;
+  simulation.raft = later;
   const isSame =
     before.voters === after.voters && before.aliveVoters === after.aliveVoters;
   if (isSame) return;
@@ -126,13 +129,17 @@ export function settle(course: Simulation): void {
     server => server.voter && server.votesAt !== undefined,
   );
   const seconds = Math.max(later.at - raft.at, 1);
-  course.addStep(
+  simulation.addStep(
     {
       sentence:
         aliveVoters === voters && hasQuorum(later)
-          ? `All ${voters} servers vote.`
-          : `${aliveVoters} of ${voters} voters are there.`,
-      // The figures that time passes by are the greatest of their ranges.
+          ? `${
+              voters === 1
+                ? 'The server is a voter.'
+                : `All ${voters} servers are voters.`
+            }`
+          : `${aliveVoters} of ${voters} voters are alive.`,
+      // The simulation advances by the upper bound of each typical duration.
       seconds: returns
         ? [...TYPICAL_DURATIONS.return]
         : [Math.ceil(seconds / 2), Math.ceil(seconds)],
@@ -141,8 +148,8 @@ export function settle(course: Simulation): void {
   );
 }
 
-/** Says of pods that nothing brings them back by itself. @internal */
+/** The statement that pods do not return automatically. @internal */
 export function reportNoReturn(names: readonly string[]): string {
   const verb = pluralizeVerb(names, 'stays', 'stay');
-  return `${joinNames(names)} ${verb} away until somebody acts.`;
+  return `${joinNames(names)} ${verb} down until you act.`;
 }

@@ -7,10 +7,10 @@ import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 import { Simulation } from './Simulation';
 
-/** Whether the next pod of a server has its data, and with them its vote. */
-function returns(course: Simulation, ordinal: number): boolean {
-  const { set, replicas } = course;
-  const view = course.identity(ordinal);
+/** Whether a server's next pod keeps its data, and so its vote. */
+function returns(simulation: Simulation, ordinal: number): boolean {
+  const { set, replicas } = simulation;
+  const view = simulation.identity(ordinal);
   return (
     ordinal < set.startOrdinal + replicas &&
     view !== undefined &&
@@ -19,22 +19,22 @@ function returns(course: Simulation, ordinal: number): boolean {
 }
 
 /**
- * Whether servers that leave may be killed before they have left, and the
- * quorum would be lost for good with them.
+ * Whether servers may be killed before they have left, which would lose quorum
+ * permanently.
  *
  * @internal
  */
-function hangsOnLeave(
-  course: Simulation,
+function dependsOnLeave(
+  simulation: Simulation,
   ordinals: readonly number[],
 ): boolean {
-  const { raft, replicas, set } = course;
+  const { raft, replicas, set } = simulation;
   if (!raft || replicas === 0) return false;
   return (
     set.terminationGracePeriodSeconds <= LEAVE_SECONDS &&
     hasQuorum(raft) &&
     !hasQuorum(loseServers(raft, ordinals)) &&
-    !ordinals.every(ordinal => returns(course, ordinal))
+    !ordinals.every(ordinal => returns(simulation, ordinal))
   );
 }
 
@@ -42,36 +42,39 @@ type How = 'lost' | 'deleted';
 type TerminationReport = Pick<ForecastStep, 'sentence' | 'seconds' | 'writes'>;
 
 const LEAVING_NOT_KNOWN =
-  'It is not known whether servers leave Consul when their pods are deleted.';
+  'Unknown whether servers leave Consul when their pods are deleted.';
 
-/** Whether the others take the servers out of raft; else they are lost to it. */
-function leave(course: Simulation, ordinals: number[], how: How): boolean {
+/**
+ * Returns whether the servers are removed from Raft. Otherwise they count as
+ * failed.
+ */
+function leave(simulation: Simulation, ordinals: number[], how: How): boolean {
   const leaves =
     how === 'deleted' &&
-    course.assume(leavesGracefully(course.set), LEAVING_NOT_KNOWN);
-  if (!course.raft) return leaves;
+    simulation.assume(leavesGracefully(simulation.set), LEAVING_NOT_KNOWN);
+  if (!simulation.raft) return leaves;
   if (!leaves) {
-    course.raft = loseServers(course.raft, ordinals);
+    simulation.raft = loseServers(simulation.raft, ordinals);
     return false;
   }
-  const leaving = leaveServers(course.raft, ordinals);
-  if (leaving.how === 'narrowly') course.marks.add('narrow');
-  if (leaving.how === 'left' && hangsOnLeave(course, ordinals)) {
-    course.marks.add('hurried');
+  const leaving = leaveServers(simulation.raft, ordinals);
+  if (leaving.how === 'narrowly') simulation.marks.add('narrow');
+  if (leaving.how === 'left' && dependsOnLeave(simulation, ordinals)) {
+    simulation.marks.add('hurried');
   }
-  course.raft = leaving.raft;
+  simulation.raft = leaving.raft;
   return leaving.how !== 'lost';
 }
 
 function endServers(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: number[],
   how: How,
 ): TerminationReport {
-  const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  const leads = ordinals.some(ordinal => ordinal === course.leader);
-  if (leads) course.leader = undefined;
-  if (leave(course, ordinals, how)) {
+  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  const leads = ordinals.some(ordinal => ordinal === simulation.leader);
+  if (leads) simulation.leader = undefined;
+  if (leave(simulation, ordinals, how)) {
     const left = `${joinNames(names)} ${pluralizeVerb(
       names,
       'leaves',
@@ -79,25 +82,25 @@ function endServers(
     )} Consul`;
     const them = pluralizeVerb(names, 'it', 'them');
     return {
-      // Of a raft that is not known nobody can tell whether it lets them go.
-      sentence: course.raft
-        ? `${left}, and the quorum is counted without ${them}.`
+      // Without the Raft state, it is unknown whether the removal succeeds.
+      sentence: simulation.raft
+        ? `${left}, and the quorum is calculated without ${them}.`
         : `${left}.`,
       seconds: [...TYPICAL_DURATIONS.leave],
     };
   }
   const sentence = `${joinNames(names)} ${pluralizeVerb(
     names,
-    'ends',
-    'end',
-  )} without leaving Consul, and still ${pluralizeVerb(
+    'stops',
+    'stop',
+  )} without leaving Consul and still ${pluralizeVerb(
     names,
     'counts',
     'count',
-  )} for the quorum.`;
-  if (leads && course.raft && hasQuorum(course.raft)) {
+  )} toward the quorum size.`;
+  if (leads && simulation.raft && hasQuorum(simulation.raft)) {
     return {
-      sentence: `${sentence} Writes wait until the others have a new leader.`,
+      sentence: `${sentence} Writes pause until a new leader is elected.`,
       seconds: [...TYPICAL_DURATIONS.elect],
       writes: 'no',
     };
@@ -109,28 +112,37 @@ function endServers(
 }
 
 /**
- * Pods end, all at the same time.
+ * Stops pods, all at the same time.
  *
- * @param how - `lost`: at once; `deleted`: as they are told to.
+ * @param how - `lost`: abruptly; `deleted`: gracefully.
+ *
  * @internal
  */
 export function terminatePods(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: number[],
   how: How,
 ): void {
-  const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  const told: TerminationReport = course.isConsul
-    ? endServers(course, ordinals, how)
+  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  const report: TerminationReport = simulation.isConsul
+    ? endServers(simulation, ordinals, how)
     : {
-        sentence: `${joinNames(names)} ${pluralizeVerb(names, 'ends', 'end')}.`,
+        sentence: `${joinNames(names)} ${pluralizeVerb(
+          names,
+          'stops',
+          'stop',
+        )}.`,
         ...(how === 'deleted' && { seconds: [...TYPICAL_DURATIONS.end] }),
       };
-  for (const ordinal of ordinals) course.pods.delete(ordinal);
-  if (!course.isConsul) course.marks.add('stopped');
-  course.addStep(told, ordinals);
-  if (course.raft && told.seconds) {
-    // What follows comes as soon as it can; what heals takes as long as it may.
-    course.raft = advance(course.raft, course.raft.at + told.seconds[0]);
+  for (const ordinal of ordinals) simulation.pods.delete(ordinal);
+  if (!simulation.isConsul) simulation.marks.add('stopped');
+  simulation.addStep(report, ordinals);
+  if (simulation.raft && report.seconds) {
+    // Worst case: the next disruption comes as early, and recovery as late, as
+    // possible.
+    simulation.raft = advance(
+      simulation.raft,
+      simulation.raft.at + report.seconds[0],
+    );
   }
 }

@@ -2,19 +2,23 @@ import { ForecastBlocker } from '../../model';
 import { findPlacement } from '../placement';
 import { Simulation } from './Simulation';
 
-/** With `OrderedReady` a pod is made when all before it are ready. */
-function whyNotItsTurn(
-  course: Simulation,
+/**
+ * With `OrderedReady`, a pod is created only when all lower ordinals are ready.
+ */
+function orderingBlocker(
+  simulation: Simulation,
   ordinal: number,
 ): ForecastBlocker | undefined {
-  const { set, pods } = course;
+  const { set, pods } = simulation;
   if (set.podManagementPolicy !== 'OrderedReady') return undefined;
   for (let before = set.startOrdinal; before < ordinal; before += 1) {
     if (pods.has(before)) continue;
     return {
       reason: 'OrderedReady',
       object: `StatefulSet/${set.name}`,
-      sentence: `${course.nameOf(ordinal)} is made only when ${course.nameOf(
+      sentence: `${simulation.nameOf(
+        ordinal,
+      )} is created only after ${simulation.nameOf(
         before,
       )} is ready (OrderedReady).`,
     };
@@ -22,40 +26,42 @@ function whyNotItsTurn(
   return undefined;
 }
 
-function whyNoPlace(
-  course: Simulation,
+function schedulingBlocker(
+  simulation: Simulation,
   ordinal: number,
 ): ForecastBlocker | undefined {
-  const place = findPlacement(course.subject.context, ordinal, course);
+  const place = findPlacement(simulation.subject.context, ordinal, simulation);
   if (place.found === 'no') return place.blocker;
   if (place.found === 'yes') {
-    course.pods.set(ordinal, place.node);
+    simulation.pods.set(ordinal, place.node);
     return undefined;
   }
-  const name = course.nameOf(ordinal);
-  const why = `It is not known whether ${name} finds a node: ${place.why}.`;
-  if (!course.assume('unknown', why)) {
+  const name = simulation.nameOf(ordinal);
+  const why = `Unknown whether ${name} can be scheduled: ${place.why}.`;
+  if (!simulation.assume('unknown', why)) {
     return { reason: 'NoNode', object: `Pod/${name}`, sentence: why };
   }
-  course.pods.set(ordinal, '');
+  simulation.pods.set(ordinal, '');
   return undefined;
 }
 
 /**
- * Finds a place for each new pod, the lowest ordinal first.
+ * Schedules each new pod, lowest ordinal first.
  *
- * @returns the ordinals of those that run; the others wait.
+ * @returns the ordinals of the pods that run; the others wait.
+ *
  * @internal
  */
 export function placePods(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: readonly number[],
 ): number[] {
   return ordinals.filter(ordinal => {
     const blocker =
-      whyNotItsTurn(course, ordinal) ?? whyNoPlace(course, ordinal);
-    if (blocker) course.waiting.set(ordinal, blocker);
-    else course.waiting.delete(ordinal);
+      orderingBlocker(simulation, ordinal) ??
+      schedulingBlocker(simulation, ordinal);
+    if (blocker) simulation.waiting.set(ordinal, blocker);
+    else simulation.waiting.delete(ordinal);
     return !blocker;
   });
 }

@@ -9,38 +9,38 @@ import { placePods } from './placePods';
 import { reportNoReturn, Simulation } from './Simulation';
 
 /**
- * No server with data is left, and none returns: empty ones that are as many as
- * they wait for start anew, as if nothing had ever been.
+ * No server with data is left or returning. Once `bootstrap-expect` empty
+ * servers run, they form a new cluster.
  *
  * @internal
  */
-function simulateBootstrap(course: Simulation): void {
-  const { replicas, app } = course.set;
+function simulateBootstrap(simulation: Simulation): void {
+  const { replicas, app } = simulation.set;
   const expected = app.bootstrapExpect ?? replicas;
-  const ordinals = [...course.pods.keys()].sort((a, b) => a - b);
-  const lost = ['All that Consul held: keys, services, sessions, tokens.'];
-  course.marks.add('emptied');
+  const ordinals = [...simulation.pods.keys()].sort((a, b) => a - b);
+  const lost = ['All Consul data: keys, services, sessions and tokens.'];
+  simulation.marks.add('emptied');
   if (ordinals.length < expected) {
-    const sentence = `No server has data. They wait until there are ${expected}, and then form an empty cluster.`;
-    course.addStep({ sentence, lost }, ordinals);
+    const sentence = `No server has data. Once ${expected} are running, they form an empty cluster.`;
+    simulation.addStep({ sentence, lost }, ordinals);
     return;
   }
-  course.raft = {
+  simulation.raft = {
     at: 0,
     minQuorum: 0,
-    ...course.raft,
+    ...simulation.raft,
     led: true,
     servers: ordinals.map(ordinal => ({ ordinal, voter: true, alive: true })),
   };
   const sentence =
     'No server has data. They form a new, empty cluster, which looks healthy.';
-  course.addStep(
+  simulation.addStep(
     { sentence, seconds: [...TYPICAL_DURATIONS.bootstrap], lost },
     ordinals,
   );
 }
 
-/** Claims that are there before the pod is, from a time when there were more. */
+/** PVCs that an earlier scale-down left behind. */
 function leftClaims({ set, subject }: Simulation, names: readonly string[]) {
   return names.flatMap(name =>
     set.claimTemplates
@@ -49,8 +49,8 @@ function leftClaims({ set, subject }: Simulation, names: readonly string[]) {
   );
 }
 
-function describeNew(course: Simulation, names: readonly string[]): string {
-  const { raft } = course;
+function describeNew(simulation: Simulation, names: readonly string[]): string {
+  const { raft } = simulation;
   const joins =
     raft && hasQuorum(raft)
       ? ` and ${pluralizeVerb(names, 'joins', 'join')}`
@@ -59,23 +59,23 @@ function describeNew(course: Simulation, names: readonly string[]): string {
     names,
     'is',
     'are',
-  )} made${joins}.`;
-  const claims = leftClaims(course, names);
+  )} created${joins}.`;
+  const claims = leftClaims(simulation, names);
   return claims.length > 0
-    ? `${made} What is still on ${joinNames(claims)} is used again.`
+    ? `${made} The existing data on ${joinNames(claims)} is reused.`
     : made;
 }
 
-/** How pods come, and with what. @internal */
+/** Describes how pods start, and with what data. @internal */
 function describeStart(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: readonly number[],
   keep: boolean,
 ): string {
-  const { isConsul, raft } = course;
-  const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  if (ordinals.every(ordinal => !course.identity(ordinal))) {
-    return describeNew(course, names);
+  const { isConsul, raft } = simulation;
+  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  if (ordinals.every(ordinal => !simulation.identity(ordinal))) {
+    return describeNew(simulation, names);
   }
   const come = `${joinNames(names)} ${pluralizeVerb(
     names,
@@ -87,21 +87,21 @@ function describeStart(
   if (!isConsul) return `${come} without ${their} data.`;
   if (!raft) return `${come} empty.`;
   return hasQuorum(raft)
-    ? `${come} empty, and ${pluralizeVerb(
+    ? `${come} empty and ${pluralizeVerb(
         names,
-        'copies',
-        'copy',
-      )} the data from the others.`
-    : `${come} empty. Without a leader nobody takes ${pluralizeVerb(
+        'resyncs',
+        'resync',
+      )} from the other servers.`
+    : `${come} empty. Without a leader, ${pluralizeVerb(
         names,
         'it',
-        'them',
-      )} in.`;
+        'they',
+      )} cannot join.`;
 }
 
 const [START] = TYPICAL_DURATIONS.start;
 
-/** Whether the next pod of an identity is on another node, as far as both are known. */
+/** Whether a replica's next pod is known to be on another node. */
 function hasMoved(
   { pods }: Simulation,
   { ordinal, place }: IdentityView,
@@ -110,21 +110,27 @@ function hasMoved(
   return Boolean(place && node && node !== place.node);
 }
 
-/** Whether new pods have the data of those before them; one that is new has nothing to keep. */
-function haveData(course: Simulation, ordinals: readonly number[]): boolean {
+/**
+ * Whether the new pods have their predecessors' data. An added replica has none
+ * to lose.
+ */
+function haveData(
+  simulation: Simulation,
+  ordinals: readonly number[],
+): boolean {
   return ordinals.every(ordinal => {
-    const identity = course.identity(ordinal);
+    const identity = simulation.identity(ordinal);
     if (!identity) return true;
-    // What is on the disk of its node does not follow it to another.
-    const loses = hasMoved(course, identity) ? 'node' : 'pod';
-    return course.assume(
-      keepsData(course.set, identity, loses),
-      `It is not known whether ${identity.name} has its data when its pod is replaced.`,
+    // Data on a node's disk does not follow the pod to another node.
+    const loses = hasMoved(simulation, identity) ? 'node' : 'pod';
+    return simulation.assume(
+      keepsData(simulation.set, identity, loses),
+      `Unknown whether ${identity.name} keeps its data when its pod is replaced.`,
     );
   });
 }
 
-/** What new pods do not have that the ones before them had, and nobody else. */
+/** The data that only the replaced pods had. */
 function lostWithOldPods(
   { isConsul, raft }: Simulation,
   names: readonly string[],
@@ -134,74 +140,82 @@ function lostWithOldPods(
   if (!isConsul) return [describeDataLoss(names)];
   if (!raft || hasNoData(raft)) return [];
   const { aliveVoters, needed } = quorumOf(raft).view;
-  // A write is acknowledged by a majority, which may have been these alone.
+  // A majority acknowledges a write, and the lost servers alone may have been
+  // that majority.
   return aliveVoters < needed
-    ? ['Writes that had reached the lost servers only, if there were any.']
+    ? ['Any writes that reached only the lost servers.']
     : [];
 }
 
-/** Whether pods are ready though no leader comes; else those that wait for them wait for ever. */
+/**
+ * Whether the pods become ready. If readiness needs a leader and none is
+ * elected, they never do.
+ */
 function becomeReady({ raft, set }: Simulation): boolean {
   const needsLeader = set.app.consul?.readyBy !== undefined;
   return !needsLeader || !raft || hasQuorum(advance(raft, Infinity));
 }
 
-/** Tells of those that find no place, or whose turn has not come. */
-function reportWaiting(course: Simulation, ordinals: number[]): void {
+/** Reports the pods that cannot be scheduled or wait for a lower ordinal. */
+function reportWaiting(simulation: Simulation, ordinals: number[]): void {
   if (ordinals.length === 0) return;
-  const names = ordinals.map(ordinal => course.nameOf(ordinal));
-  course.addStep(
+  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  simulation.addStep(
     {
       sentence: reportNoReturn(names),
-      blockers: ordinals.flatMap(each => course.waiting.get(each) ?? []),
+      blockers: ordinals.flatMap(each => simulation.waiting.get(each) ?? []),
     },
     ordinals,
   );
 }
 
-/** The StatefulSet makes pods, the lowest ordinal first, as far as they find places. @internal */
+/** Creates the pods that can be scheduled, lowest ordinal first. @internal */
 export function startPods(
-  course: Simulation,
+  simulation: Simulation,
   ordinals: readonly number[],
 ): void {
   const sorted = [...ordinals].sort((a, b) => a - b);
-  const isOrdered = course.set.podManagementPolicy === 'OrderedReady';
-  // One that does not get ready is the last one that is made.
+  const isOrdered = simulation.set.podManagementPolicy === 'OrderedReady';
+  // No pod is created after one that does not become ready.
   const turns =
-    isOrdered && course.set.app.consul?.readyBy
+    isOrdered && simulation.set.app.consul?.readyBy
       ? sorted.map(ordinal => [ordinal])
       : [sorted];
-  for (const turn of turns) startTogether(course, turn);
+  for (const turn of turns) startTogether(simulation, turn);
 }
 
-function startTogether(course: Simulation, sorted: readonly number[]): void {
-  const started = placePods(course, sorted);
+function startTogether(
+  simulation: Simulation,
+  sorted: readonly number[],
+): void {
+  const started = placePods(simulation, sorted);
   if (started.length > 0) {
-    const keep = haveData(course, started);
-    const names = started.map(ordinal => course.nameOf(ordinal));
+    const keep = haveData(simulation, started);
+    const names = started.map(ordinal => simulation.nameOf(ordinal));
     const voting = started.filter(
-      it => !isReadReplica(course.subject.context, it),
+      it => !isReadReplica(simulation.subject.context, it),
     );
-    if (course.raft) course.raft = startServers(course.raft, voting, keep);
-    if (!keep && !course.isConsul) course.marks.add('emptied');
-    course.addStep(
+    if (simulation.raft)
+      simulation.raft = startServers(simulation.raft, voting, keep);
+    if (!keep && !simulation.isConsul) simulation.marks.add('emptied');
+    simulation.addStep(
       {
-        sentence: describeStart(course, started, keep),
+        sentence: describeStart(simulation, started, keep),
         seconds: [...TYPICAL_DURATIONS.start],
-        lost: lostWithOldPods(course, names, keep),
+        lost: lostWithOldPods(simulation, names, keep),
       },
       started,
     );
-    if (course.raft) {
-      course.raft = advance(course.raft, course.raft.at + START);
-      if (!keep && hasNoData(course.raft)) simulateBootstrap(course);
-      if (!becomeReady(course)) {
-        for (const ordinal of started) course.pods.delete(ordinal);
+    if (simulation.raft) {
+      simulation.raft = advance(simulation.raft, simulation.raft.at + START);
+      if (!keep && hasNoData(simulation.raft)) simulateBootstrap(simulation);
+      if (!becomeReady(simulation)) {
+        for (const ordinal of started) simulation.pods.delete(ordinal);
       }
     }
   }
   reportWaiting(
-    course,
+    simulation,
     sorted.filter(ordinal => !started.includes(ordinal)),
   );
 }

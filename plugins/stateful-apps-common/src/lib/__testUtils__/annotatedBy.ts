@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
 
-/** Stands in for kubectl: it knows who types, and answers with the last word that it was given. The others do as they are told. */
+/**
+ * Shell stubs. `kubectl` answers `whoami` and otherwise prints its last
+ * argument; `date` prints a fixed time.
+ */
 const PROGRAMS = `kubectl() {
   if [ "$2" = whoami ]; then echo "$WHO"; return; fi
   if [ "$3" = wait ]; then return; fi
@@ -11,7 +14,7 @@ date() { echo "$NOW"; }
 argocd() { :; }
 flux() { :; }`;
 
-/** The annotation that a command sets when somebody types it into a shell at an instant. */
+/** The annotation that a command sets when this user runs it at this time. */
 export function annotatedBy(
   command: string,
   who = 'ada',

@@ -1,9 +1,9 @@
 import { ConsulOperation } from './ConsulOperation';
 
 /**
- * Path of each operation, with its query. Only these are ever asked. The raft
- * configuration is asked with `stale`, so that a server without a leader
- * answers from its own knowledge.
+ * The path and query of each operation. No other path is requested. The Raft
+ * configuration uses `stale`, so a server without a leader answers from its own
+ * state.
  *
  * @public
  */

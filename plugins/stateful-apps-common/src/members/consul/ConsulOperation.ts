@@ -1,8 +1,4 @@
-/**
- * What a Consul server is asked, by name.
- *
- * @public
- */
+/** The name of a query to a Consul server. @public */
 export type ConsulOperation =
   | 'consul-status-leader'
   | 'consul-status-peers'

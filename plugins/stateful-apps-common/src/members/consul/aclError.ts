@@ -4,14 +4,14 @@ import { ConsulOperation } from './ConsulOperation';
 
 const SETTING = 'statefulApps.clusters[].consul';
 
-/** What a server says of a token that it does not know. */
+/** Consul's response to an unknown token. */
 const UNKNOWN_TOKEN = /ACL not found|token does not exist/i;
-/** What it says of one that it knows. */
+/** Consul's response to a valid token that lacks a permission. */
 const WEAK_TOKEN = /token with AccessorID/i;
 /** Consul 1.14 names the anonymous token by its fixed accessor ID. */
 const ANONYMOUS_ACCESSOR = '00000000-0000-0000-0000-000000000002';
 
-/** Read rights that each endpoint needs where ACLs are on. */
+/** The ACL permission that each endpoint requires. */
 const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
   'consul-status-leader': 'none',
   'consul-status-peers': 'none',
@@ -22,28 +22,33 @@ const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
   'consul-autopilot-configuration': 'operator:read',
 };
 
-function messageFor(rule: string, said: string): string {
-  if (UNKNOWN_TOKEN.test(said)) {
-    return `Consul does not know the token of ${SETTING}; it is wrong or was revoked.`;
+function messageFor(rule: string, response: string): string {
+  if (UNKNOWN_TOKEN.test(response)) {
+    return `Consul does not recognize the token in ${SETTING}. It is wrong or was revoked.`;
   }
-  if (WEAK_TOKEN.test(said) && !said.includes(ANONYMOUS_ACCESSOR)) {
-    return `The token of ${SETTING} lacks ${rule}.`;
+  if (WEAK_TOKEN.test(response) && !response.includes(ANONYMOUS_ACCESSOR)) {
+    return `The token in ${SETTING} lacks ${rule}.`;
   }
-  return said
-    ? `Consul wants a token with ${rule}; ${SETTING} takes one.`
-    : `Consul wants a token with ${rule}: that of ${SETTING} lacks it, or there is none.`;
+  return response
+    ? `Consul requires a token with ${rule}. Set one in ${SETTING}.`
+    : `Consul requires a token with ${rule}. The token in ${SETTING} lacks it or is not set.`;
 }
 
 /**
- * Access control keeps an answer back.
+ * The error for a query that ACLs denied.
  *
- * @param said - Consul's own words; without any nobody can tell whether there was a token.
+ * @param response - Consul's response. Without it, a missing token and a weak
+ * one look the same.
+ *
  * @internal
  */
-export function aclError(operation: ConsulOperation, said = ''): ProbeError {
+export function aclError(
+  operation: ConsulOperation,
+  response = '',
+): ProbeError {
   return {
     kind: 'acl',
     endpoint: `GET ${CONSUL_ENDPOINTS[operation]}`,
-    message: messageFor(ACL_RULES[operation], said),
+    message: messageFor(ACL_RULES[operation], response),
   };
 }

@@ -15,11 +15,7 @@ import { parseSelf } from './parseSelf';
 
 const NO_LEADER = /no cluster leader|raft leader not found|no known leader/i;
 
-/**
- * What an answer with an error status means.
- *
- * @internal
- */
+/** Classifies a response with an error status. @internal */
 function readConsulFailure(
   operation: ConsulOperation,
   status: number,
@@ -36,21 +32,17 @@ function readConsulFailure(
       message: `Consul cannot answer ${endpoint} without a leader.`,
     };
   }
-  const said = asSentence(cleanText(text.trim(), 160));
+  const detail = asSentence(cleanText(text.trim(), 160));
   return {
     kind: 'failed',
     endpoint,
-    message: `Consul answered ${endpoint} with status ${status}: ${said} Look at the log of the server.`,
+    message: `Consul responded to ${endpoint} with status ${status}: ${detail} Check the server's log.`,
   };
 }
 
 const MIB = 1024 * 1024;
 
-/**
- * The part of a {@link ConsulProbe} that one answer fills.
- *
- * @public
- */
+/** The part of a {@link ConsulProbe} that one response fills. @public */
 export type ConsulAnswerFacts = Partial<
   Omit<ConsulProbe, 'kind' | 'podUid' | 'at' | 'errors'>
 >;
@@ -72,7 +64,7 @@ const PARSERS: Readonly<
   'consul-autopilot-configuration': parseAutopilotConfiguration,
 };
 
-/** Autopilot answers 429 with its whole body when it is not healthy. */
+/** Autopilot returns 429 with a complete body if the cluster is unhealthy. */
 function isAnswer(operation: ConsulOperation, status: number): boolean {
   return (
     (status >= 200 && status < 300) ||
@@ -81,13 +73,14 @@ function isAnswer(operation: ConsulOperation, status: number): boolean {
 }
 
 /**
- * Reads what a Consul server answered. Does not throw: an answer that is no
- * answer is a {@link ProbeError}, and every text is cleaned and cut.
+ * Parses a Consul server's response. Does not throw: an unusable response
+ * becomes a {@link ProbeError}, and all text is cleaned and truncated.
  *
- * @param operation - what was asked.
- * @param status - HTTP status of the answer.
- * @param body - the body, whole.
+ * @param operation - the query.
+ * @param status - the HTTP status.
+ * @param body - the complete body.
  * @param maxBytes - a larger body is refused. Default: 1 MiB.
+ *
  * @public
  */
 export function parseConsulAnswer(
@@ -102,7 +95,7 @@ export function parseConsulAnswer(
       error: {
         kind: 'too-large',
         endpoint,
-        message: `The answer to ${endpoint} is larger than ${
+        message: `The response to ${endpoint} exceeds ${
           maxBytes / MIB
         } MiB and was not read.`,
       },
@@ -114,10 +107,11 @@ export function parseConsulAnswer(
     try {
       facts = PARSERS[operation](JSON.parse(text));
     } catch {
-      // No JSON: told below, as an answer of the wrong shape is.
+      // Invalid JSON is reported below, like a response of the wrong shape.
       facts = undefined;
     }
-    // A server knows itself at least: where it names nobody, it may not.
+    // A server always lists itself, so an empty list means that ACLs filtered
+    // it.
     if (facts?.members?.length === 0) {
       return { error: aclError(operation) };
     }
@@ -127,7 +121,7 @@ export function parseConsulAnswer(
         error: {
           kind: 'malformed',
           endpoint,
-          message: `The answer to ${endpoint} is not what Consul answers. Check that the port is Consul's HTTP API.`,
+          message: `The response to ${endpoint} is not a valid Consul response. Check that the port is Consul's HTTP API.`,
         },
       };
     }

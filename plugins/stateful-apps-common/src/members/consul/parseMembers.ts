@@ -3,7 +3,7 @@ import { ConsulMemberFacts, ConsulProbe } from '../../model';
 import { parseBuild } from './values';
 
 const MEMBERS = 1000;
-/** Serf's numbers. */
+/** Indexed by Serf's status code. */
 const STATUSES = ['none', 'alive', 'leaving', 'left', 'failed'] as const;
 
 function parseMember(value: unknown): ConsulMemberFacts | undefined {

@@ -19,7 +19,7 @@ export function parseLeader(
 
 const PEERS = 1000;
 
-/** `status/peers`: raft addresses as this server has them. @internal */
+/** `status/peers`: the Raft addresses that this server knows. @internal */
 export function parsePeers(
   value: unknown,
 ): Pick<ConsulProbe, 'peers'> | undefined {
@@ -48,8 +48,8 @@ function parseServer(value: unknown): RaftServerFacts | undefined {
 }
 
 /**
- * `operator/raft/configuration`. One server that cannot be read makes the
- * whole answer unreadable: a quorum must not be counted from a part of it.
+ * `operator/raft/configuration`. One unreadable server voids the response,
+ * because a quorum must not be counted from a partial list.
  *
  * @internal
  */

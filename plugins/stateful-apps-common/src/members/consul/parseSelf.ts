@@ -12,14 +12,14 @@ import { parseBuild, parseGoDuration, redactJoinAddress } from './values';
 const ADDRESSES = 64;
 const ADDRESS_LENGTH = 128;
 const JOIN_LENGTH = 512;
-/** -1 is a port that is not served. */
+/** -1 disables a port. */
 const PORTS = [-1, 65535] as const;
 const MOST_SERVERS = 9999;
 
-/** Nothing that a shell would take for more than a path: it gets into commands. */
+/** Paths end up in commands, so shell metacharacters are refused. */
 const PATH = /^\/[\w./-]{0,255}$/;
 
-/** `Stats` holds its switches as texts. */
+/** `Stats` holds booleans as strings. */
 function flagInText(value: unknown): boolean | undefined {
   return value === 'true' || value === 'false' ? value === 'true' : undefined;
 }
@@ -43,11 +43,11 @@ function texts(value: unknown, length: number): string[] {
 }
 
 /**
- * `DebugConfig` of `agent/self`: what a server runs with, wherever it was set.
- * Consul hides keys in it, so that only the numbers beside it tell whether
- * gossip is encrypted.
+ * `DebugConfig` of `agent/self`: the server's effective configuration. Consul
+ * redacts keys there, so gossip encryption is read from `Stats`.
  *
- * @returns `undefined` where it has none.
+ * @returns `undefined` if the response has no `DebugConfig`.
+ *
  * @internal
  */
 function parseServerConfig(
@@ -62,11 +62,11 @@ function parseServerConfig(
     client: texts(config.ClientAddrs, ADDRESS_LENGTH).join(' ') || undefined,
     httpPort: within(config.HTTPPort, PORTS),
     httpsPort: within(config.HTTPSPort, PORTS),
-    // Before Consul 1.12 there was one for all ports.
+    // Before Consul 1.12, one CA file applied to all ports.
     caFile: pathIn(
       asRecord(asRecord(config.TLS)?.HTTPS)?.CAFile ?? config.CAFile,
     ),
-    // Consul itself makes `bootstrap` of a `bootstrap-expect` of 1.
+    // Consul turns `bootstrap-expect=1` into `bootstrap`.
     bootstrapExpect:
       config.Bootstrap === true
         ? 1
@@ -92,7 +92,7 @@ const WHOLE_NUMBER = /^\d{1,15}$/;
 const SERVER = /^Suffrage:(\w+) ID:(\S+) Address:(\S+)$/;
 const CONFIGURATION_LENGTH = 64 * 1024;
 
-/** `Stats` holds its numbers as texts. */
+/** `Stats` holds numbers as strings. */
 function readNumber(value: unknown): number | undefined {
   return typeof value === 'string' && WHOLE_NUMBER.test(value)
     ? Number(value)
@@ -100,8 +100,8 @@ function readNumber(value: unknown): number | undefined {
 }
 
 /**
- * Where the log ends, as raft compares it in an election. It tells 0 of one
- * whose entries are all in a snapshot, as they are after a recovery.
+ * The end of the log, as Raft compares it in an election. `last_log_index` is 0
+ * if all entries are in a snapshot, as after a recovery.
  */
 function readLogEnd(
   stats: Record<string, unknown>,
@@ -159,7 +159,10 @@ function parseRaft(value: unknown): RaftStatsFacts | undefined {
   return raft;
 }
 
-/** Whether there are other datacenters: those that it has met, or the primary that it is told of. */
+/**
+ * Whether the server knows other datacenters, or is configured with another
+ * primary.
+ */
 function isFederated(
   config: ReturnType<typeof asRecord>,
   stats: ReturnType<typeof asRecord>,
@@ -169,7 +172,11 @@ function isFederated(
   return known > 1 || (primary !== undefined && primary !== config?.Datacenter);
 }
 
-/** `agent/self`: who this agent is, its raft numbers, and what it runs with. @internal */
+/**
+ * `agent/self`: the agent's identity, Raft statistics and configuration.
+ *
+ * @internal
+ */
 export function parseSelf(
   value: unknown,
 ):

@@ -1,6 +1,6 @@
 import { asText } from '../../lib/json';
 
-/** Gossip carries `version:revision`; only the version is of use. @internal */
+/** Gossip carries `version:revision`; only the version is used. @internal */
 export function parseBuild(value: unknown): string | undefined {
   return asText(value, 256)?.split(':')[0] || undefined;
 }
@@ -20,9 +20,10 @@ const MILLISECONDS = new Map([
 ]);
 
 /**
- * Reads a duration as Go prints it, for example `1m30.5s` or `80.33ms`.
+ * Parses a Go duration, for example `1m30.5s` or `80.33ms`.
  *
- * @returns whole milliseconds; `undefined` for what is no duration, for example `never`.
+ * @returns whole milliseconds; `undefined` for other text, such as `never`.
+ *
  * @internal
  */
 export function parseGoDuration(text: unknown): number | undefined {
@@ -38,8 +39,8 @@ export function parseGoDuration(text: unknown): number | undefined {
 }
 
 /**
- * Whom servers join, as it is told. Cloud providers take access keys in
- * `-retry-join`; of those only the provider's name is shown.
+ * Summarizes `retry-join` for display. Cloud auto-join strings can contain
+ * access keys, so only the provider's name is shown.
  *
  * @internal
  */

@@ -15,7 +15,10 @@ function served(port: number | undefined): string | undefined {
   return port !== undefined && port > 0 ? String(port) : undefined;
 }
 
-/** Settings that servers tell, by their names in the arguments, and as those are shown. */
+/**
+ * The settings that servers report, named and formatted like those from the
+ * arguments.
+ */
 const REPORTED: ReadonlyArray<
   [name: string, tell: (config: ConsulConfigFacts) => string | undefined]
 > = [
@@ -31,10 +34,12 @@ const REPORTED: ReadonlyArray<
   ['dev', ({ devMode }) => formatEnabled(devMode)],
 ];
 
-/** Defaults that are not worth a row, unless the template says or may say otherwise. */
+/**
+ * Defaults that are shown only if the template sets, or may set, another value.
+ */
 const DEFAULTS = new Set(['acl off', 'dev off']);
 
-/** One setting as all servers tell it, or what each says where they differ. */
+/** One setting as the servers report it, with all values if they differ. */
 function reportedSetting(
   name: string,
   values: ReadonlyArray<string | undefined>,
@@ -42,12 +47,11 @@ function reportedSetting(
   const different = [...new Set(values)];
   if (different.every(value => value === undefined)) return [];
   const all = different.map(value => value ?? 'not set').join(', ');
-  const value =
-    different.length > 1 ? `not the same on all servers: ${all}` : all;
+  const value = different.length > 1 ? `differs between servers: ${all}` : all;
   return [{ name, value: cleanText(value, VALUE_LENGTH), source: 'server' }];
 }
 
-/** What all servers say; nothing where one of them says something else. */
+/** The value that all servers report; `undefined` if they differ. */
 function agreed<K extends keyof ConsulConfigFacts>(
   [first, ...others]: Configs,
   name: K,
@@ -72,18 +76,20 @@ function completeSettings(
   app: DetectedApp,
   configs: Configs,
 ): DetectedSetting[] {
-  const isNews = ({ name, value }: DetectedSetting) => {
+  const isInformative = ({ name, value }: DetectedSetting) => {
     const read = app.settings.find(each => each.name === name);
     if (read) return read.value !== value;
     const mayBeSet = name !== 'dev' && app.consul?.unread.length !== 0;
     return mayBeSet || !DEFAULTS.has(`${name} ${value}`);
   };
-  const told = REPORTED.flatMap(([name, tell]) =>
+  const reported = REPORTED.flatMap(([name, tell]) =>
     reportedSetting(name, configs.map(tell)),
-  ).filter(isNews);
+  ).filter(isInformative);
   return [
-    ...app.settings.filter(({ name }) => !told.some(it => it.name === name)),
-    ...told,
+    ...app.settings.filter(
+      ({ name }) => !reported.some(it => it.name === name),
+    ),
+    ...reported,
   ];
 }
 
@@ -98,7 +104,7 @@ function completeTraits(
     'leavesOnTerminate',
     traits.leavesOnTerminate || undefined,
   );
-  const isWhole =
+  const isComplete =
     acl !== undefined && minQuorum !== undefined && leaves !== undefined;
   const isDefaultQuorum =
     minQuorum === 0 && readQuorum === undefined && traits.unread.length === 0;
@@ -107,8 +113,8 @@ function completeTraits(
     ...(acl !== undefined && { acl }),
     ...(minQuorum !== undefined && !isDefaultQuorum && { minQuorum }),
     leavesOnTerminate: leaves === true,
-    // The servers have answered every question that unread places left open.
-    unread: isWhole ? [] : traits.unread,
+    // The servers have reported every setting that unread sources could change.
+    unread: isComplete ? [] : traits.unread,
   };
 }
 

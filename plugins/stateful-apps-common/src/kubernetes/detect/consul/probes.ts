@@ -5,7 +5,7 @@ import {
   TemplateContainer,
 } from '../templateContainer';
 
-/** Commands of Consul that a server answers only through the leader. */
+/** Consul commands that need a leader. */
 const LEADER_COMMANDS = new Set([
   'acl',
   'catalog',
@@ -17,7 +17,7 @@ const LEADER_COMMANDS = new Set([
   'snapshot',
 ]);
 
-/** Those of their words that are told; others may be keys and tokens. */
+/** The only arguments that are shown, because others may be keys or tokens. */
 const SUBCOMMANDS = new Set([
   'autopilot',
   'get',
@@ -29,7 +29,10 @@ const SUBCOMMANDS = new Set([
   'state',
 ]);
 
-/** Paths of its HTTP API of the same kind; `/v1/status`, `/v1/agent` and `?stale` are answered by the server itself. */
+/**
+ * HTTP paths that need a leader. A server answers `/v1/status`, `/v1/agent` and
+ * `?stale` itself.
+ */
 const LEADER_PATHS =
   /\/v1\/(?:acl|catalog|config|coordinate|health|kv|operator|query|session|snapshot)(?:[/?"']|$)/;
 
@@ -59,13 +62,14 @@ function leaderPath(path: string): string | undefined {
 }
 
 /**
- * What a probe asks that is answered only while there is a leader.
+ * The request of a probe that fails without a leader.
  *
- * `/v1/status/leader` is answered without one, with `""`: a script that looks
- * for a name in it fails.
+ * `/v1/status/leader` returns `""` without a leader, so a script that greps for
+ * an address fails too.
  *
- * @returns the command or path, without its values; `undefined` where it asks
- * for nothing of the kind.
+ * @returns the command or path, without its values; `undefined` if the probe
+ * needs no leader.
+ *
  * @internal
  */
 export function leaderDependentRequest(
@@ -79,7 +83,7 @@ export function leaderDependentRequest(
   if (address === undefined) return undefined;
   const looksAtAnswer = words.some(word => baseName(word) === 'grep');
   return looksAtAnswer && address.includes('/v1/status/leader')
-    ? 'GET /v1/status/leader, and looks for a name in the answer'
+    ? 'GET /v1/status/leader with grep'
     : leaderPath(address);
 }
 
