@@ -13,7 +13,10 @@ jest.setTimeout(300_000);
 
 const LOOKS_MS = 1_000;
 
-/** The same faults each time, unless others are looked for: a change is not to fail for what was there before. */
+/**
+ * A fixed seed by default, so that a change does not fail on an older,
+ * unrelated bug.
+ */
 const SEED = Number(process.env.FAULTS_SEED ?? 1);
 
 const role = fc.constantFrom(...ROLES);
@@ -30,7 +33,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   }),
 );
 
-/** Each deed with the time until the next one. */
+/** Each fault with the time until the next one. */
 const steps = fc.array(fc.tuple(step, fc.integer({ min: 1, max: 40 })), {
   minLength: 1,
   maxLength: 5,
@@ -38,7 +41,10 @@ const steps = fc.array(fc.tuple(step, fc.integer({ min: 1, max: 40 })), {
 
 const followers = ROLES.filter(each => each !== 'leader');
 
-/** All lose what is in their containers, and those that begin anew take in a dead server by its name. */
+/**
+ * All servers lose their container data, and the restarted servers admit a dead
+ * server by its name.
+ */
 const examples: Array<[Array<[Step, number]>, number]> = [
   [
     [
@@ -58,17 +64,20 @@ const examples: Array<[Array<[Step, number]>, number]> = [
   ],
 ];
 
-/** What none of these faults brings about: it takes a repair, somebody's own hand, or another number of replicas. */
+/**
+ * Reasons that these faults cannot cause: they require a repair, a manual
+ * change or scaling.
+ */
 const NEVER: readonly string[] = [
   'BootstrapExpectUnmet',
   'ExcludedReturned',
   'OutdatedDataLead',
 ];
 
-/** Our API has heard by then that a node is back. */
+/** The API reflects a node's return within this time. */
 const HEARD_MS = 5_000;
 
-/** Notes what our API says though nothing has brought it about. */
+/** Collects reported statuses that no fault explains. */
 class Unfounded {
   readonly told = new Set<string>();
   readonly #stage: PracticeDriver;
@@ -105,14 +114,14 @@ const mended: Step[] = ROLES.flatMap(of => [
 ]);
 
 describe.each<DataPlace>(['container', 'claim'])(
-  'whatever happens to servers with their data in a %s',
+  'random faults on servers with their data in a %s',
   data => {
-    it('they are called healthy only while all of them have a leader, and are called so when they are', async () => {
+    it('report healthy if and only if every server has a leader', async () => {
       const property = fc.asyncProperty(
         steps,
         fc.nat(1_000),
         async (plan, seed) => {
-          // The others on these nodes would be asked as often, and nobody looks at them.
+          // Hide the other apps on these nodes, to save their probes.
           const stage = await PracticeDriver.start(seed, data, {
             isAlone: true,
           });
@@ -163,7 +172,7 @@ describe.each<DataPlace>(['container', 'claim'])(
           });
         },
       );
-      // Looking for a smaller example takes longer than the test may.
+      // Shrinking would exceed the test's timeout.
       await fc.assert(property, {
         numRuns: 12,
         seed: SEED,

@@ -81,7 +81,7 @@ describe('from the API server to the viewer', () => {
       expectDescribed(EVENTS, 200, message);
   });
 
-  it('shows the claims of Consul with volumes, within 6 kB', async () => {
+  it('shows the PVCs of Consul with volumes, within 6 kB', async () => {
     const reader = await watch('consul-persistent');
     const seen = await view(
       reader,
@@ -104,14 +104,14 @@ describe('from the API server to the viewer', () => {
     }
   });
 
-  it('shows a pod that is deleted and its replacement as they happen, and remembers them', async () => {
+  it("streams a pod's deletion and replacement, and records them in the history", async () => {
     const reader = await watch('consul');
     await view(reader, it => it.verdict.state === 'healthy');
     const { uid } = cluster.store.get('pods', 'course', 'consul-2')!.metadata;
     const deleted = performance.now();
     cluster.store.delete('pods', 'course', 'consul-2');
     await view(reader, it => it.identities[2].pod?.deletionAt !== undefined);
-    // At once, but for a busy machine; on a real cluster it has 2 s.
+    // Immediate unless the host is busy. The limit on a real cluster is 2 s.
     expect(performance.now() - deleted).toBeLessThan(5_000);
     const after = await view(
       reader,
@@ -129,7 +129,7 @@ describe('from the API server to the viewer', () => {
     });
   });
 
-  it('says which right is missing where members may not be asked', async () => {
+  it('names the missing RBAC permission if members cannot be probed', async () => {
     const strict = await startPracticeCluster({
       users: { probe: { rules: [] } },
     });

@@ -5,7 +5,7 @@ import { PracticeDriver } from './__testUtils__/PracticeDriver';
 jest.setTimeout(300_000);
 
 const NAMESPACE = 'conditions';
-/** A server that is lost still counts for a minute and a half before it is called a ghost. */
+/** A lost server counts for 90 s before it is reported as a stale peer. */
 const WITHIN_MS = 300_000;
 const LOOK_EVERY_MS = 1_000;
 const RESOURCES: Readonly<Record<string, string>> = {
@@ -20,7 +20,7 @@ describe('a new app', () => {
     string,
     { verdict: AppView['verdict']; seconds: number }
   >();
-  /** Sentences by their reasons, of each until it is found. */
+  /** Status messages by reason, collected until the expected one appears. */
   const said = new Map(
     CONDITIONS.map(({ mode }) => [mode, new Map<string, string>()]),
   );
@@ -63,7 +63,7 @@ describe('a new app', () => {
   afterAll(() => stage.stop());
 
   it.each(CONDITIONS)(
-    'is told as it was made, in time, and nothing wrong before: $mode',
+    'gets the expected status in time, and no wrong status before: $mode',
     condition => {
       const { mode } = condition;
       const { verdict, seconds = Infinity } = found.get(mode) ?? {};

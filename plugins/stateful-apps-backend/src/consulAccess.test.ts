@@ -14,10 +14,10 @@ import { BACKUP_KEY, startChain } from './__testUtils__/startChain';
 jest.setTimeout(180_000);
 
 const APP = '/apps/practice/course/safe';
-/** Servers that came up at once look for each other again after 30 s. */
+/** Servers that start together retry their join after 30 s. */
 const COMES_UP_MS = 90_000;
 
-describe('a Consul cluster that was created here, with TLS and access control', () => {
+describe('a created Consul cluster with TLS and ACLs', () => {
   const told = new OutputRecorder();
   let folder: string;
   let database: Awaited<ReturnType<typeof openFileDatabase>>;
@@ -38,7 +38,7 @@ describe('a Consul cluster that was created here, with TLS and access control', 
     return { status, body };
   }
 
-  /** Waits until the verdict says what it should. */
+  /** Waits until the status message matches. */
   async function verdict(words: RegExp): Promise<AppView> {
     for (;;) {
       const { status, body } = await get();
@@ -49,10 +49,10 @@ describe('a Consul cluster that was created here, with TLS and access control', 
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'consul-access-'));
-    // Its time is ours once it has come up: pods that get ready in the future
-    // count as available when we are there.
+    // Start in the past, so the cluster's time equals ours after startup. Pods
+    // that become ready in our future would not count as available yet.
     cluster = await startPracticeCluster({ now: Date.now() - COMES_UP_MS });
-    // Nothing is repaired with a database that is in memory.
+    // Repairs require a persistent database.
     database = await openFileDatabase();
     const { knex } = database;
     chain = await startChain(cluster, {
@@ -86,7 +86,7 @@ describe('a Consul cluster that was created here, with TLS and access control', 
     await rm(folder, { recursive: true });
   });
 
-  it('gets a whole verdict with a token that may read', async () => {
+  it('gets a complete status with a read token', async () => {
     await write('ca.crt', secret('safe-tls', 'ca.crt'));
     await write('token', secret('safe-acl', 'token'));
     const view = await verdict(/^Healthy\./);
@@ -98,33 +98,38 @@ describe('a Consul cluster that was created here, with TLS and access control', 
     ]);
   });
 
-  it('says so when the token is revoked, or the authority is another', async () => {
+  it('reports a revoked token or the wrong CA', async () => {
     await write('token', '00000000-0000-0000-0000-000000000000');
-    const revoked = await verdict(/does not know the token/);
+    const revoked = await verdict(/does not recognize the token/);
     expect(revoked.verdict.state).toBe('unknown');
     await write('ca.crt', secret('safe-tls', 'tls.crt'));
-    const strange = await verdict(/not signed by an authority/);
+    const strange = await verdict(/not signed by a trusted CA/);
     expect(strange.verdict.state).toBe('unknown');
-    // Who leads is told to everybody.
+    // The leader can be queried without a token.
     expect(strange.quorum?.leader).toMatch(/^safe-\d$/);
   });
 
-  it('is not known to be healthy without one, and tells what it tells to everybody', async () => {
+  it('is not reported healthy without a token, but shows what needs none', async () => {
     await rm(join(folder, 'token'));
-    const view = await verdict(/Quorum unknown: .*cannot be read/);
+    const view = await verdict(/Quorum unknown: .*Cannot read a file/);
     expect(view.verdict).toMatchObject({
       state: 'unknown',
-      sentence: expect.stringMatching(/safe-\d leads; 3 servers are in raft/),
+      sentence: expect.stringMatching(
+        /safe-\d is the leader; 3 servers are in Raft/,
+      ),
     });
   });
 
-  it('is repaired with a token that may, and not begun with another', async () => {
+  it('is repaired with a sufficient token, and no repair starts with a weaker one', async () => {
     await write('ca.crt', secret('safe-tls', 'ca.crt'));
     await write('token', secret('safe-acl', 'token'));
     const { identities } = await verdict(/^Healthy\./);
     const { ordinal } = identities.find(it => it.member?.raft === 'leader')!;
     const repair = { repair: 'restart-pod', ordinal } as const;
-    /** The plan once the leader has answered itself: it has to hand over, for which Consul is asked. */
+    /**
+     * Waits for the plan that includes the leader's own probe: the leadership
+     * transfer is what calls Consul.
+     */
     const planned = async () => {
       for (;;) {
         const { body: plan } = await get(
@@ -134,7 +139,7 @@ describe('a Consul cluster that was created here, with TLS and access control', 
         await new Promise(resolve => setTimeout(resolve, 50));
       }
     };
-    /** As its dialog has one do: a plan whose ground has changed is read again. */
+    /** Like the dialog, reloads the plan if its basis has changed. */
     const begin = async () => {
       for (;;) {
         const plan = await planned();
@@ -146,14 +151,14 @@ describe('a Consul cluster that was created here, with TLS and access control', 
           });
         told.tell(answer.body);
         const message = answer.body.error?.message ?? '';
-        if (!/another one by now/.test(message)) return answer;
+        if (!/plan for .* has changed/.test(message)) return answer;
       }
     };
     await write('repairToken', '00000000-0000-0000-0000-000000000000');
     const refused = await begin();
     expect(refused.status).toBe(409);
     expect(refused.body.error.message).toMatch(
-      /token .* is refused: .*ACL not found.* Nothing was changed/,
+      /token .* was refused: .*ACL not found.* Nothing was changed/,
     );
     await write('repairToken', secret('safe-acl', 'token'));
     const { body } = await begin();
@@ -164,11 +169,11 @@ describe('a Consul cluster that was created here, with TLS and access control', 
     }
     expect(run.steps[0]).toMatchObject({
       outcome: 'done',
-      notes: [{ text: expect.stringMatching(/has handed over/) }],
+      notes: [{ text: expect.stringMatching(/transferred leadership/) }],
     });
   });
 
-  it('has not told the tokens by which it was asked and repaired, nor kept them', async () => {
+  it('has not leaked or stored its read and repair tokens', async () => {
     await get('/timeline');
     const secrets = [
       secret('safe-acl', 'token'),

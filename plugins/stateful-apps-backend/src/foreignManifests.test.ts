@@ -12,7 +12,7 @@ jest.setTimeout(120_000);
 const TOKEN = '11111111-2222-3333-4444-555555555555';
 const GOSSIP_KEY = Buffer.alloc(32, 7).toString('base64');
 
-/** Resources by kind, in which a manifest's objects are kept. */
+/** The resource of each kind in the manifests. */
 const RESOURCES: Record<string, string> = {
   ConfigMap: 'configmaps',
   PodDisruptionBudget: 'poddisruptionbudgets',
@@ -24,7 +24,7 @@ const RESOURCES: Record<string, string> = {
   StatefulSet: 'statefulsets',
 };
 
-describe('manifests that nobody here has written, where their images are', () => {
+describe('third-party manifests', () => {
   let cluster: PracticeCluster;
   let chain: Awaited<ReturnType<typeof startChain>>;
 
@@ -96,7 +96,7 @@ describe('manifests that nobody here has written, where their images are', () =>
         draft.data['tokens.json'] = JSON.stringify({ acl: { tokens } });
       },
     );
-    // Servers that came up at once look for each other again after 30 s.
+    // Servers that start together retry their join after 30 s.
     cluster.advance(90_000);
   });
 
@@ -105,7 +105,10 @@ describe('manifests that nobody here has written, where their images are', () =>
     await cluster.close();
   });
 
-  /** Applies a manifest in a namespace of its name; where its image is not there, the same Consul stands in. */
+  /**
+   * Applies a manifest in a namespace of its name. An unavailable image is
+   * replaced with the standard Consul image.
+   */
   function apply(name: string, secrets: object[] = []): void {
     const metadata = { name } as any;
     cluster.store.create('namespaces', { metadata });
@@ -116,11 +119,11 @@ describe('manifests that nobody here has written, where their images are', () =>
             /"image":"[^"]*consul[^"]*"/g,
             '"image":"hashicorp/consul:1.22"',
           )
-          // This one asks a cloud for the region.
+          // This command queries a cloud provider for the region.
           .replace(/exec consul-k8s-control-plane [^"]*/, 'true')
           // There is no curl in the practice cluster's image.
           .replace(/curl -k [^,\]]*(?="\])/, 'true')
-          // Taking snapshots is not in the free Consul.
+          // The snapshot agent requires Consul Enterprise.
           .replace(
             'exec /bin/consul snapshot agent -interval=1h',
             'sleep 9999',
@@ -146,15 +149,15 @@ describe('manifests that nobody here has written, where their images are', () =>
     expect(quorum).toMatchObject({ voters: 3, canLose: 1 });
   });
 
-  it('kelseyhightower, whose servers show each other certificates', async () => {
+  it('kelseyhightower, whose servers use mTLS', async () => {
     const { quorum } = await healthy('kelseyhightower');
     expect(quorum).toMatchObject({ voters: 3, canLose: 1 });
   });
 
-  it('consul-k8s, which has https only and wants a token', async () => {
+  it('consul-k8s, which is HTTPS-only and requires a token', async () => {
     const { quorum, settings } = await healthy('consul-k8s', 'consul-server');
     expect(quorum).toMatchObject({ voters: 3, canLose: 1 });
-    // Its config map says it, which nobody reads.
+    // The setting is in a ConfigMap, which the plugin does not read.
     expect(settings).toContainEqual({
       name: 'client',
       value: '0.0.0.0',
@@ -163,7 +166,9 @@ describe('manifests that nobody here has written, where their images are', () =>
   });
 });
 
-/** So that their pods find what they mount. */
+/**
+ * Sorts StatefulSets last, so that the objects which their pods mount exist.
+ */
 function setsLast(a: any, b: any): number {
   return Number(a.kind === 'StatefulSet') - Number(b.kind === 'StatefulSet');
 }

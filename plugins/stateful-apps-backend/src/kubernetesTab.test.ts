@@ -1,7 +1,7 @@
 import { DEFAULT_OBJECTS } from '@backstage/plugin-kubernetes-backend';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 
-describe("plugin-kubernetes' own tab", () => {
+describe("the Kubernetes plugin's own tab", () => {
   let cluster: PracticeCluster;
 
   beforeAll(async () => {
@@ -9,7 +9,7 @@ describe("plugin-kubernetes' own tab", () => {
   });
   afterAll(() => cluster.close());
 
-  it('may list all that it asks a practice cluster for', async () => {
+  it('may list every resource that it requests from the practice cluster', async () => {
     const headers = { Authorization: `Bearer ${cluster.tokens.read}` };
     const answers = await Promise.all(
       DEFAULT_OBJECTS.map(async ({ group, apiVersion, plural }) => {

@@ -14,7 +14,7 @@ describe('logs, from the kubelets to the reader', () => {
   const readers: SseReader[] = [];
   let cluster: PracticeCluster;
   let chain: Awaited<ReturnType<typeof startChain>>;
-  /** What is open at the API server while nobody reads logs. */
+  /** The API server's open streams while no logs are read. */
   let watches: number;
 
   beforeAll(async () => {
@@ -51,7 +51,7 @@ describe('logs, from the kubelets to the reader', () => {
     return (await response.text()).trimEnd().split('\n');
   }
 
-  it('has the lines that kubectl has, in the order of their time', async () => {
+  it('has the same lines as kubectl, in chronological order', async () => {
     const response = await fetch(
       `${chain.url}/apps/practice/course/consul/logs`,
     );
@@ -66,14 +66,14 @@ describe('logs, from the kubelets to the reader', () => {
         .map(({ time, text }) => `${time} ${text}`.trim());
       expect(ours.length).toBeGreaterThan(20);
       const theirs = (await printed(pod)).map(line =>
-        // What is shown on one line has no tabs.
+        // Displayed lines have no tabs.
         line.replaceAll('\t', ' ').trim(),
       );
       expect(theirs.join('\n')).toContain(ours.join('\n'));
     }
   });
 
-  it('follows a pod that is replaced, and leaves nothing open when everybody has gone', async () => {
+  it('follows a replaced pod, and closes all connections after the last reader leaves', async () => {
     const many = Array.from({ length: 5 }, follow);
     const [reader] = many;
     for (const each of many) await each.next();
@@ -84,7 +84,7 @@ describe('logs, from the kubelets to the reader', () => {
       reader.next(({ entries = [] }) => entries.some(matches));
     await has(({ pod, note }) => pod === 'consul-2' && note === 'ended');
     await has(({ pod, note }) => pod === 'consul-2' && note === 'started');
-    // Its first words, also if they were written before we knew of it.
+    // The first line appears even if it was written before the pod was seen.
     const [first] = await printed('consul-2');
     await has(({ time }) => first.startsWith(time));
 
@@ -94,7 +94,7 @@ describe('logs, from the kubelets to the reader', () => {
     }
   });
 
-  it('says which right is missing', async () => {
+  it('names the missing RBAC permission', async () => {
     const strict = await startPracticeCluster({
       users: { probe: { rules: [] } },
     });
@@ -110,7 +110,7 @@ describe('logs, from the kubelets to the reader', () => {
     expect(sources[0]).toMatchObject({
       state: 'failed',
       message: expect.stringMatching(
-        /may not get pods\/log in namespace course/,
+        /cannot get pods\/log in namespace course/,
       ),
     });
     await other.stop();

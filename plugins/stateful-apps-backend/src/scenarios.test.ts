@@ -13,7 +13,9 @@ import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(120_000);
 
-/** For people: what is seen is written there, when `SCENARIOS` names what to play, or `all`. */
+/**
+ * Readable reports are written here if `SCENARIOS` names scenarios, or `all`.
+ */
 const FOLDER = join(__dirname, '../../../.cache/scenarios');
 const chosen = process.env.SCENARIOS?.split(',') ?? [];
 
@@ -37,7 +39,7 @@ const played = SCENARIOS.filter(
 );
 
 describe.each(played)('$title', scenario => {
-  it('is told as it is, and is never called healthy while a server has no leader', async () => {
+  it('is reported correctly, and never as healthy while a server has no leader', async () => {
     const stage = await PracticeDriver.start(1, scenario.data, {
       isAlone: true,
     });

@@ -4,7 +4,7 @@ import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 const PATH = '/apps/{cluster}/{namespace}/{name}/server-views';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the views of the servers of a practice cluster', () => {
@@ -24,7 +24,7 @@ describe('the views of the servers of a practice cluster', () => {
 
   afterEach(() => stage.stop());
 
-  it('agree while all is well, and go on without a server that is cut off', async () => {
+  it('agree while healthy, and continue without a partitioned server', async () => {
     stage = await PracticeDriver.start(1, 'claim');
     const before = await views();
     expect(before.members).toEqual(before.servers.map(({ name }) => name));
@@ -41,7 +41,7 @@ describe('the views of the servers of a practice cluster', () => {
     await stage.pass(20_000);
     const after = await views();
     expect(after.notTold).toEqual([
-      { servers: [leader], why: expect.stringContaining('was not reached') },
+      { servers: [leader], why: expect.stringContaining('Cannot reach') },
     ]);
     const others = after.servers.filter(({ name }) => name !== leader);
     const next = after.comparedWith!.name;
@@ -55,7 +55,7 @@ describe('the views of the servers of a practice cluster', () => {
     }
   });
 
-  it('tell the survivor from the empty ones when the quorum is lost', async () => {
+  it('distinguish the survivor from the empty servers after quorum loss', async () => {
     stage = await PracticeDriver.start(1, 'container');
     const { name: survivor } = (await views()).comparedWith!;
     const lost = (await stage.pods())

@@ -4,9 +4,9 @@ import { PracticeDriver } from './__testUtils__/PracticeDriver';
 
 jest.setTimeout(60_000);
 
-/** How often the servers of an app are asked at which nobody looks. */
+/** The probe interval of an app without viewers. */
 const PROBED_EVERY_MS = 60_000;
-/** A server that does not answer is given time. */
+/** Time allowed for a probe to time out. */
 const ANSWER_MS = 5_000;
 
 const LOSSES: Array<[string, Deed]> = [
@@ -17,16 +17,16 @@ const LOSSES: Array<[string, Deed]> = [
   ],
 ];
 
-describe('a loss at which nobody looks', () => {
-  it.each(LOSSES)('is noticed within a minute: %s', async (_, deed) => {
+describe('a failure in an app without viewers', () => {
+  it.each(LOSSES)('is noticed within a minute: %s', async (_, fault) => {
     const stage = await PracticeDriver.start(1, 'claim');
     try {
-      // What was looked at before is asked more often for a while.
+      // A recently viewed app is probed more often for a while.
       await stage.pass(PROBED_EVERY_MS);
       const lostAt = stage.now();
-      await stage.act(deed);
+      await stage.act(fault);
       await stage.pass(PROBED_EVERY_MS + ANSWER_MS);
-      const noticed = await firstTold(stage, lostAt);
+      const noticed = await firstRecorded(stage, lostAt);
       expect(noticed).toMatchObject({ lane: 'verdict', was: 'healthy' });
       expect(Date.parse(noticed.at) - lostAt).toBeLessThanOrEqual(
         PROBED_EVERY_MS + ANSWER_MS,
@@ -37,8 +37,11 @@ describe('a loss at which nobody looks', () => {
   });
 });
 
-/** The first verdict that the timeline has since then; the database takes it in its own time. */
-async function firstTold(
+/**
+ * Waits for the database to have a status entry since that time, and returns
+ * the first.
+ */
+async function firstRecorded(
   stage: PracticeDriver,
   since: number,
 ): Promise<TimelineEntry> {

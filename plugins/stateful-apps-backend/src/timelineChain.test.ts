@@ -44,7 +44,7 @@ describe('the timeline of an app that loses a pod', () => {
     await cluster.close();
   });
 
-  it('goes from healthy to healthy, over all that happened between', async () => {
+  it('records every step from healthy back to healthy', async () => {
     await eventually(
       async () => (await view()).verdict?.state === 'healthy',
       'a healthy app',

@@ -5,19 +5,19 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 
-/** One call of a process to the cluster. */
+/** One cluster call from the child process. */
 export interface ClusterCall {
   method: string;
   parameters: any[];
 }
 
-/** Runs `repairProcess`, and answers for the cluster. */
+/** Forks `repairProcess` and serves its cluster calls. */
 export class ChildBackend {
   readonly url: Promise<string>;
   readonly warnings: string[] = [];
   readonly #child: ChildProcess;
   readonly #gateway: RepairGateway;
-  /** Asked before each call reaches the cluster. */
+  /** Awaited before each call reaches the cluster. */
   readonly #before: (call: ClusterCall, from: ChildBackend) => Promise<void>;
 
   constructor(options: {

@@ -18,16 +18,16 @@ export interface FakeWrite {
 }
 
 /**
- * The writing half of a cluster, in memory: keeps what is applied, with uids,
- * and refuses as an API server does.
+ * An in-memory cluster for writes. It stores applied objects with UIDs, and
+ * rejects requests as an API server does.
  */
 export class FakeCreateGateway implements CreateGateway {
   readonly objects = new Map<string, any>();
-  /** In their order, dry runs too. */
+  /** In order, including dry runs. */
   readonly writes: FakeWrite[] = [];
-  /** Rights that the credential lacks: `verb resource`. */
+  /** RBAC permissions that the credential lacks: `verb resource`. */
   readonly denied = new Set<string>();
-  /** Called before each write; what it throws is the answer. */
+  /** Called before each write. Throw to fail the write. */
   onWrite: (write: FakeWrite) => Promise<void> = async () => {};
   readonly commands: ContainerRequest[] = [];
   run: (request: ContainerRequest) => Promise<ContainerResult> = async () => ({
@@ -36,7 +36,7 @@ export class FakeCreateGateway implements CreateGateway {
     stderr: '',
   });
   #uids = 0;
-  /** Kubernetes' first object has the second version. */
+  /** The first object gets resource version 2, as in Kubernetes. */
   #version = 1;
 
   constructor(...namespaces: string[]) {
@@ -45,17 +45,17 @@ export class FakeCreateGateway implements CreateGateway {
     }
   }
 
-  /** Puts an object there as somebody else would. */
+  /** Stores an object as another client would. */
   put(resource: WritableResource, object: any): any {
     const { namespace, name } = object.metadata;
     const uid = `uid-${++this.#uids}`;
     const resourceVersion = this.#nextVersion();
-    const standing = {
+    const stored = {
       ...object,
       metadata: { uid, resourceVersion, ...object.metadata },
     };
-    this.objects.set(keyOf({ resource, namespace, name }), standing);
-    return standing;
+    this.objects.set(keyOf({ resource, namespace, name }), stored);
+    return stored;
   }
 
   find(resource: WritableResource, name: string, namespace?: string): any {

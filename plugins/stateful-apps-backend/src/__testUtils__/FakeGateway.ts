@@ -25,22 +25,25 @@ export interface RawObject {
   [key: string]: unknown;
 }
 
-interface Shelf {
+interface ResourceStore {
   objects: Map<string, RawObject>;
   events: Array<{ version: number; line: string }>;
   waiting: Set<() => void>;
 }
 
-/** A gateway to clusters that exist in memory only, with whatever a test puts into them. */
+/** A gateway to in-memory clusters, which tests fill with objects. */
 export class FakeGateway implements Gateway {
   clusters: GatewayCluster[] = [cluster('one')];
   /** Why clusters cannot be listed. */
   problem?: GatewayError;
   /** Every request that was made to a member. */
   readonly asked: MemberRequest[] = [];
-  /** Number of lists and watches that were asked for. */
+  /** The number of list and watch requests. */
   requests = 0;
-  /** What a member answers to one operation; a `GatewayError` that is thrown is what becomes of it. */
+  /**
+   * A member's response to one operation. A thrown `GatewayError` becomes its
+   * outcome.
+   */
   members: (
     question: MemberRequest & { operation: MemberOperation },
   ) => Promise<MemberResponse> = async () => {
@@ -48,7 +51,7 @@ export class FakeGateway implements Gateway {
   };
   stats: (node: string) => Promise<unknown> = async () => ({ pods: [] });
   readonly logs = new FakeLogs();
-  readonly #shelves = new Map<string, Shelf>();
+  readonly #stores = new Map<string, ResourceStore>();
   #version = 100;
 
   async listClusters(): Promise<GatewayCluster[]> {
@@ -64,7 +67,7 @@ export class FakeGateway implements Gateway {
     this.requests += 1;
     return {
       metadata: { resourceVersion: String(this.#version) },
-      items: [...this.#shelf(name, resource).objects.values()],
+      items: [...this.#storeOf(name, resource).objects.values()],
     };
   }
 
@@ -75,18 +78,19 @@ export class FakeGateway implements Gateway {
   ): AsyncGenerator<string> {
     this.requests += 1;
     options.onOpen?.();
-    const shelf = this.#shelf(name, resource);
+    const store = this.#storeOf(name, resource);
     let seen = Number(options.resourceVersion);
     while (!options.signal.aborted) {
-      for (const { version, line } of shelf.events) {
+      for (const { version, line } of store.events) {
         if (version <= seen) continue;
         seen = version;
         yield line;
       }
-      // Also while a line was taken: nobody would end the wait any more.
+      // The signal may have aborted during `yield`, and would never end the
+      // wait.
       if (options.signal.aborted) return;
       await new Promise<void>(resolve => {
-        shelf.waiting.add(resolve);
+        store.waiting.add(resolve);
         options.signal.addEventListener('abort', () => resolve(), {
           once: true,
         });
@@ -116,13 +120,13 @@ export class FakeGateway implements Gateway {
   }
 
   put(resource: ResourceName, object: RawObject, name = 'one'): void {
-    const { objects } = this.#shelf(name, resource);
+    const { objects } = this.#storeOf(name, resource);
     const type = objects.has(object.metadata.uid) ? 'MODIFIED' : 'ADDED';
     this.#emit(type, resource, object, name);
   }
 
   remove(resource: ResourceName, uid: string, name = 'one'): void {
-    const object = this.#shelf(name, resource).objects.get(uid);
+    const object = this.#storeOf(name, resource).objects.get(uid);
     if (!object) throw new Error(`There is no ${resource} with uid ${uid}`);
     this.#emit('DELETED', resource, object, name);
   }
@@ -133,30 +137,30 @@ export class FakeGateway implements Gateway {
     object: RawObject,
     name: string,
   ): void {
-    const shelf = this.#shelf(name, resource);
+    const store = this.#storeOf(name, resource);
     const version = ++this.#version;
     const current: RawObject = {
       ...object,
       metadata: { ...object.metadata, resourceVersion: String(version) },
     };
-    if (type === 'DELETED') shelf.objects.delete(current.metadata.uid);
-    else shelf.objects.set(current.metadata.uid, current);
-    shelf.events.push({
+    if (type === 'DELETED') store.objects.delete(current.metadata.uid);
+    else store.objects.set(current.metadata.uid, current);
+    store.events.push({
       version,
       line: JSON.stringify({ type, object: current }),
     });
-    for (const wake of shelf.waiting) wake();
-    shelf.waiting.clear();
+    for (const wake of store.waiting) wake();
+    store.waiting.clear();
   }
 
-  #shelf(name: string, resource: ResourceName): Shelf {
+  #storeOf(name: string, resource: ResourceName): ResourceStore {
     const key = `${name} ${resource}`;
-    let shelf = this.#shelves.get(key);
-    if (!shelf) {
-      shelf = { objects: new Map(), events: [], waiting: new Set() };
-      this.#shelves.set(key, shelf);
+    let store = this.#stores.get(key);
+    if (!store) {
+      store = { objects: new Map(), events: [], waiting: new Set() };
+      this.#stores.set(key, store);
     }
-    return shelf;
+    return store;
   }
 }
 

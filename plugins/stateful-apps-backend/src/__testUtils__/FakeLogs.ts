@@ -8,31 +8,31 @@ interface Run {
   isOver: boolean;
 }
 
-/** Logs of containers that exist in memory only, read as kubelets read them. */
+/** In-memory container logs that behave like a kubelet's. */
 export class FakeLogs {
   /** Every request for a log. */
   readonly asked: PodLogRequest[] = [];
-  /** Requests that are answered just now. */
+  /** The number of open requests. */
   open = 0;
-  /** Instead of an answer, by pod. */
+  /** Errors to throw instead of responding, by pod. */
   readonly failures = new Map<string, GatewayError>();
   readonly #runs = new Map<string, Run[]>();
   readonly #waiting = new Set<() => void>();
   #cuts = 0;
 
-  /** Lets the container of a pod write a line. */
+  /** Appends a line to a pod's log. */
   write(pod: string, time: string, text: string): void {
     this.#run(pod).lines.push({ time, text });
     this.#wake();
   }
 
-  /** Ends the container of a pod; what is written later is written by the next one. */
+  /** Stops a pod's container. Later lines belong to its next run. */
   end(pod: string): void {
     this.#run(pod).isOver = true;
     this.#wake();
   }
 
-  /** Breaks every connection off. */
+  /** Breaks every open connection. */
   cut(): void {
     this.#cuts += 1;
     this.#wake();
@@ -72,7 +72,10 @@ export class FakeLogs {
     for (const wake of [...this.#waiting]) wake();
   }
 
-  /** The present run of a pod's container; a new one where the last is over. */
+  /**
+   * The current run of a pod's container. Starts a new run if the last has
+   * ended.
+   */
   #run(pod: string): Run {
     const runs = this.#runs.get(pod) ?? [];
     this.#runs.set(pod, runs);

@@ -11,14 +11,14 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { consulData, consulSnapshot } from './archives';
 
-/** A Consul server, as far as repairs touch it. */
+/** The state of a Consul server that repairs use. */
 interface FakeServer {
   nodeId: string;
-  /** The highest fence that was there. */
+  /** The highest fencing token that it has seen. */
   fence: number;
   /** `peers.json`, until the next start. */
   staged?: RaftPeer[];
-  /** What it was started with. */
+  /** The `peers.json` that it last started with. */
   recovered?: RaftPeer[];
   restored: number;
   starts: number;
@@ -26,21 +26,27 @@ interface FakeServer {
 
 const OK: ContainerResult = { exitCode: 0, stdout: '', stderr: '' };
 
-/** The repairing half of a cluster, in memory. It refuses what an API server and an older executor's successor would. */
+/**
+ * An in-memory cluster for repairs. It rejects what an API server would, and
+ * commands with an outdated fencing token.
+ */
 export class FakeRepairGateway implements RepairGateway {
   readonly objects = new Map<string, any>();
   readonly servers = new Map<string, FakeServer>();
-  /** What the API server refuses: `verb resource`, and behind it a name, or `*` for the right to all of them. */
+  /**
+   * Denied requests: `verb resource`, optionally followed by a name, or by `*`
+   * for the permission on all names.
+   */
   readonly forbidden = new Set<string>();
   /** Every change, in its order. */
   readonly changes: string[] = [];
-  /** Pods whose kubelets do not tell the API server that a container has started again. */
+  /** Pods whose kubelets do not report a container restart. */
   readonly late = new Set<string>();
-  /** What clients have written to a cluster that has just formed. */
+  /** How many keys clients have written to a newly formed cluster. */
   keys = 0;
   /** The Raft index of the snapshots that servers return. */
   index = 1_000_000;
-  /** Instead of an answer. */
+  /** Overrides a command's result. */
   answer: (
     command: ServerCommand['command'],
     pod: string,

@@ -1,6 +1,9 @@
 const NEVER = new Promise<never>(() => {});
 
-/** A process that dies at one of its calls to others. From then on nothing that it does has an effect. */
+/**
+ * Simulates a process that dies at one of its outgoing calls. Later calls have
+ * no effect.
+ */
 export class KillableProcess {
   /** Calls so far. */
   calls = 0;
@@ -8,7 +11,7 @@ export class KillableProcess {
   pending = 0;
   readonly #diesAt: number;
 
-  /** @param diesAt - the call that it does not make any more, counted from 1. */
+  /** @param diesAt - the first call that it does not make, counted from 1. */
   constructor(diesAt = Infinity) {
     this.#diesAt = diesAt;
   }
@@ -17,7 +20,7 @@ export class KillableProcess {
     return this.calls >= this.#diesAt;
   }
 
-  /** The same to call, as long as it lives. */
+  /** Wraps `target` so that calls only reach it while the process lives. */
   use<T extends object>(target: T): T {
     return new Proxy(target, {
       get: (_, name) => {
@@ -25,7 +28,8 @@ export class KillableProcess {
         if (typeof member !== 'function') return member;
         return (...parameters: unknown[]) => {
           const call = () => member.apply(target, parameters);
-          // What a gateway saves is a stream, and a part of the call that takes it.
+          // A gateway's `save` returns a stream, which counts as part of the
+          // call that consumes it.
           const isStream = name === 'save' && 'load' in target;
           return isStream ? call() : this.#live(call);
         };

@@ -7,7 +7,7 @@ interface Task {
 
 /** A clock that stands still until a test moves it. */
 export class ManualClock implements Clock {
-  /** What the machine takes for the instant of its start. */
+  /** The wall-clock time at which `elapsed` was 0. */
   #start: number;
   #elapsed = 0;
   readonly #tasks = new Set<Task>();
@@ -16,7 +16,7 @@ export class ManualClock implements Clock {
     this.#start = new Date(start).getTime();
   }
 
-  /** In whole milliseconds, as the real one: tasks may be due between two. */
+  /** Whole milliseconds, like the real clock. */
   now(): number {
     return this.#start + this.elapsed();
   }
@@ -25,19 +25,19 @@ export class ManualClock implements Clock {
     return Math.floor(this.#elapsed);
   }
 
-  /** For how long nothing falls due; 0 where nothing ever will. */
+  /** The time until the next task is due, or 0 if there is none. */
   get quietMs(): number {
     const next = this.#next(Infinity);
     return next ? Math.max(0, next.at - this.#elapsed) : 0;
   }
 
-  /** Sets the machine's time back, as who looks after it may do. */
+  /** Sets the wall clock back, as an administrator or NTP can. */
   setBack(ms: number): void {
     this.#start -= ms;
   }
 
   after(delayMs: number, run: () => void): () => void {
-    // Delays with jitter have fractions; the machine's clock has none.
+    // Jittered delays have fractions, but the real clock does not.
     const task = { at: this.#elapsed + Math.ceil(delayMs), run };
     this.#tasks.add(task);
     return () => this.#tasks.delete(task);

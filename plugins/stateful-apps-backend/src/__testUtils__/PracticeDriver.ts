@@ -9,11 +9,11 @@ import { DataPlace, PracticeClusterStage } from 'practice-cluster';
 import { PracticeGateway } from './PracticeGateway';
 import { startPlugin } from './startPlugin';
 
-/** The practice cluster with our backend beside it, both on one clock. */
+/** The practice cluster and the backend, on one clock. */
 export class PracticeDriver extends PracticeClusterStage {
   #plugin!: Awaited<ReturnType<typeof startPlugin>>;
 
-  /** @param options.isAlone - whether our backend knows of no other app than the one that is looked at. */
+  /** @param options.isAlone - hides all other apps from the backend. */
   static async start(
     seed: number,
     data: DataPlace,
@@ -39,14 +39,14 @@ export class PracticeDriver extends PracticeClusterStage {
     return this.viewOf(`course/${this.set}`);
   }
 
-  /** Of another app, by its namespace and name. */
+  /** The view of any app, given as `namespace/name`. */
   async viewOf(app: string): Promise<AppView | undefined> {
     const response = await fetch(`${this.#plugin.url}/apps/practice/${app}`);
     if (response.status !== 200) return undefined;
     return wholeView(await response.json());
   }
 
-  /** What our API answers below the path of the app. */
+  /** Requests a path below the app's URL. */
   async get(path: string): Promise<{ status: number; body: any }> {
     const app = `/apps/practice/course/${this.set}`;
     const response = await fetch(`${this.#plugin.url}${app}${path}`);

@@ -30,8 +30,8 @@ interface Change {
 }
 
 /**
- * The practice cluster without HTTP in between, so that nothing but its own
- * clock decides when an answer comes.
+ * A gateway to the practice cluster without HTTP, so only the cluster's clock
+ * determines when responses arrive.
  */
 export class PracticeGateway implements Gateway {
   readonly #world: PracticeWorld;
@@ -39,7 +39,7 @@ export class PracticeGateway implements Gateway {
   readonly #changes = new Map<string, Change[]>();
   readonly #waiting = new Set<() => void>();
 
-  /** @param only - name of the one StatefulSet that it tells of; left out, it tells of all. */
+  /** @param only - the name of the only StatefulSet to report. Default: all. */
   constructor(world: PracticeWorld, only?: string) {
     this.#world = world;
     this.#only = only;
@@ -85,7 +85,8 @@ export class PracticeGateway implements Gateway {
         seen = version;
         yield line;
       }
-      // Also while a line was taken: nobody would end the wait any more.
+      // The signal may have aborted during `yield`, and would never end the
+      // wait.
       if (signal.aborted) return;
       await new Promise<void>(resolve => {
         this.#waiting.add(resolve);

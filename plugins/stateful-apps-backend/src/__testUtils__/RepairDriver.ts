@@ -22,20 +22,28 @@ import { openFileDatabase } from './openFileDatabase';
 import { OutputRecorder } from './OutputRecorder';
 import { BACKUP_KEY, startChain } from './startChain';
 
-/** How much of the cluster's time passes while others have a moment to work. */
+/** How far the cluster's clock advances between pauses for real I/O. */
 const TURN_MS = 50;
 
-/** Leaders look after their servers as often: what happens hangs on when. */
+/**
+ * The interval of the leader's periodic checks. Outcomes depend on the phase of
+ * this cycle.
+ */
 const ROUND_MS = 10_000;
 
-/** A practice cluster behind real HTTP, and our backend with the real gateway; both on one clock. */
+/**
+ * The practice cluster over real HTTP and the backend with the real gateway, on
+ * one clock.
+ */
 export class RepairDriver extends PracticeClusterStage {
   #cluster!: PracticeCluster;
   #chain?: Awaited<ReturnType<typeof startChain>>;
-  readonly #told = new OutputRecorder();
-  /** Where backends have died; none dies while it is left out. */
+  readonly #output = new OutputRecorder();
+  /**
+   * The points at which a backend was already killed. If unset, none is killed.
+   */
   #deaths?: Set<string>;
-  /** Nothing that a dead backend does has an effect any more. */
+  /** While set, the backend's database and repair gateway calls throw. */
   #isDead = false;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
@@ -61,7 +69,8 @@ export class RepairDriver extends PracticeClusterStage {
       await stage.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
       await stage.pass(12 * ROUND_MS);
     }
-    // While nobody has requests on their way it takes next to no time.
+    // Preparation is fast before HTTP starts, because no request needs real
+    // time.
     await stage.prepare();
     const { world } = stage;
     stage.#cluster = await startPracticeCluster({ world, manualClock: true });
@@ -82,7 +91,7 @@ export class RepairDriver extends PracticeClusterStage {
       consul: this.#consul,
       features: [
         mockServices.database.factory({ knex, migrations: { skip: false } }),
-        ...this.#told.services(meta => this.#dieAt(meta)),
+        ...this.#output.services(meta => this.#dieAt(meta)),
         createServiceFactory({
           service: repairGatewayServiceRef,
           deps: {
@@ -114,7 +123,10 @@ export class RepairDriver extends PracticeClusterStage {
     });
   }
 
-  /** Between the intent of a step and what it does, and between that and its result. */
+  /**
+   * Kills the backend between a step's intent and its action, and between the
+   * action and its result.
+   */
   #dieAt(audited: any): void {
     const { step, actionType } = audited?.meta ?? {};
     const moment = `${step} ${actionType} ${audited?.status}`;
@@ -131,10 +143,10 @@ export class RepairDriver extends PracticeClusterStage {
   }
 
   /**
-   * Has a backend die before and after each thing that a repair does, and the
-   * next one start.
+   * Kills the backend before and after each repair action, and starts a new
+   * one.
    *
-   * @returns the step, what it does, and where it died.
+   * @returns the step, action type and audit status of each kill.
    */
   killAtEachBoundary(): ReadonlySet<string> {
     this.#deaths = new Set();
@@ -164,7 +176,7 @@ export class RepairDriver extends PracticeClusterStage {
     }
   }
 
-  /** Lets time pass until something is so. */
+  /** Steps the clock until `found` returns a value. */
   async until<T>(
     found: () => Promise<T | undefined>,
     limitMs = 300_000,
@@ -178,7 +190,7 @@ export class RepairDriver extends PracticeClusterStage {
     }
   }
 
-  /** Time does not stand still for who waits for an answer. */
+  /** Steps the clock until `answer` settles. */
   async during<T>(answer: Promise<T>): Promise<T> {
     let isOver = false;
     const ended = answer.finally(() => {
@@ -192,13 +204,16 @@ export class RepairDriver extends PracticeClusterStage {
     return `${this.#chain!.url}/apps/practice/course/${this.set}${path}`;
   }
 
-  /** Time stands still meanwhile, so that tests begin at the same point of a round. */
+  /**
+   * Does not step the clock, so that all tests start at the same point of a
+   * round.
+   */
   async #isFoundHealthy(): Promise<boolean> {
     const { verdict } = await (await fetch(this.#urlOf(''))).json();
     return verdict?.state === 'healthy';
   }
 
-  /** Asks our API below the path of the app. */
+  /** Requests a path below the app's URL. */
   async api(
     path: string,
     body?: object,
@@ -213,7 +228,7 @@ export class RepairDriver extends PracticeClusterStage {
       }),
     );
     const answer = { status: response.status, body: await response.json() };
-    this.#told.tell(answer);
+    this.#output.tell(answer);
     return answer;
   }
 
@@ -224,7 +239,10 @@ export class RepairDriver extends PracticeClusterStage {
     return (await this.api(`/repair-plan?${query}`)).body;
   }
 
-  /** Says that a machine is off for good, as the plan that waits for it asks for. */
+  /**
+   * Sets the annotation that confirms a host is permanently off, as the blocked
+   * plan requests.
+   */
   async confirmHostOff(request: RepairRequest): Promise<void> {
     const [, name, words] = await this.until(async () => {
       const { guards = [] } = await this.#planOf(request);
@@ -240,7 +258,7 @@ export class RepairDriver extends PracticeClusterStage {
     });
   }
 
-  /** Approves the plan as soon as nothing speaks against it. */
+  /** Approves the plan as soon as its prechecks pass. */
   async repair(request: RepairRequest = { repair: 'quorum' }): Promise<string> {
     const plan = await this.until(async () => {
       const body = await this.#planOf(request);
@@ -263,15 +281,18 @@ export class RepairDriver extends PracticeClusterStage {
     return this.until(async () => {
       if (this.#isDead) await this.restartBackend();
       const { body } = await this.api(`/repairs/${id}`);
-      // One that has just died says that it failed.
+      // A backend that was just killed returns an error without a state.
       return (body.state ?? 'running') === 'running' ? undefined : body;
     }, 3_600_000);
   }
 
-  /** The secrets that stand as they are in the database, a log, an event or an answer of the API: tokens, keys, and what else is given. */
+  /**
+   * The tokens, keys and further secrets that appear in the database, a log, an
+   * event or an API response.
+   */
   findSecrets(...more: string[]): Promise<string[]> {
     const secrets = [BACKUP_KEY, ...Object.values(this.#cluster.tokens)];
-    return this.#told.findSecrets(this.#database.knex, [...secrets, ...more]);
+    return this.#output.findSecrets(this.#database.knex, [...secrets, ...more]);
   }
 
   async stop(): Promise<void> {

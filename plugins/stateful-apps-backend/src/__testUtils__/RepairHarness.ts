@@ -17,10 +17,13 @@ import { startExecutor } from './startExecutor';
 
 type Backend = ReturnType<typeof startExecutor>;
 
-/** How much time passes at once, at the least. */
+/** The smallest step of the clock. */
 const TURN_MS = 500;
 
-/** A real database, a cluster in memory, and backends that repair an app in it, on one clock. */
+/**
+ * A real database, an in-memory cluster and backends that repair an app in it,
+ * on one clock.
+ */
 export class RepairHarness {
   readonly journal: DatabaseRepairJournal;
   readonly #inputs: AppInputs;
@@ -53,7 +56,7 @@ export class RepairHarness {
     );
   }
 
-  /** Another cluster, in which nothing was done yet. */
+  /** Starts over with an untouched cluster. */
   reset(): FakeRepairGateway {
     this.clock = new ManualClock();
     this.#backends = [];
@@ -102,7 +105,9 @@ export class RepairHarness {
     return (await this.journal.add(approvedRun(this.#inputs, { plan }))).id;
   }
 
-  /** Lets time pass while nobody works. */
+  /**
+   * Steps the clock whenever all backends are idle, until the condition is met.
+   */
   async until(isMet: () => boolean | Promise<boolean>): Promise<void> {
     while (!(await isMet())) {
       await moment();
@@ -112,7 +117,9 @@ export class RepairHarness {
     }
   }
 
-  /** Looks once nobody works: there is one connection to the database for all. */
+  /**
+   * Waits for idle backends first, because all share one database connection.
+   */
   async hasEnded(id: string): Promise<boolean> {
     while (this.#isAnyBackendBusy()) await moment();
     return (await this.#find(id))?.state !== 'running';
@@ -137,7 +144,7 @@ export class RepairHarness {
   }
 }
 
-/** Answers of a real database take real time. */
+/** A real database needs real time. */
 function moment(): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, 1));
 }

@@ -40,7 +40,7 @@ export class SseReader {
     this.#request.end();
   }
 
-  /** Waits for a message, also one that has come already. */
+  /** Waits for a matching message, which may have arrived already. */
   async next(
     matches: (message: Message) => boolean = () => true,
   ): Promise<Message> {
@@ -69,7 +69,7 @@ export class SseReader {
     for (const block of blocks.slice(this.#blocks)) {
       this.#blocks += 1;
       const [, id, data] = /^id: (\d+)\ndata: (.*)$/s.exec(block) ?? [];
-      // A comment, or the body of an answer that is no stream.
+      // A comment, or the body of a response that is not a stream.
       if (data === undefined) continue;
       this.ids.push(id);
       this.messages.push(JSON.parse(data));

@@ -5,7 +5,7 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** A repair of a lost quorum that was just approved. */
+/** A quorum repair that was just approved. */
 export function approvedRun(
   inputs: AppInputs,
   changes: Partial<RepairRun> = {},

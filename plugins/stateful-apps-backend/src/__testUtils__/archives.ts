@@ -15,7 +15,7 @@ async function archiveOf(files: Files): Promise<Buffer> {
   return gzipSync(await buffer(archive));
 }
 
-/** What `save` gives of a server's data directory. */
+/** What `save` returns for a server's data directory. */
 export function consulData(nodeId: string, files: Files = {}): Promise<Buffer> {
   return archiveOf({
     'raft/peers.info': 'As Consul writes it.',
@@ -25,7 +25,10 @@ export function consulData(nodeId: string, files: Files = {}): Promise<Buffer> {
   });
 }
 
-/** What `consul snapshot save` gives; the sums are those of the files without changes. */
+/**
+ * The output of `consul snapshot save`. The checksums ignore `changes`, so
+ * changes corrupt it.
+ */
 export function consulSnapshot(
   changes: Files = {},
   index = 40,

@@ -5,7 +5,7 @@ import {
   NginxOptions,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** A Consul cluster with everything switched on that takes a Secret. */
+/** A Consul cluster with every feature enabled that requires a Secret. */
 export function consulRequest(
   options: Partial<ConsulOptions> = {},
 ): CreateAppRequest {

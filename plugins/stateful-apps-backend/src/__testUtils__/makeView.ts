@@ -1,6 +1,6 @@
 import { AppView, HealthState } from '@stateful-apps/backstage-plugin-common';
 
-/** A view of an app with one identity. */
+/** A view of an app with one replica. */
 export function makeView(
   changes: Partial<AppView> & { name?: string; state?: HealthState } = {},
 ): AppView {

@@ -16,7 +16,7 @@ const ajv = new Ajv2020({
 addFormats(ajv);
 ajv.addSchema({ $id: 'spec', components: spec.components });
 
-/** The paths that the description has, with their methods. */
+/** The routes in the OpenAPI file, with their methods. */
 export const describedPaths: string[] = Object.entries<object>(
   spec.paths,
 ).flatMap(([path, item]) =>
@@ -25,7 +25,10 @@ export const describedPaths: string[] = Object.entries<object>(
     .map(method => `${method.toUpperCase()} ${path}`),
 );
 
-/** Fails unless an answer, or one message of a stream, is what the description says. A path may have its method before it: `POST /create`. */
+/**
+ * Fails unless a response or stream message matches the OpenAPI file. `path`
+ * may start with a method: `POST /create`.
+ */
 export function expectDescribed(
   path: string,
   status: number,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import knexFactory, { Knex } from 'knex';
 
-/** A database of SQLite that outlives whoever writes into it. */
+/** A SQLite file database, which survives backend restarts. */
 export async function openFileDatabase(): Promise<{
   knex: Knex;
   close: () => Promise<void>;
@@ -14,7 +14,7 @@ export async function openFileDatabase(): Promise<{
     connection: { filename: join(folder, 'stateful-apps.sqlite') },
     useNullAsDefault: true,
   });
-  // What a test writes need not outlive the machine.
+  // Test data does not need to survive a crash.
   await knex.raw('pragma synchronous = off');
   await knex.raw('pragma journal_mode = memory');
   return {

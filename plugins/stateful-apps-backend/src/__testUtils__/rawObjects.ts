@@ -50,7 +50,7 @@ export function rawStatefulSet(
   };
 }
 
-/** A pod of such a set that runs and is ready. */
+/** A running, ready pod of such a StatefulSet. */
 export function rawPod(
   set: string,
   ordinal: number,
@@ -110,7 +110,7 @@ export function rawPod(
   };
 }
 
-/** A node that takes pods. */
+/** A ready, schedulable node. */
 export function rawNode(name: string): RawObject {
   return {
     apiVersion: 'v1',

@@ -23,7 +23,7 @@ export function pinOf({ pods, probes }: AppInputs, ordinal: number): ServerPin {
   };
 }
 
-/** The first two servers go on alone, in their pods. */
+/** Recovers the first two servers with `peers.json`, in their pods. */
 export function recoverInPlace(inputs: AppInputs) {
   const servers = [0, 1].map(ordinal => pinOf(inputs, ordinal));
   const peers = servers.map(({ nodeId: id }, index) => ({
@@ -39,10 +39,10 @@ export function recoverInPlace(inputs: AppInputs) {
   return { servers, peers, actions };
 }
 
-/** The pod in which a copy of the survivor's data is proven. */
+/** The pod that verifies a copy of the survivor's data. */
 export const RESCUE_POD = 'consul-rescue';
 
-/** The first server survives, and the cluster is made anew from its data. */
+/** Rebuilds the cluster from the data of the first server. */
 export function rebuildFrom(inputs: AppInputs): RepairAction[] {
   const [first, ...others] = [0, 1, 2].map(ordinal => pinOf(inputs, ordinal));
   const rescuePod = RESCUE_POD;
@@ -61,7 +61,7 @@ export function rebuildFrom(inputs: AppInputs): RepairAction[] {
   ];
 }
 
-/** A plan that does just this. */
+/** A plan with exactly these actions. */
 export function planOf(inputs: AppInputs, actions: RepairAction[]): RepairPlan {
   return {
     ...planRepair(inputs)!,

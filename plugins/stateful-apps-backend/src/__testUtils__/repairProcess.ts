@@ -13,17 +13,16 @@ import { startExecutor } from './startExecutor';
 import { startRepairs } from './startRepairs';
 
 /**
- * A backend in a process of its own, for tests that put it to sleep. It is told
- * the connection to its database, and asks its parent for all that happens in
- * the cluster.
+ * A backend in its own process, for tests that suspend it. It gets the database
+ * connection as an argument and sends all cluster calls to its parent.
  */
 async function main(connection: string): Promise<void> {
   const knex = knexFactory({ client: 'pg', connection });
   const logger: LoggerService = {
     debug: () => {},
     info: () => {},
-    warn: (message, error) => tell({ warned: `${message}: ${error}` }),
-    error: (message, error) => tell({ warned: `${message}: ${error}` }),
+    warn: (message, error) => sendToParent({ warned: `${message}: ${error}` }),
+    error: (message, error) => sendToParent({ warned: `${message}: ${error}` }),
     child: () => logger,
   };
   const event = { success: async () => {}, fail: async () => {} };
@@ -37,20 +36,23 @@ async function main(connection: string): Promise<void> {
   });
   const app = await startRepairs({ knex, clock, executor });
   app.see(inputs);
-  tell({ url: app.url });
+  sendToParent({ url: app.url });
 }
 
-function tell(message: object): void {
+function sendToParent(message: object): void {
   process.send!(message);
 }
 
 const answers = new Map<number, (answer: any) => void>();
 process.on('message', (answer: any) => answers.get(answer.call)?.(answer));
 
-async function ask(method: string, ...parameters: unknown[]): Promise<any> {
+async function callParent(
+  method: string,
+  ...parameters: unknown[]
+): Promise<any> {
   const call = answers.size;
   const answer = new Promise<any>(resolve => answers.set(call, resolve));
-  tell({ call, method, parameters: JSON.stringify(parameters) });
+  sendToParent({ call, method, parameters: JSON.stringify(parameters) });
   const { result, reason, message } = await answer;
   if (reason) throw new GatewayError(reason, message);
   return result;
@@ -58,19 +60,19 @@ async function ask(method: string, ...parameters: unknown[]): Promise<any> {
 
 function gatewayOfParent(): RepairGateway {
   return {
-    reviewAccess: (where, right) => ask('reviewAccess', where, right),
-    run: (target, command) => ask('run', target, command),
+    reviewAccess: (where, right) => callParent('reviewAccess', where, right),
+    run: (target, command) => callParent('run', target, command),
     async *save(target, content) {
-      yield Buffer.from(await ask('save', target, content), 'base64');
+      yield Buffer.from(await callParent('save', target, content), 'base64');
     },
     async load(target, content, bytes) {
       for await (const _ of bytes);
-      await ask('load', target, content);
+      await callParent('load', target, content);
     },
-    getObject: ref => ask('getObject', ref),
-    createObject: (ref, object) => ask('createObject', ref, object),
-    patchObject: (ref, patch) => ask('patchObject', ref, patch),
-    deleteObject: (ref, { uid }) => ask('deleteObject', ref, { uid }),
+    getObject: ref => callParent('getObject', ref),
+    createObject: (ref, object) => callParent('createObject', ref, object),
+    patchObject: (ref, patch) => callParent('patchObject', ref, patch),
+    deleteObject: (ref, { uid }) => callParent('deleteObject', ref, { uid }),
   };
 }
 

@@ -14,15 +14,18 @@ import { statefulAppsPlugin } from '../plugin';
 
 export const BACKUP_KEY = 'a key of at least 32 characters, and more';
 
-/** Everything from the API server's HTTP to our own: plugin-kubernetes, the gateway, the plugin. */
+/**
+ * Starts everything between the API server and the HTTP API: the Kubernetes
+ * plugin, the gateway and this plugin.
+ */
 export async function startChain(
   cluster: PracticeCluster,
   options: {
     read?: StandardUser;
     probe?: StandardUser;
-    /** How Consul servers are asked that want proof. */
+    /** The gateway's `consul` config, for servers with ACLs or TLS. */
     consul?: JsonObject[];
-    /** What stands in the place of the plugin's own services. */
+    /** Replacements for the plugin's own services. */
     features?: BackendFeature[];
     /** Enables backups, with these settings of `statefulApps.backups`. */
     backups?: JsonObject;
@@ -41,8 +44,8 @@ export async function startChain(
       options.catalog ?? catalogServiceMock.factory({ entities: [] }),
       options.permissions ??
         mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
-      // The stock strategies load an ES module when they are first asked, which
-      // Jest cannot.
+      // The stock strategies load an ES module on first use, which Jest cannot
+      // do.
       createBackendModule({
         pluginId: 'kubernetes',
         moduleId: 'practice-strategy',

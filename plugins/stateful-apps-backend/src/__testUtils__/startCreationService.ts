@@ -30,12 +30,12 @@ export interface Audited {
   severityLevel: string | undefined;
   meta: any;
   outcome: 'success' | 'fail';
-  /** What was added at the end. */
+  /** The metadata that was added when the event ended. */
   result: any;
   error?: string;
 }
 
-/** The real plugin, with apps to be created in a cluster in memory. */
+/** The real plugin, creating apps in an in-memory cluster. */
 export async function startCreationService(
   options: {
     config?: JsonObject;
@@ -68,7 +68,7 @@ export async function startCreationService(
     auditor: auditorInto(audited),
   });
 
-  /** Asks, and checks the answer against the description. */
+  /** Sends a request and validates the response against the OpenAPI file. */
   async function ask(
     method: 'GET' | 'POST',
     path: string,

@@ -15,12 +15,12 @@ import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
 import { KillableProcess } from './KillableProcess';
 import { inOrder } from './repairPlans';
 
-/** One backend that carries out repairs, as long as it lives. */
+/** Starts one backend's repair executor, which `life` can kill. */
 export function startExecutor(options: {
   knex: Knex;
   gateway: RepairGateway;
   inputs: AppInputs;
-  /** Whether the app is seen; left out, it always is. */
+  /** Whether the backend currently sees the app. Default: always. */
   isSeen?: () => boolean;
   clock: Clock;
   life?: KillableProcess;

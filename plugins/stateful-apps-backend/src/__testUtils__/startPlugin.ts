@@ -22,7 +22,7 @@ import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';
 
-/** The real plugin on a gateway of the test's own. */
+/** The real plugin with a test's gateway. */
 export async function startPlugin(options: {
   gateway: Gateway;
   createGateway?: FakeCreateGateway;
@@ -31,7 +31,7 @@ export async function startPlugin(options: {
   entities?: Entity[];
   permissions?: ServiceMock<PermissionsService>;
   auditor?: ServiceMock<AuditorService>;
-  /** What else is installed. */
+  /** Further features to install. */
   features?: BackendFeature[];
 }) {
   const { gateway, clock = systemClock, permissions, auditor } = options;
@@ -66,7 +66,9 @@ export async function startPlugin(options: {
   return {
     server: backend.server,
     url,
-    /** Waits until a path is answered with 200; the first lists take real time. */
+    /**
+     * Waits until a path returns 200, because the first lists take real time.
+     */
     async ready(path: string): Promise<void> {
       while ((await fetch(`${url}${path}`)).status !== 200) {
         await new Promise(resolve => setTimeout(resolve, 10));

@@ -19,11 +19,13 @@ import { ClusterDirectory } from '../state/sources';
 import { FakeRepairGateway } from './FakeRepairGateway';
 import { ManualClock } from './ManualClock';
 
-/** The API of repairs for an app whose state a test makes up, without permissions. */
+/**
+ * The repair API, without authorization, for an app whose state the test sets.
+ */
 export async function startRepairs(options: {
   knex: Knex;
   clock?: Clock;
-  /** Left out, nothing is carried out. */
+  /** Default: repairs are not executed. */
   executor?: Pick<RepairExecutor, 'wake'>;
 }) {
   const {

@@ -1,6 +1,9 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 
-/** What kept a member from answering; every other error is a fault of the test. */
+/**
+ * Returns a gateway error as a member's outcome. Other errors are bugs in the
+ * test.
+ */
 export function thrownOutcome(error: unknown): GatewayError {
   if (error instanceof GatewayError) return error;
   throw error;

@@ -23,14 +23,14 @@ import { eventually } from '../gateway/__testUtils__/eventually';
 const ACTIONS = '/.backstage/actions/v1/actions';
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the actions', () => {
   let plugin: Awaited<ReturnType<typeof startPlugin>>;
   let decision: PolicyDecision = ALLOW;
 
-  /** Invokes an action as the scaffolder and MCP do, in the name of a user. */
+  /** Invokes an action as a user, like the scaffolder and MCP do. */
   async function invoke(name: string, input: object) {
     const { status, body } = await request(plugin.url)
       .post(`${ACTIONS}/stateful-apps:${name}/invoke`)
@@ -60,7 +60,7 @@ describe('the actions', () => {
     });
     await plugin.ready('/apps/one/course/web');
     await plugin.ready('/apps/one/b/far');
-    // The list has the worst first: its order stands when their states do.
+    // The list is sorted by state, so wait for the states to settle.
     await eventually(async () => {
       const { body } = await request(plugin.url).get('/apps/one/course/web');
       return body.verdict.state === 'healthy';
@@ -73,7 +73,7 @@ describe('the actions', () => {
 
   afterAll(() => plugin.stop());
 
-  it('look and change nothing, and say when to use them', async () => {
+  it('are read-only and describe when to use them', async () => {
     const { body } = await request(plugin.url).get(ACTIONS);
     expect(body.actions.map((it: any) => it.id)).toEqual([
       'stateful-apps:list-stateful-apps',
@@ -93,7 +93,7 @@ describe('the actions', () => {
     }
   });
 
-  it('list apps, also with numbers sent as texts', async () => {
+  it('list apps, and accept numbers as strings', async () => {
     const { status, output } = await invoke('list-stateful-apps', {
       limit: '1',
     });
@@ -113,7 +113,7 @@ describe('the actions', () => {
     ]);
   });
 
-  it('get one app as data, without what nobody asked for', async () => {
+  it('get one app as data, with only the declared fields', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'web' };
     const { output } = await invoke('get-stateful-app', ref);
     expect(output.identities).toMatchObject([
@@ -122,15 +122,15 @@ describe('the actions', () => {
     expect(output.settings).toBeUndefined();
   });
 
-  it('explain one app in words', async () => {
+  it('explain one app in text', async () => {
     const ref = { cluster: 'one', namespace: 'b', name: 'far' };
     const { output } = await invoke('explain-stateful-app', ref);
     expect(output.explanation).toMatch(/^b\/far on one /);
-    expect(output.explanation).toContain('\nHow that is known:\n- ');
-    expect(output.explanation).toContain('\nAdvice:\n- ');
+    expect(output.explanation).toContain('\nEvidence:\n- ');
+    expect(output.explanation).toContain('\nRecommendations:\n- ');
   });
 
-  it('tell their user what the policy lets that user read', async () => {
+  it('return only what the policy lets the user read', async () => {
     decision = createStatefulAppsConditionalDecision(
       statefulAppsAppReadPermission,
       statefulAppsConditions.inNamespace({ namespaces: ['b'] }),

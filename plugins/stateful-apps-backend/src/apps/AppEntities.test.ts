@@ -52,7 +52,7 @@ describe('AppEntities', () => {
     askRefs.mockClear();
   });
 
-  it('asks the catalog once for all readers, and anew after half a minute', async () => {
+  it('queries the catalog once for all readers, and again after 30 s', async () => {
     const entities = create(false);
     const ask = () =>
       Promise.all(['a', 'b', 'c'].map(it => entities.of([record], reader(it))));
@@ -68,7 +68,7 @@ describe('AppEntities', () => {
     expect(askRefs).toHaveBeenCalledTimes(2);
   });
 
-  it('tells nobody of an entity that the policy hides from them', async () => {
+  it('omits an entity that the policy hides from the reader', async () => {
     const hidden = reader('b');
     askRefs.mockImplementation(async ({ entityRefs }, options) => ({
       items: entityRefs.map(ref =>
@@ -84,7 +84,7 @@ describe('AppEntities', () => {
     expect(await entities.of([record], hidden)).toEqual([[POINTED_AT]]);
   });
 
-  it('tells what the StatefulSet says where the catalog does not answer', async () => {
+  it("falls back to the StatefulSet's links if the catalog does not respond", async () => {
     askRefs.mockRejectedValue(new Error('The catalog is away'));
     expect(await create(true).of([record], reader('a'))).toEqual([
       [POINTED_AT],

@@ -8,10 +8,10 @@ import { startPlugin } from '../__testUtils__/startPlugin';
 const APP = '/apps/{cluster}/{namespace}/{name}';
 const PATH = '/apps/one/course/consul';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
-describe('the advice', () => {
+describe('the recommendations', () => {
   let plugin: Awaited<ReturnType<typeof startPlugin>>;
   const gateway = new FakeGateway();
   const set = rawStatefulSet('consul', {
@@ -38,7 +38,7 @@ describe('the advice', () => {
     return all;
   }
 
-  /** The view with its counts; it follows the objects a moment after they are known. */
+  /** Waits for the view's counts, which lag slightly behind the objects. */
   async function viewThatCounts(medium: number) {
     for (;;) {
       const { body } = await request(plugin.url).get(PATH);
@@ -60,7 +60,7 @@ describe('the advice', () => {
 
   afterAll(() => plugin.stop());
 
-  it('says what would make the app bear more, the gravest first', async () => {
+  it('are sorted by severity', async () => {
     const { items, asOf } = await advice();
     expect(items.map((it: any) => [it.severity, it.reason])).toEqual([
       ['high', 'NoPersistence'],
@@ -85,14 +85,14 @@ describe('the advice', () => {
     });
   });
 
-  it('counts it in the view, which stays below 6 kB', async () => {
+  it('are counted in the view, which stays below 6 kB', async () => {
     const body = await viewThatCounts(2);
     expectDescribed(APP, 200, body);
     expect(body.advice).toEqual({ high: 2, medium: 2, low: 2 });
     expect(JSON.stringify(body).length).toBeLessThan(6_000);
   });
 
-  it('follows the cluster: what is heeded is gone, in the view, too', async () => {
+  it('disappear from the list and the view once applied', async () => {
     gateway.put('poddisruptionbudgets', {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
@@ -104,7 +104,7 @@ describe('the advice', () => {
     expect(counts).toEqual({ high: 2, medium: 1, low: 2 });
   });
 
-  it('says where it belongs when Argo CD makes the set, without commands', async () => {
+  it('point to the source instead of giving commands if Argo CD manages the StatefulSet', async () => {
     const managed = structuredClone(set);
     managed.metadata.resourceVersion = '2';
     managed.metadata.annotations = {
@@ -115,14 +115,14 @@ describe('the advice', () => {
     const { items, source } = await advice();
     expect(source).toEqual({ tool: 'Argo CD', name: 'shop' });
     for (const { where } of items) {
-      expect(where).toMatch(/^In Argo CD’s Application shop; /);
+      expect(where).toMatch(/^In Argo CD’s Application shop\. /);
     }
     const changes = items.filter((it: any) => it.patch);
     expect(changes.length).toBeGreaterThan(0);
     expect(changes.filter((it: any) => it.commands)).toEqual([]);
   });
 
-  it('knows no app that is not there', async () => {
+  it('return 404 for an unknown app', async () => {
     const { status, body } = await request(plugin.url).get(
       '/apps/one/course/nothing/advice',
     );

@@ -21,14 +21,14 @@ function entity(name: string, annotations: Record<string, string>): Entity {
   };
 }
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the API', () => {
   let plugin: Awaited<ReturnType<typeof startPlugin>>;
   const gateway = new FakeGateway();
 
-  /** Asks, and checks the answer against the description. */
+  /** Sends a request and validates the response against the OpenAPI file. */
   async function get(path: string, template: string, headers = {}) {
     const answer = await request(plugin.url).get(path).set(headers);
     expectDescribed(template, answer.status, answer.body);
@@ -46,7 +46,8 @@ describe('the API', () => {
     );
     gateway.put('pods', rawPod('web', 0));
     gateway.put('pods', rawPod('web', 1));
-    // Where no app may be created, a set describes nobody's component.
+    // Outside the namespaces with app creation, a StatefulSet describes no
+    // component.
     const elsewhere = {
       labels: { 'app.kubernetes.io/managed-by': 'stateful-apps' },
       annotations: {
@@ -90,8 +91,8 @@ describe('the API', () => {
     await plugin.ready('/apps/one/course/web');
     await plugin.ready('/apps/one/course/broken');
     await plugin.ready('/apps/two/b/far');
-    // Until the last kind of object is read once, nothing is known to be
-    // healthy; apps are assessed again a moment after it is.
+    // Nothing is healthy until every resource has loaded and apps are
+    // reassessed.
     let known = false;
     while (!known) {
       const { body } = await get('/apps', '/apps');
@@ -124,7 +125,7 @@ describe('the API', () => {
     expect(body.clusters.map((it: any) => it.name)).toEqual(['one', 'two']);
   });
 
-  it('narrows the list, with counts that show what other states have', async () => {
+  it('filters the list, and still counts the other states', async () => {
     const names = async (query: string) => {
       const { body } = await get(`/apps?${query}`, '/apps');
       return body.items.map((it: any) => parseAppId(it.id).name);
@@ -141,7 +142,7 @@ describe('the API', () => {
     ).toBe(2);
   });
 
-  it('gives page after page', async () => {
+  it('paginates the list', async () => {
     const seen: string[] = [];
     let cursor = '';
     do {
@@ -152,7 +153,7 @@ describe('the API', () => {
     expect(seen).toEqual(['broken', 'far', 'web']);
   });
 
-  it('finds the apps of an entity, and says what is wrong with its annotation', async () => {
+  it('finds the apps of an entity, and reports problems in its annotation', async () => {
     const found = await get('/apps?entityRef=component:default/web', '/apps');
     expect(found.body.items).toHaveLength(1);
     expect(found.body.items[0].entityRefs).toEqual(['component:default/web']);
@@ -168,7 +169,7 @@ describe('the API', () => {
     expect(none.status).toBe(404);
   });
 
-  it('tells of the components that StatefulSets describe', async () => {
+  it('lists the components that StatefulSets describe', async () => {
     const { body } = await get('/entities', '/entities');
     expect(body.items).toEqual([
       {
@@ -202,7 +203,7 @@ describe('the API', () => {
       first = await get('/apps/one/course/web', APP);
       again = await get('/apps/one/course/web', APP, {
         'If-None-Match': first.headers.etag,
-        // As browsers send it when a script sets the tag.
+        // Browsers send this when a script sets If-None-Match.
         'Cache-Control': 'no-cache',
       });
     } while (again.status !== 304);
@@ -222,7 +223,7 @@ describe('the API', () => {
     gateway.put('pods', rawPod('web', 1));
   });
 
-  it('has the history of an app', async () => {
+  it('returns the history of an app', async () => {
     const { body } = await get(
       '/apps/one/course/web/history',
       `${APP}/history`,
@@ -230,13 +231,13 @@ describe('the API', () => {
     expect(body).toEqual({ items: [] });
   });
 
-  it('says where to see which clusters there are when one is unknown', async () => {
+  it('points to the fleet page for an unknown cluster', async () => {
     const { status, body } = await get('/apps/three/course/web', APP);
     expect(status).toBe(404);
     expect(body.error.message).toMatch(/no cluster three.*fleet page/);
   });
 
-  it('says what a wrong name must look like', async () => {
+  it('explains the format of an invalid name', async () => {
     const { status, body } = await get('/apps/one/Course/web', APP);
     expect(status).toBe(400);
     expect(body.error.message).toMatch(/namespace: must be a DNS-1123 label/);
@@ -263,7 +264,7 @@ describe('the API', () => {
     }
   });
 
-  it('takes nothing but GET', async () => {
+  it('accepts only GET', async () => {
     for (const method of ['post', 'put', 'patch', 'delete'] as const) {
       const { status } = await request(plugin.url)
         [method]('/apps/one/course/web')

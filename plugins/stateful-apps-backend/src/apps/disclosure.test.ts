@@ -12,7 +12,7 @@ const SHOWN = 'component:default/shown';
 const HIDDEN = 'component:default/hidden';
 const MISSING = 'component:default/missing';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('what a reader of an app is not shown', () => {

@@ -15,7 +15,7 @@ function entity(name: string, annotations: Record<string, string>): Entity {
   };
 }
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('apps and their entities', () => {
@@ -63,7 +63,7 @@ describe('apps and their entities', () => {
     return { listed: row.entityRefs, shown, pointedAt };
   }
 
-  it('names the entity that claims an app by its own annotation alone, and that the StatefulSet does not', async () => {
+  it('includes an entity whose annotation names the app, without a link from the StatefulSet', async () => {
     expect(await entitiesOf('claimed')).toEqual({
       listed: [CLAIMING],
       shown: [CLAIMING],
@@ -71,7 +71,7 @@ describe('apps and their entities', () => {
     });
   });
 
-  it('leaves out an entity that the catalog does not have', async () => {
+  it('omits an entity that is not in the catalog', async () => {
     expect(await entitiesOf('lost')).toEqual({
       listed: undefined,
       shown: undefined,
@@ -79,7 +79,7 @@ describe('apps and their entities', () => {
     });
   });
 
-  it('says of a cluster that there is none, beside the app that it found', async () => {
+  it('reports an unknown cluster alongside the app that it found', async () => {
     const { body } = await request(plugin.url).get(
       '/apps?entityRef=component:default/misspelt',
     );
@@ -89,7 +89,7 @@ describe('apps and their entities', () => {
     ]);
   });
 
-  it('says of Pods without a controller that they are no app', async () => {
+  it('explains that pods without a controller are not an app', async () => {
     const { body } = await request(plugin.url).get(
       '/apps?entityRef=component:default/pods',
     );
@@ -97,7 +97,7 @@ describe('apps and their entities', () => {
     expect(body.items).toEqual([]);
     expect(body.problems).toEqual([
       expect.stringMatching(
-        /only Pods that nothing controls: one\/course\/bare-0\. They have no identity/,
+        /only pods without a controller: one\/course\/bare-0\. They have no stable identity/,
       ),
     ]);
   });

@@ -7,7 +7,7 @@ import { startPlugin } from '../__testUtils__/startPlugin';
 const APP = '/apps/{cluster}/{namespace}/{name}';
 const PATH = '/apps/one/course/web';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the forecast', () => {
@@ -55,7 +55,7 @@ describe('the forecast', () => {
 
   afterAll(() => plugin.stop());
 
-  it('says what happens step by step, and repeats the question', async () => {
+  it('returns the steps and echoes the question', async () => {
     const question = { type: 'delete-pods', ordinals: [1] };
     const { body } = await ask(question);
     expect(body).toMatchObject({ question, outcome: 'interrupted' });
@@ -66,7 +66,7 @@ describe('the forecast', () => {
     expect(Date.parse(body.asOf)).not.toBeNaN();
   });
 
-  it('names the budget that holds up a drain, and follows it', async () => {
+  it('names the PodDisruptionBudget that blocks a drain, and follows its changes', async () => {
     const question = { type: 'drain-node', node: 'node-1' };
     let { body } = await ask(question);
     while (body.outcome !== 'blocked') ({ body } = await ask(question));
@@ -88,18 +88,18 @@ describe('the forecast', () => {
     [{ type: 'scale', replicas: 101 }, /replicas/],
     [{ type: 'scale', replicas: 1, really: true }, /really/],
     [{ type: 'drain-node', node: '../secrets' }, /node/],
-  ])('refuses %j, and says what is wrong', async (question, complaint) => {
+  ])('rejects %j with the reason', async (question, complaint) => {
     const { status, body } = await ask(question);
     expect(status).toBe(400);
     expect(body.error.message).toMatch(complaint);
   });
 
-  it('reads no long questions', async () => {
+  it('rejects an oversized request', async () => {
     const { status } = await ask({ type: 'x'.repeat(5_000) });
     expect(status).toBe(413);
   });
 
-  it('knows no app that is not there', async () => {
+  it('returns 404 for an unknown app', async () => {
     const { status, body } = await ask(
       { type: 'roll-out' },
       '/apps/one/course/nothing',

@@ -5,7 +5,7 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { AppStore } from '../state/AppStore';
 import { guardAppStream, ReadableApps } from './guardStreams';
 
-/** A heartbeat each ten seconds of the clock. */
+/** Yields a heartbeat every ten seconds of the clock. */
 async function* heartbeats(
   clock: ManualClock,
 ): AsyncGenerator<AppStreamMessage> {
@@ -39,7 +39,7 @@ describe('guardAppStream', () => {
     });
   });
 
-  it('asks for the permission anew each minute, not with each message', async () => {
+  it('rechecks the permission every minute, not for each message', async () => {
     let checks = 0;
     const messages = guardAppStream(heartbeats(clock), {
       clock,
@@ -60,7 +60,7 @@ describe('guardAppStream', () => {
     });
   });
 
-  it('asks within the minute also where the time of the machine is set back', async () => {
+  it('rechecks within a minute even if the wall clock is set back', async () => {
     const messages = guardAppStream(heartbeats(clock), {
       clock,
       expiresAt: undefined,
@@ -78,7 +78,7 @@ describe('guardAppStream', () => {
 });
 
 describe('ReadableApps', () => {
-  it('looks for the clusters anew only when an app comes, goes or is judged otherwise', () => {
+  it('recomputes clusters only when an app is added, is removed or gets another decision', () => {
     const store = new AppStore(new ManualClock());
     const put = (name: string) =>
       store.put(makeView({ name }), makeStatefulSet({ name }));

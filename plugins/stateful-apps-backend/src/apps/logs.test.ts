@@ -24,20 +24,20 @@ const APP = '/apps/one/course/web';
 const LOGS = '/apps/{cluster}/{namespace}/{name}/logs';
 const ENFORCED = { permission: { enabled: true } };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
-/** An instant of the hour, by its seconds. */
+/** A timestamp with these seconds. */
 const at = (seconds: string) => `2026-11-22T10:00:${seconds}`;
 
-/** A pod whose container has another status than that of one that runs. */
+/** The pod with another container status. */
 function withStatus(pod: RawObject, status: object): RawObject {
   const { containerStatuses } = pod.status as { containerStatuses: object[] };
   Object.assign(containerStatuses[0], status);
   return pod;
 }
 
-/** What a person would read: who, and what. */
+/** An entry as displayed: its pod and its text. */
 const shown = ({ pod, note, text }: LogEntry) =>
   [pod, note, text].filter(Boolean).join(' ');
 
@@ -59,7 +59,10 @@ describe('the logs of an app', () => {
     return reader;
   }
 
-  /** Lets lines come through: sockets take real time, merging takes the clock's. */
+  /**
+   * Waits for `found`. Sockets need real time, and merging needs the clock to
+   * advance.
+   */
   async function until<T>(found: Promise<T>): Promise<T> {
     let waiting = true;
     const result = found.finally(() => {
@@ -72,7 +75,7 @@ describe('the logs of an app', () => {
     return result;
   }
 
-  /** Waits for real time to bring about what no message tells of. */
+  /** Waits in real time for a condition that no message reports. */
   async function eventually(holds: () => boolean): Promise<void> {
     await until(
       (async () => {
@@ -89,7 +92,10 @@ describe('the logs of an app', () => {
     return body as LogsView;
   }
 
-  /** All entries that a reader has got so far, with those that are to come until one of them matches. */
+  /**
+   * Waits for a matching entry, and returns all entries that the reader has
+   * received.
+   */
   async function entriesUntil(
     reader: SseReader,
     text: string | RegExp,
@@ -144,7 +150,7 @@ describe('the logs of an app', () => {
     await plugin.stop();
   });
 
-  it('are one, in the order in which lines were written', async () => {
+  it('are merged in chronological order', async () => {
     const { entries, sources } = await logs();
     expect(entries.map(shown)).toEqual([
       'web-1 first',
@@ -158,7 +164,7 @@ describe('the logs of an app', () => {
     ]);
   });
 
-  it('go on as lines are written, and for whoever comes back where they were', async () => {
+  it("stream new lines, and resume from a client's revision", async () => {
     const { revision } = await logs();
     const reader = read(`?after=${revision}`);
     await until(reader.next());
@@ -177,19 +183,19 @@ describe('the logs of an app', () => {
     expect(await entriesUntil(back, 'meanwhile')).toEqual(['web-0 meanwhile']);
   });
 
-  it('send whoever comes from another backend back to the beginning', async () => {
+  it('send resync for a revision of another backend', async () => {
     const message = await until(read('?after=1').next());
     expect(message).toMatchObject({ type: 'resync' });
     expectDescribed(`${LOGS}/events`, 200, message);
   });
 
-  it('tell that they are followed while nothing is written', async () => {
+  it('send heartbeats while nothing is written', async () => {
     const message = await until(read().next(it => it.type === 'heartbeat'));
     expect(message.revision).toBeGreaterThan(0);
     expectDescribed(`${LOGS}/events`, 200, message);
   });
 
-  it('are read once for each container, however many look, and no longer than somebody does', async () => {
+  it('are read once per container for all viewers, and only while viewed', async () => {
     const many = Array.from({ length: 20 }, () => read());
     for (const reader of many) await entriesUntil(reader, 'fourth');
     expect(gateway.logs.asked).toHaveLength(2);
@@ -198,7 +204,7 @@ describe('the logs of an app', () => {
     expect(gateway.logs.asked).toHaveLength(2);
   });
 
-  it('are joined by the pods that come up, and say which container ended, and why', async () => {
+  it('include new pods, and report which container ended and why', async () => {
     const reader = read();
     await entriesUntil(reader, 'fourth');
     gateway.logs.end('web-1');
@@ -225,7 +231,7 @@ describe('the logs of an app', () => {
     await entriesUntil(reader, 'fourth');
     gateway.logs.cut();
     await eventually(() => gateway.logs.open === 0);
-    // In the second of the last line, which API servers begin with again.
+    // In the same second as the last line, which the API server sends again.
     gateway.logs.write('web-0', at('03.000000000Z'), 'written meanwhile');
     gateway.logs.write('web-1', at('02.000000001Z'), 'so was this');
     await eventually(() => gateway.logs.open === 2);
@@ -262,7 +268,7 @@ describe('the logs of an app', () => {
     ]);
   });
 
-  it('name what cannot be read and why, beside all that can', async () => {
+  it('report unreadable containers with the cause, alongside the readable logs', async () => {
     gateway.logs.failures.set(
       'web-1',
       new GatewayError('forbidden', 'User "x" cannot get resource "pods/log"'),
@@ -274,11 +280,11 @@ describe('the logs of an app', () => {
       container: 'main',
       state: 'failed',
       message:
-        'The credential for cluster one may not get pods/log in namespace course. Grant it the probe role there.',
+        "Permission denied: cannot get pods/log in namespace course of cluster one. Bind the role stateful-apps-probe to the cluster's credential there.",
     });
   });
 
-  it('hold what pods write as text, without what terminals take for commands', async () => {
+  it('strip terminal control sequences', async () => {
     const escape = String.fromCharCode(27);
     gateway.logs.write(
       'web-0',
@@ -289,7 +295,7 @@ describe('the logs of an app', () => {
     expect(entries.at(-1)?.text).toBe('<script>alert(1)</script> [U+202E]dne');
   });
 
-  it('are read of 50 apps at once; of more only where others have been left', async () => {
+  it('are limited to 50 apps, and evict logs without readers', async () => {
     const apps = Array.from({ length: 51 }, (_, i) => `app-${i}`);
     for (const app of apps) {
       gateway.put('statefulsets', rawStatefulSet(app, { replicas: 1 }));
@@ -309,11 +315,11 @@ describe('the logs of an app', () => {
     expectDescribed(LOGS, 429, body);
     expect(refused.status).toBe(429);
     expect(body.error.message).toMatch(/logs of 50 other apps.*try again/);
-    // Who reads what is read anyway costs nothing.
+    // A log that is already open takes no further slot.
     await until(read('', paths[1]).next());
 
     open[0].close();
-    // The clock stands: the time for coming back is not over.
+    // The clock is stopped, so the idle log is still lingering.
     let status = 429;
     while (status === 429) {
       const retry = read('', last);
@@ -324,7 +330,7 @@ describe('the logs of an app', () => {
     await eventually(() => gateway.logs.open === 50);
   });
 
-  it('are read of 10 apps by one person, who leaves the others room', async () => {
+  it('are limited to 10 apps per user', async () => {
     const apps = Array.from({ length: 11 }, (_, i) => `app-${i}`);
     for (const app of apps) {
       gateway.put('statefulsets', rawStatefulSet(app, { replicas: 1 }));
@@ -334,18 +340,18 @@ describe('the logs of an app', () => {
     for (const path of paths) await plugin.ready(path);
     const [last, ...others] = paths;
     for (const path of others) await until(read('', path).next());
-    // A second window of the same log is none of another app.
+    // Opening the same log twice counts once.
     await until(read('', others[0]).next());
 
     const refused = read('', last);
     await refused.answered();
     expect(refused.status).toBe(429);
     await refused.end();
-    expect(refused.body).toMatch(/logs of 10 other apps.*one person/);
+    expect(refused.body).toMatch(/logs of 10 other apps.*limit per user/);
     await until(read('', last, 'user:default/other').next());
   });
 
-  it('need a permission of their own, and are recorded', async () => {
+  it('require their own permission, and are audited', async () => {
     asked.length = 0;
     audited.length = 0;
     await logs();
@@ -354,7 +360,7 @@ describe('the logs of an app', () => {
       const response = await fetch(`${plugin.url}${APP}${path}`);
       expect(response.status).toBe(403);
       expect((await response.json()).error.message).toMatch(
-        /stateful-apps\.diagnostics\.read does not cover it/,
+        /stateful-apps\.diagnostics\.read on this app/,
       );
     }
     expect(new Set(asked)).toEqual(new Set(['stateful-apps.diagnostics.read']));
@@ -372,7 +378,7 @@ describe('the logs of an app', () => {
     ]);
   });
 
-  it('end when the permission is taken away', async () => {
+  it('end when the permission is revoked', async () => {
     const reader = read();
     await entriesUntil(reader, 'fourth');
     decision = { result: AuthorizeResult.DENY };
@@ -381,13 +387,13 @@ describe('the logs of an app', () => {
     await until(reader.end());
   });
 
-  it('are refused where no policy is asked', async () => {
+  it('are refused if the permission framework is disabled', async () => {
     const open = await startPlugin({ gateway, clock });
     await open.ready(APP);
     const response = await fetch(`${open.url}${APP}/logs`);
     const body = await response.json();
     expectDescribed(LOGS, 403, body);
-    expect(body.error.message).toMatch(/permission\.enabled is not true/);
+    expect(body.error.message).toMatch(/Set permission\.enabled to true/);
     await open.stop();
   });
 });

@@ -9,7 +9,7 @@ const APP = '/apps/one/course/web';
 const APP_EVENTS = '/apps/{cluster}/{namespace}/{name}/events';
 const APP_LOGS = '/apps/{cluster}/{namespace}/{name}/logs';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the event streams', () => {
@@ -24,7 +24,10 @@ describe('the event streams', () => {
     return reader;
   }
 
-  /** Lets events come through: sockets take real time, assessing takes the clock's. */
+  /**
+   * Waits for `found`. Sockets need real time, and assessments need the clock
+   * to advance.
+   */
   async function until<T>(found: Promise<T>): Promise<T> {
     let waiting = true;
     const result = found.finally(() => {
@@ -69,7 +72,7 @@ describe('the event streams', () => {
   });
 
   describe('of one app', () => {
-    it('gives the view at once, and each that follows', async () => {
+    it('sends the current view, then each change', async () => {
       const reader = read(`${APP}/events`);
       const first = await until(reader.next());
       expect(first).toMatchObject({ type: 'view' });
@@ -97,7 +100,7 @@ describe('the event streams', () => {
       });
     });
 
-    it('gives nothing twice to who comes back', async () => {
+    it('does not repeat a view to a client that reconnects', async () => {
       const { revision } = await until(read(`${APP}/events`).next());
       const back = await until(read(`${APP}/events?after=${revision}`).next());
       expect(back).toMatchObject({ type: 'heartbeat', revision });
@@ -108,7 +111,7 @@ describe('the event streams', () => {
       });
     });
 
-    it('gives a sign of life each 10 s, with the instant of the data', async () => {
+    it('sends a heartbeat every 10 s, with the timestamp of the data', async () => {
       const reader = read(`${APP}/events`);
       const { revision } = await until(reader.next());
       await clock.advance(9_000);
@@ -121,7 +124,7 @@ describe('the event streams', () => {
       await expectHeartbeatsEach10s(reader);
     });
 
-    it('lets the data age while the API server answers nothing, though its watches stay open', async () => {
+    it('ages the data while the API server hangs with its watches open', async () => {
       const reader = read(`${APP}/events`);
       await until(reader.next());
       gateway.list = (_cluster, _resource, options) =>
@@ -175,14 +178,14 @@ describe('the event streams', () => {
       expect(again.status).toBe(404);
     });
 
-    it('gives one user 256 streams and no more', async () => {
+    it('limits a user to 256 streams', async () => {
       const open = Array.from({ length: 256 }, () => read(`${APP}/events`));
       for (const reader of open) await until(reader.next());
       const tooMany = read('/events');
       await tooMany.end();
       expect(tooMany.status).toBe(429);
-      expect(tooMany.body).toMatch(/256 event streams are open/);
-      // Reading logs once counts as one while it lasts.
+      expect(tooMany.body).toMatch(/limit of 256 open event streams/);
+      // A single log request also takes a slot while it runs.
       const logs = await fetch(`${plugin.url}${APP}/logs`);
       expectDescribed(APP_LOGS, 429, await logs.json());
       expect(logs.status).toBe(429);
@@ -198,7 +201,7 @@ describe('the event streams', () => {
   });
 
   describe('of the fleet', () => {
-    it('begins with the clusters, and gives rows as they change', async () => {
+    it('starts with the clusters, then sends changed rows', async () => {
       const reader = read('/events');
       const first = await until(reader.next());
       expect(first).toMatchObject({
@@ -229,7 +232,7 @@ describe('the event streams', () => {
       }
     });
 
-    it('tells who comes back what happened meanwhile', async () => {
+    it('sends missed changes to a client that reconnects', async () => {
       const list = await fetch(`${plugin.url}/apps`);
       const { revision } = (await list.json()) as { revision: number };
       const live = read('/events');
@@ -248,7 +251,7 @@ describe('the event streams', () => {
       expect(back.removed.map((ref: any) => ref.name)).toEqual(['web']);
     });
 
-    it('tells who comes from another replica what that one had yet to notice', async () => {
+    it('resends recent changes to a client from another backend replica', async () => {
       const live = read('/events');
       await until(live.next());
       gateway.put('pods', rawPod('web', 1, { ready: false }));
@@ -258,14 +261,14 @@ describe('the event streams', () => {
       expect(back.changed).toMatchObject([{ id: 'one/course/web' }]);
     });
 
-    it('sends who was away too long back to the list', async () => {
+    it("sends resync if the client's revision is too old", async () => {
       const reader = read('/events?after=1');
       const message = await until(reader.next());
       expect(message.type).toBe('resync');
       expectDescribed('/events', 200, message);
     });
 
-    it('gives a sign of life each 10 s', async () => {
+    it('sends a heartbeat every 10 s', async () => {
       const reader = read('/events');
       await until(reader.next());
       const message = await until(reader.next(it => it.type === 'heartbeat'));

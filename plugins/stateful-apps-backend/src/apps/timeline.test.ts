@@ -9,7 +9,7 @@ import { eventually } from '../gateway/__testUtils__/eventually';
 const TIMELINE = '/apps/{cluster}/{namespace}/{name}/timeline';
 const PATH = '/apps/one/course/web';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the timeline', () => {
@@ -23,7 +23,7 @@ describe('the timeline', () => {
     return { status, body };
   }
 
-  /** Number of the newest entry, as those who follow the app are told it. */
+  /** The ID of the newest entry, from the app's view. */
   async function last(): Promise<number> {
     const { body } = await request(plugin.url).get(PATH);
     return body.timeline;
@@ -45,7 +45,7 @@ describe('the timeline', () => {
 
   afterAll(() => plugin.stop());
 
-  it('begins with how the app is', async () => {
+  it("starts with the app's current state", async () => {
     const { body } = await get();
     expect(body.items).toEqual([
       expect.objectContaining({ lane: 'verdict', state: 'healthy' }),
@@ -53,7 +53,7 @@ describe('the timeline', () => {
     expect(body.nextCursor).toBeUndefined();
   });
 
-  it('tells of a new pod, and the view that there is more to ask for', async () => {
+  it("records a new pod, and updates the view's timeline ID", async () => {
     const before = await last();
     gateway.remove('pods', 'course-web-1');
     gateway.put('pods', rawPod('web', 1, { uid: 'another' }));
@@ -68,7 +68,7 @@ describe('the timeline', () => {
     );
   });
 
-  it('gives page after page', async () => {
+  it('is paginated', async () => {
     const all = await reasons();
     const seen: string[] = [];
     let cursor = '';
@@ -90,7 +90,7 @@ describe('the timeline', () => {
     expect(body.error.message).toMatch(/no StatefulSet nothing/);
   });
 
-  it('is there when the app is gone', async () => {
+  it('remains after the app is deleted', async () => {
     gateway.remove('statefulsets', 'course-web');
     await eventually(
       async () => (await request(plugin.url).get(PATH)).status === 404,

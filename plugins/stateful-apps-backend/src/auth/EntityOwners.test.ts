@@ -29,7 +29,7 @@ function prepare() {
 }
 
 describe('EntityOwners', () => {
-  it('knows owners as of the last minute, and forgets entities that are no longer asked for', async () => {
+  it('caches owners for a minute, and evicts unused entities', async () => {
     const { clock, asked, owners } = prepare();
     await owners.load(['component:default/web']);
     expect(owners.of(['component:default/web'])).toEqual([
@@ -47,7 +47,7 @@ describe('EntityOwners', () => {
     expect(owners.of(['component:default/shop'])).toHaveLength(1);
   });
 
-  it('asks for them anew also where the time of the machine is set back', async () => {
+  it('refreshes owners even if the wall clock is set back', async () => {
     const { clock, asked, owners } = prepare();
     await owners.load(['component:default/web']);
     clock.setBack(3_600_000);

@@ -6,7 +6,7 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
 import { createAppAccess } from '../createServices';
 import { openDatabase } from '../lib/database/openDatabase';
-import { notifyOwners } from '../notifications/NotificationService';
+import { notifyOwners } from '../notifications/notifyOwners';
 import { AppStore } from '../state/AppStore';
 
 const TEAM = 'group:default/team';

@@ -20,7 +20,7 @@ const TEAM = 'group:default/team';
 const entityRef = 'component:default/consul';
 const ALL = { deleteClaims: true, deleteSecrets: true };
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('the owner of an app that was created here', () => {
@@ -85,7 +85,7 @@ describe('the owner of an app that was created here', () => {
     expect((await read('course')).status).toBe(403);
   });
 
-  it('may delete what is left of it when its StatefulSet is gone, and nobody else may', async () => {
+  it('alone may delete the objects that remain after its StatefulSet', async () => {
     const { cluster, remove } = creator;
     await creator.create(asked);
     cluster.objects.delete('statefulsets course/consul');
@@ -98,7 +98,7 @@ describe('the owner of an app that was created here', () => {
     expect([...cluster.objects.keys()]).toEqual(['namespaces /course']);
   });
 
-  it('is nobody as soon as somebody else adds to what is left', async () => {
+  it('loses ownership once someone else adds to the remaining objects', async () => {
     await creator.create(asked);
     creator.cluster.objects.delete('statefulsets course/consul');
     creator.cluster.put('configmaps', {

@@ -53,7 +53,7 @@ function component(name: string, owner: string, claims?: string): Entity {
   };
 }
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy host.
 jest.setTimeout(60_000);
 
 describe('permissions', () => {
@@ -158,7 +158,7 @@ describe('permissions', () => {
     }
   });
 
-  it('shows owners the apps that point back at their entities, and no others', async () => {
+  it('shows owners only the apps that link to their entities', async () => {
     decision = only(isEntityOwner({ claims: ['group:default/us'] }));
     expect(await listed()).toEqual(['mine']);
     const theirs = await request(plugin.url).get('/apps/one/course/theirs');
@@ -167,7 +167,7 @@ describe('permissions', () => {
     expect(mine.status).toBe(200);
   });
 
-  it('gives no right by an annotation on the entity alone', async () => {
+  it('grants nothing for an annotation on the entity alone', async () => {
     decision = only(isEntityOwner({ claims: ['group:default/us'] }));
     expect(await listed('?entityRef=component:default/claiming')).toEqual([]);
     decision = ALLOW;
@@ -176,7 +176,7 @@ describe('permissions', () => {
     ]);
   });
 
-  it('does not tell those who may not read whether an app exists', async () => {
+  it('does not reveal to denied users whether an app exists', async () => {
     decision = only(isEntityOwner({ claims: ['group:default/us'] }));
     const there = await request(plugin.url).get('/apps/one/course/theirs');
     const not = await request(plugin.url).get('/apps/one/course/nobodys');
@@ -186,7 +186,7 @@ describe('permissions', () => {
     );
   });
 
-  it('tells nothing of clusters in which the reader may see nothing', async () => {
+  it('hides clusters in which the reader may read nothing', async () => {
     gateway.clusters = [
       cluster('one'),
       {
@@ -225,7 +225,7 @@ describe('permissions', () => {
     expect(wrong.status).toBe(404);
     expect(wrong.body.error.message).not.toMatch(/secret/);
 
-    // Whoever may see all of a cluster is told why there is nothing to see.
+    // A reader with access to the whole cluster sees why it is empty.
     decision = only(inCluster({ clusters: ['secret'] }));
     expect((await listing()).clusters).toMatchObject([
       { name: 'secret', message: 'vault.internal gives no token.' },
@@ -234,8 +234,9 @@ describe('permissions', () => {
     gateway.problem = new GatewayError('gateway-missing', 'No vault.internal.');
     await clock.advance(61_000);
     const { problems } = await listing();
-    expect(problems).toEqual([expect.stringMatching(/cannot be listed/)]);
-    // Where clusters cannot be listed, nobody knows what an entity lacks.
+    expect(problems).toEqual([expect.stringMatching(/Cannot list clusters/)]);
+    // While clusters cannot be listed, an entity's missing apps cannot be
+    // determined.
     expect((await ofEntity()).problems).toEqual(problems);
     decision = ALLOW;
     expect((await listing()).problems).toEqual([
@@ -257,7 +258,7 @@ describe('permissions', () => {
     expect(await listed()).toEqual([]);
   });
 
-  it('keeps what may not be read out of the stream, removals too', async () => {
+  it('keeps unreadable apps and their removals out of the stream', async () => {
     decision = only(inNamespace({ namespaces: ['b'] }));
     const reader = read('/events');
     await until(reader.next());
@@ -271,7 +272,7 @@ describe('permissions', () => {
     expect(reader.body).not.toMatch(/mine|theirs/);
   });
 
-  it('ends a stream when the permission is taken away', async () => {
+  it('ends a stream when the permission is revoked', async () => {
     const ofApp = read('/apps/one/course/mine/events');
     const ofFleet = read('/events');
     await until(Promise.all([ofApp.next(), ofFleet.next()]));
@@ -283,7 +284,7 @@ describe('permissions', () => {
     }
   });
 
-  it('sends the reader of the fleet back to the list when other apps may be read', async () => {
+  it('sends resync on the fleet stream when the readable apps change', async () => {
     decision = only(inNamespace({ namespaces: ['b'] }));
     const reader = read('/events');
     await until(reader.next());
@@ -292,7 +293,7 @@ describe('permissions', () => {
     expect(message.reason).toMatch(/apps that you may read/);
   });
 
-  it('records who reads what, and who was refused', async () => {
+  it('audits reads and denials', async () => {
     audited.length = 0;
     await request(plugin.url).get('/apps/one/course/mine');
     decision = DENY;

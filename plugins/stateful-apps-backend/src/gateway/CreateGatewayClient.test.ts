@@ -103,7 +103,7 @@ describe('CreateGatewayClient', () => {
     }
   });
 
-  it('applies an object, and the same once more without a change', async () => {
+  it('applies an object idempotently', async () => {
     expect(await get()).toBeUndefined();
     await apply(service(80), true);
     expect(await get()).toBeUndefined();
@@ -148,7 +148,7 @@ describe('CreateGatewayClient', () => {
     });
   });
 
-  it('says what the API server does not take, and where it may not write', async () => {
+  it('reports invalid objects and denied writes', async () => {
     await expect(apply(service(99_999))).rejects.toMatchObject({
       reason: 'invalid',
       message: expect.stringContaining('spec.ports[0].port'),
@@ -164,7 +164,7 @@ describe('CreateGatewayClient', () => {
     });
   });
 
-  it('deletes the object that is meant and no other', async () => {
+  it('deletes only the object with the given UID', async () => {
     const { metadata } = await apply(service(80));
     const remove = (uid: string, dryRun = false) =>
       gateway.deleteObject(ref('services', 'b'), { uid, dryRun });
@@ -180,7 +180,7 @@ describe('CreateGatewayClient', () => {
     });
   });
 
-  it('knows its rights', async () => {
+  it('reviews its RBAC permissions', async () => {
     const right = {
       group: 'apps',
       resource: 'statefulsets',
@@ -240,8 +240,8 @@ describe('CreateGatewayClient', () => {
   });
 });
 
-describe('DefaultCreateGateway without an answer', () => {
-  it('sends again what reads, and nothing that writes', async () => {
+describe('CreateGatewayClient without a response', () => {
+  it('retries reads, but never writes', async () => {
     const seen: string[] = [];
     const server = http.createServer((request, response) => {
       seen.push(request.method!);
@@ -259,7 +259,7 @@ describe('DefaultCreateGateway without an answer', () => {
     const web = ref('services', 'b');
     const failure = {
       reason: 'gateway-missing',
-      message: expect.stringMatching(/Whether it was done .* is not known/),
+      message: expect.stringMatching(/The change may still have been applied/),
     };
     await expect(
       gateway.applyObject(web, {}, { dryRun: false }),
@@ -270,14 +270,14 @@ describe('DefaultCreateGateway without an answer', () => {
     expect(seen).toEqual(['PATCH', 'DELETE']);
     await expect(gateway.getObject(web)).rejects.toMatchObject({
       reason: 'gateway-missing',
-      message: expect.not.stringContaining('not known'),
+      message: expect.not.stringContaining('may still have been applied'),
     });
     expect(seen).toEqual(['PATCH', 'DELETE', 'GET', 'GET']);
     await new Promise(resolve => server.close(resolve));
     await expect(
       gateway.applyObject(web, {}, { dryRun: false }),
     ).rejects.toMatchObject({
-      message: expect.not.stringContaining('not known'),
+      message: expect.not.stringContaining('may still have been applied'),
     });
   });
 });

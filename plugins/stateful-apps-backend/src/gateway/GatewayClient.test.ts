@@ -8,7 +8,7 @@ jest.setTimeout(60_000);
 
 type Stack = Awaited<ReturnType<typeof startGateway>>;
 
-describe('DefaultGateway', () => {
+describe('GatewayClient', () => {
   let api: FakeApiServer;
   let stack: Stack | undefined;
 
@@ -54,7 +54,7 @@ describe('DefaultGateway', () => {
     ).toMatchObject({ items: [{ metadata: { name: 'web-1' } }] });
   });
 
-  it('leaves nothing open at the API server after 100 watches that were given up', async () => {
+  it('leaves no connection open after 100 abandoned watches', async () => {
     const gateway = await start();
     const abort = new AbortController();
     let opened = 0;
@@ -68,7 +68,7 @@ describe('DefaultGateway', () => {
         },
       });
       for await (const line of lines) {
-        // Some leave by themselves with the first line, the others are aborted.
+        // Some stop after the first line, and the others are aborted.
         expect(line).toContain('web-0');
         if (index % 2) return;
       }
@@ -82,7 +82,7 @@ describe('DefaultGateway', () => {
     await eventually(() => api.openWatches('pods') === 0, 'nothing open');
   });
 
-  it('says that a stream broke off, and tells it from one that ended', async () => {
+  it('distinguishes an interrupted stream from one that ended', async () => {
     const gateway = await start();
     const watch = async () => {
       const lines = gateway.watch('fake', 'pods', {
@@ -105,7 +105,7 @@ describe('DefaultGateway', () => {
     ]);
   });
 
-  it('asks members and nodes', async () => {
+  it('queries members and nodes', async () => {
     const gateway = await start();
     api.other = (request, response) => {
       if (request.url?.includes('/stats/summary')) response.end('{"node":{}}');
@@ -139,7 +139,7 @@ describe('DefaultGateway', () => {
     expect(await gateway.nodeStats('fake', 'node-1')).toEqual({ node: {} });
   });
 
-  it('keeps reason, words and waiting time of a failure', async () => {
+  it('keeps the reason, message and Retry-After of a failure', async () => {
     const gateway = await start();
     api.fault = () => ({
       status: 429,
@@ -158,7 +158,7 @@ describe('DefaultGateway', () => {
     });
   });
 
-  it('says what to install where the gateway is missing', async () => {
+  it('says what to install if the gateway is missing', async () => {
     const gateway = await start({ features: [] });
     for (const attempt of [
       gateway.listClusters(),
@@ -173,7 +173,7 @@ describe('DefaultGateway', () => {
     }
   });
 
-  it('is let in by real plugin tokens, and real compression holds no line back', async () => {
+  it('authenticates with real plugin tokens, and compression delays no line', async () => {
     const port = await freePort();
     const gateway = await start({
       config: {

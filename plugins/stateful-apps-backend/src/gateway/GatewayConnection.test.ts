@@ -36,7 +36,7 @@ describe('GatewayConnection', () => {
     server.close();
   });
 
-  it('shows the same token again, and asks anew after one that was not given', async () => {
+  it('reuses its token, and requests a new one after a failure', async () => {
     const getPluginRequestToken = jest
       .fn()
       .mockRejectedValueOnce(new Error('No key yet.'))
@@ -54,7 +54,7 @@ describe('GatewayConnection', () => {
     expect(shown).toEqual(Array(3).fill('Bearer first'));
   });
 
-  it('names the setting that ends what takes long to send', async () => {
+  it('names requestTimeout if a long upload is cut off', async () => {
     const limits = { requestTimeout: 100, connectionsCheckingInterval: 50 };
     const impatient = createServer(limits, () => {});
     await new Promise<void>(resolve =>

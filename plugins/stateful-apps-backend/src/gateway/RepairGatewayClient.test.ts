@@ -94,7 +94,7 @@ describe('RepairGatewayClient', () => {
     };
   };
 
-  it('tells which rights its credential has', async () => {
+  it('reviews the RBAC permissions of its credential', async () => {
     const may = async (verb: string, resource: string, name?: string) => {
       const where = { cluster: 'practice', namespace: 'course' };
       const group = resource === 'statefulsets' ? 'apps' : '';
@@ -130,7 +130,7 @@ describe('RepairGatewayClient', () => {
     expect(digests).not.toContain(after.stdout);
   });
 
-  it('saves data and a snapshot, and restores the snapshot where it came whole', async () => {
+  it('saves data and a snapshot, and restores the snapshot only if it arrived complete', async () => {
     const server = await target('consul-0');
     const data = await whole(gateway.save(server, 'data'));
     expect(gunzipSync(data).includes('node-id')).toBe(true);
@@ -173,7 +173,7 @@ describe('RepairGatewayClient', () => {
     });
   });
 
-  it('changes objects only as they were seen', async () => {
+  it('changes objects only if their preconditions match', async () => {
     const lease = ref('leases', 'consul-repair');
     expect(await gateway.getObject(lease)).toBeUndefined();
     const body = {

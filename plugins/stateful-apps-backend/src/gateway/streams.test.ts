@@ -46,7 +46,7 @@ describe('readLines', () => {
     );
   });
 
-  it('passes over a line that is too long, and goes on after it', async () => {
+  it('skips a line that is too long, and continues after it', async () => {
     const long = 'x'.repeat(50);
     const text = `a\n${long}\nb\n`;
     for (const sizes of [[], [1, 1, 1], [10, 10, 10, 30], [52]]) {
@@ -57,7 +57,7 @@ describe('readLines', () => {
     }
   });
 
-  it('takes the beginning of a line that is too long, where that is asked for', async () => {
+  it('truncates a line that is too long if cut is set', async () => {
     const text = `a\n${'x'.repeat(50)}\nb\n`;
     for (const sizes of [[], [1, 1, 1], [10, 10, 10, 30], [52]]) {
       expect(await linesOf(text, sizes, 10, true)).toEqual({
@@ -67,7 +67,7 @@ describe('readLines', () => {
     }
   });
 
-  it('leaves out a line that broke off', async () => {
+  it('drops an unterminated last line', async () => {
     expect((await linesOf('a\n{"type":', [])).lines).toEqual(['a']);
   });
 });

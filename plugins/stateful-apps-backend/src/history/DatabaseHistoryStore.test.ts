@@ -48,7 +48,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     return { knex, open, store: await open() };
   }
 
-  it('remembers over a restart', async () => {
+  it('persists across a restart', async () => {
     const { store, open } = await create();
     const incarnations = { 0: incarnation('b', 'node-id') };
     const changes = [change(0, 'b', SEEN_AT, 'node-id')];
@@ -61,7 +61,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(await restarted.list('one', 'set')).toEqual(changes);
   });
 
-  it('loads a fleet with few queries, and gives each set its own', async () => {
+  it('loads a fleet with few queries, and keeps StatefulSets apart', async () => {
     const { store, knex } = await create();
     const sets = Array.from({ length: 60 }, (_, n) => ({
       cluster: n % 2 ? 'one' : 'two',
@@ -115,7 +115,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     ).toMatchObject([{ status: 'rejected' }, { value: history }]);
   });
 
-  it('remembers how far raft got, and keeps it where it is as it was', async () => {
+  it('stores the Raft record, and keeps it if a save omits it', async () => {
     const { store, open } = await create();
     const raft: RaftRecord = {
       highest: {
@@ -143,7 +143,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(await restarted.load('one', 'set')).toEqual(nothing);
   });
 
-  it('knows nothing of a set made again under the same name, or of another cluster', async () => {
+  it('has no history for a recreated StatefulSet or another cluster', async () => {
     const { store } = await create();
     const changes = [change(0, 'b', SEEN_AT)];
     await store.save(REF, 'set', { incarnations: {}, changes }, SEEN_AT);
@@ -152,7 +152,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(await store.load('two', 'set')).toEqual(nothing);
   });
 
-  it('keeps a change that two replicas saw once, with the first instant and the newest knowledge', async () => {
+  it('stores a change from two backend replicas once, with the first timestamp and the newest details', async () => {
     const { store } = await create();
     const seen = (at: string, nodeId?: string) =>
       store.save(
@@ -168,7 +168,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     ]);
   });
 
-  it('takes many identities and changes at once, and gives the newest 200 first', async () => {
+  it('saves many replicas and changes at once, and lists the newest 200', async () => {
     const { store } = await create();
     const at = (index: number) => new Date(1e12 + index * 1000).toISOString();
     const changes = Array.from({ length: 230 }, (_, index) =>
@@ -184,7 +184,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect((await store.load('one', 'set')).incarnations).toEqual(incarnations);
   });
 
-  it('forgets what is old, and what is too much of one app', async () => {
+  it('prunes by age and by the limit per app', async () => {
     const { store, knex } = await create();
     const at = (index: number) =>
       new Date(Date.parse(SEEN_AT) + index * 1000).toISOString();
@@ -218,7 +218,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistoryStore, %p', id => {
     expect(await knex('identities')).toEqual([]);
   });
 
-  it('goes back to an empty database', async () => {
+  it('rolls its migrations back to an empty database', async () => {
     const { knex } = await create();
     const directory = `${__dirname}/../../migrations`;
     await knex.migrate.rollback({ directory }, true);

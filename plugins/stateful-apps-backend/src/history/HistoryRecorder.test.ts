@@ -16,7 +16,7 @@ import { AppHistory, HistoryStore } from './HistoryStore';
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'consul' };
 const SET = makeStatefulSet();
 
-/** Pod 0 of the set, observed at an instant, with what its server called itself. */
+/** An observation of pod 0 at a given time, with its server's node ID. */
 function observation(podUid: string, now: string, nodeId?: string): AppInputs {
   const pod = {
     uid: podUid,
@@ -46,7 +46,7 @@ describe('HistoryRecorder', () => {
   const logger = mockServices.logger.mock();
   let store: HistoryStore;
 
-  /** A backend that has just started, with its memory loaded. */
+  /** A recorder that has just started and loaded its history. */
   async function started(): Promise<HistoryRecorder> {
     const recorder = new HistoryRecorder({ store, logger });
     await new Promise<void>(resolve => recorder.open(REF, SET.uid, resolve));
@@ -89,7 +89,7 @@ describe('HistoryRecorder', () => {
     await saved(history => history.changes.length >= 1);
   });
 
-  it('adds the node id that is known only later', async () => {
+  it('adds a node ID that becomes known later', async () => {
     const recorder = await started();
     observe(recorder, observation('a', '2026-11-22T10:00:00Z', 'node-a'));
     observe(recorder, observation('b', '2026-11-22T10:00:01Z'));
@@ -103,7 +103,7 @@ describe('HistoryRecorder', () => {
     });
   });
 
-  it('counts nothing as a change before the memory is loaded', () => {
+  it('detects no change before the history is loaded', () => {
     const recorder = new HistoryRecorder({ store, logger });
     recorder.open(REF, SET.uid, () => {});
     expect(observe(recorder, observation('a', '2026-11-22T10:00:00Z'))).toEqual(
@@ -114,7 +114,7 @@ describe('HistoryRecorder', () => {
     );
   });
 
-  it('tells an empty cluster from the one before, also after a restart', async () => {
+  it('distinguishes a new, empty cluster from the previous one, even after a restart', async () => {
     const first = await started();
     const before = loadFixture('consul-persistent-healthy');
     before.statefulSet.uid = SET.uid;
@@ -132,7 +132,7 @@ describe('HistoryRecorder', () => {
     });
   });
 
-  it('calls no data old whose server may have come back while the backend was down', async () => {
+  it('does not call data old if its server may have returned while the backend was down', async () => {
     const among = (...ordinals: number[]): AppInputs => {
       const inputs = loadFixture('consul-persistent-healthy');
       inputs.statefulSet.uid = SET.uid;
@@ -157,7 +157,7 @@ describe('HistoryRecorder', () => {
     expect(first.observe(among(0)).raft?.lost).toBeDefined();
   });
 
-  it('goes on without a database, says so once for all apps, and saves what it missed', async () => {
+  it('continues during a database outage, logs it once, and saves afterwards', async () => {
     const recorder = await started();
     observe(recorder, observation('a', '2026-11-22T10:00:00Z'));
     const none = new Error('No database.');

@@ -4,7 +4,7 @@ import { AddressInfo, connect, Socket } from 'net';
 import express, { Response } from 'express';
 import { sendEventStream, untilClosed } from './eventStream';
 
-/** More than the sockets of both ends hold between them. */
+/** Larger than the socket buffers of both ends together. */
 const BIG = 'x'.repeat(4 * 1024 * 1024);
 
 describe('sendEventStream', () => {
@@ -12,7 +12,7 @@ describe('sendEventStream', () => {
   let reader: Socket;
   let taken = 0;
   let ended: Promise<void>;
-  /** What is done before it begins. */
+  /** Runs before the stream starts. */
   let prepare: (response: Response) => Promise<unknown>;
 
   async function* newest(): AsyncGenerator<{ revision: number; text: string }> {
@@ -43,7 +43,7 @@ describe('sendEventStream', () => {
     await new Promise(resolve => server.close(resolve));
   });
 
-  it('takes no message before the last has left, and ends with its reader', async () => {
+  it('respects backpressure, and ends when the client disconnects', async () => {
     reader.pause();
     reader.write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n');
     while (taken === 0) await new Promise(resolve => setTimeout(resolve, 5));
@@ -58,7 +58,7 @@ describe('sendEventStream', () => {
     await ended;
   });
 
-  it('ends for a reader who has left before it began', async () => {
+  it('ends if the client disconnected before it started', async () => {
     prepare = async response => {
       const closed = once(response, 'close');
       reader.destroy();

@@ -11,7 +11,7 @@ function entries(count: number, text = 'x'): LogEntry[] {
 }
 
 describe('LogRing', () => {
-  it('gives each reader what comes after its position, in parts', () => {
+  it('returns the entries after a position, in parts', () => {
     const ring = new LogRing(100);
     ring.push(entries(700));
     const first = ring.read(100);
@@ -20,7 +20,7 @@ describe('LogRing', () => {
     expect(ring.read(ring.end)).toEqual({ entries: [], leftOut: 0, next: 800 });
   });
 
-  it('keeps no more than it may, and tells a slow reader how much it missed', () => {
+  it('evicts old entries, and reports how many a slow reader missed', () => {
     const ring = new LogRing(0);
     for (let turn = 0; turn < 20; turn += 1) ring.push(entries(1_000));
     expect(ring.all()).toHaveLength(5_000);
@@ -34,7 +34,7 @@ describe('LogRing', () => {
     }
     expect(ring.all()).toHaveLength(1_000);
     expect(ring.read(ring.start).entries).toHaveLength(50);
-    // One that is too long by itself must not keep a reader where it is.
+    // An oversized entry must not block a reader.
     ring.push(entries(1, 'x'.repeat(300_000)));
     expect(ring.read(ring.end - 1).entries).toHaveLength(1);
   });

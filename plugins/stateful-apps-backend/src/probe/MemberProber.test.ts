@@ -35,7 +35,7 @@ describe('MemberProber', () => {
   let ask: (target: ProbeTarget) => Promise<MemberProbe>;
   let prober: MemberProber;
 
-  /** How often each pod was asked within a time. */
+  /** Counts each pod's probes during this time. */
   async function count(ms: number): Promise<Record<string, number>> {
     asked = [];
     await clock.advance(ms);
@@ -67,21 +67,21 @@ describe('MemberProber', () => {
 
   afterEach(() => prober.stop());
 
-  it('asks each server at once, and says when it has answered', async () => {
+  it('probes each server immediately, and reports each result', async () => {
     await clock.advance(0);
     expect(asked).toEqual(['consul-0', 'consul-1']);
     expect(probed).toEqual([REF, REF]);
     expect([...prober.probes(REF).keys()]).toEqual(['uid-0', 'uid-1']);
   });
 
-  it('asks each 10 s what is not healthy, each 60 s what is', async () => {
+  it('probes unhealthy apps every 10 s and healthy apps every 60 s', async () => {
     await clock.advance(0);
     expect(await count(60_000)).toEqual({ 'consul-0': 6, 'consul-1': 6 });
     prober.setHealthy(REF, true);
     expect(await count(120_000)).toEqual({ 'consul-0': 2, 'consul-1': 2 });
   });
 
-  it('asks as often for fifty viewers as for one', async () => {
+  it('probes as often for fifty viewers as for one', async () => {
     prober.setHealthy(REF, true);
     const first = viewers.open(REF);
     await clock.advance(0);
@@ -93,7 +93,7 @@ describe('MemberProber', () => {
     expect(await count(120_000)).toEqual({ 'consul-0': 2, 'consul-1': 2 });
   });
 
-  it('asks at once when somebody begins to look', async () => {
+  it('probes immediately when an app gets a viewer', async () => {
     prober.setHealthy(REF, true);
     await clock.advance(20_000);
     asked = [];
@@ -102,7 +102,7 @@ describe('MemberProber', () => {
     expect(asked).toEqual(['consul-0', 'consul-1']);
   });
 
-  it('asks each second for 20 s after an event', async () => {
+  it('probes every second for 20 s after an event', async () => {
     prober.setHealthy(REF, true);
     await clock.advance(20_000);
     asked = [];
@@ -120,7 +120,7 @@ describe('MemberProber', () => {
     expect(await count(10_000)).toEqual({ 'consul-0': 10, 'consul-1': 10 });
   });
 
-  it('has the servers take turns, so that one of them soon tells what befell all', async () => {
+  it('staggers the servers, so a change to all of them is seen soon', async () => {
     prober.setTargets(REF, [target(0), target(1), target(2)]);
     const times: number[] = [];
     ask = async it => {
@@ -141,7 +141,7 @@ describe('MemberProber', () => {
     expect(new Set(times).size).toBe(9);
   });
 
-  it('has the next server tell what a silent one does not, by the turn that it has anyway', async () => {
+  it('probes the next server early if one is silent, without extra probes', async () => {
     prober.setTargets(REF, [target(0), target(1), target(2)]);
     await clock.advance(9_000);
     const turns: string[] = [];
@@ -161,7 +161,7 @@ describe('MemberProber', () => {
     ]);
   });
 
-  it('leaves out the turn that a server had early, and none that comes after another', async () => {
+  it('skips only the turn that a server had early', async () => {
     prober.setTargets(REF, [target(0), target(1), target(2)]);
     prober.setHealthy(REF, true);
     await clock.advance(99_000);
@@ -172,14 +172,14 @@ describe('MemberProber', () => {
       return Promise.resolve(answer(it));
     };
     await clock.advance(6_000);
-    // It had the turn of 120 s early, and is asked each 10 s from here on.
+    // It had its 120 s turn early, and is probed every 10 s from now on.
     expect(turns).toEqual([101]);
     prober.setHealthy(REF, false);
     await clock.advance(30_000);
     expect(turns).toEqual([101, 110, 120, 130]);
   });
 
-  it('asks no more often where none of them answers', async () => {
+  it('does not probe more often if no server responds', async () => {
     prober.setTargets(REF, [target(0), target(1), target(2)]);
     ask = it =>
       new Promise(resolve => {
@@ -193,7 +193,7 @@ describe('MemberProber', () => {
     });
   });
 
-  it('lets a silent server cost only itself, and asks it once at a time', async () => {
+  it('never probes a silent server concurrently, and does not delay the others', async () => {
     ask = it =>
       it.pod === 'consul-0'
         ? new Promise(() => {})
@@ -202,7 +202,7 @@ describe('MemberProber', () => {
     expect(await count(60_000)).toEqual({ 'consul-1': 6 });
   });
 
-  it('forgets the answer of a pod that is gone and drops what comes of it late', async () => {
+  it('forgets the probe of a removed pod, and drops its late result', async () => {
     let late: (probe: MemberProbe) => void = () => {};
     ask = it =>
       it.pod === 'consul-0'
@@ -217,7 +217,7 @@ describe('MemberProber', () => {
     expect([...prober.probes(REF).keys()]).toEqual(['uid-1-new']);
   });
 
-  it('asks at the new endpoint when the set says another one for a pod that stays', async () => {
+  it('probes the new endpoint if the StatefulSet changes it for an existing pod', async () => {
     const ports: number[] = [];
     ask = async it => {
       ports.push(it.endpoint.port);
@@ -237,7 +237,7 @@ describe('MemberProber', () => {
     expect(ports.sort()).toEqual([8500, 8501, 8501]);
   });
 
-  it('says why members cannot be asked, asks seldom then, and recovers', async () => {
+  it('reports why probing is disabled, slows down, and recovers', async () => {
     const kinds: ProbeErrorKind[] = ['forbidden', 'unauthorized'];
     ask = async it => answer(it, it.pod === 'consul-0' ? kinds[0] : kinds[1]);
     await clock.advance(0);

@@ -54,9 +54,9 @@ describe('UsageReader', () => {
 
   afterEach(() => reader.stop());
 
-  it('reads the nodes of an app when somebody begins to look, and then each minute', async () => {
+  it("reads an app's nodes when it gets a viewer, then every minute", async () => {
     create(true);
-    expect(reader.unknown(REF)).toMatch(/while somebody looks/);
+    expect(reader.unknown(REF)).toMatch(/while someone is viewing/);
     await clock.advance(300_000);
     expect(asked).toEqual([]);
     const close = viewers.open(REF);
@@ -74,7 +74,7 @@ describe('UsageReader', () => {
     close();
   });
 
-  it('asks no kubelet where that is not switched on, and says how to', async () => {
+  it('queries no kubelet unless enabled, and names the setting', async () => {
     create(false);
     viewers.open(REF);
     await clock.advance(120_000);
@@ -82,7 +82,7 @@ describe('UsageReader', () => {
     expect(reader.unknown(REF)).toMatch(/usage\.kubeletStats/);
   });
 
-  it('says which right is missing, and asks for it seldom', async () => {
+  it('names the missing RBAC permission, and retries rarely', async () => {
     create(true);
     gateway.stats = async node => {
       asked.push(node);
@@ -91,12 +91,12 @@ describe('UsageReader', () => {
     viewers.open(REF);
     await clock.advance(540_000);
     expect(asked).toHaveLength(2);
-    expect(reader.unknown(REF)).toMatch(/may not get nodes\/proxy/);
+    expect(reader.unknown(REF)).toMatch(/cannot get nodes\/proxy/);
     await clock.advance(120_000);
     expect(asked).toHaveLength(4);
   });
 
-  it('says which node does not answer', async () => {
+  it('names the node that does not respond', async () => {
     create(true);
     gateway.stats = async node => {
       if (node === 'node-2') throw new GatewayError('timeout', 'Took 30 s.');
@@ -105,7 +105,7 @@ describe('UsageReader', () => {
     viewers.open(REF);
     await clock.advance(0);
     expect(reader.unknown(REF)).toBe(
-      'Disk use of node node-2 cannot be read: Took 30 s.',
+      'Cannot read volume usage on node node-2: Took 30 s.',
     );
     expect(reader.usageOf(new Set(['pod-on-node-1']))).toEqual([]);
   });

@@ -17,20 +17,20 @@ const text = (body: string, status = 200): MemberResponse => ({
   body: Buffer.from(body),
 });
 
-/** What one server answers to every question, and what is to be said of it. */
+/** One server's response to every request, and the expected error. */
 const ANSWERS: Array<
   [string, (operation: MemberOperation) => MemberResponse | Error, RegExp]
 > = [
-  ['garbage', () => text('\u0000\ufffd{{{'), /is not what Consul answers/],
+  ['garbage', () => text('\u0000\ufffd{{{'), /is not a valid Consul response/],
   [
     'bytes of no text',
     () => ({ status: 200, body: Buffer.from([0xff, 0xfe, 0x00]) }),
-    /is not what Consul answers/,
+    /is not a valid Consul response/,
   ],
   [
     'a page of something else',
     () => text('<html><script>alert(1)</script>'),
-    /is not what Consul answers/,
+    /is not a valid Consul response/,
   ],
   [
     '10 MB',
@@ -50,7 +50,7 @@ const ANSWERS: Array<
   [
     'wrong types',
     () => text('{"Servers":{"length":3},"Config":7,"Stats":[],"Member":"x"}'),
-    /is not what Consul answers/,
+    /is not a valid Consul response/,
   ],
   [
     'keys of Object.prototype',
@@ -58,18 +58,18 @@ const ANSWERS: Array<
       text(
         '{"__proto__":{"isOdd":true},"constructor":{"prototype":{"isOdd":true}}}',
       ),
-    /is not what Consul answers/,
+    /is not a valid Consul response/,
   ],
   [
     'terminal sequences in an error',
     () =>
       text(`${ESCAPE}[2J${ESCAPE}]0;title\u0007\u202eno leader, honestly`, 500),
-    /status 500: .*no leader, honestly/,
+    /status 500 for .*: .*no leader, honestly/,
   ],
   [
     'nested lists without end',
     () => text('['.repeat(100_000)),
-    /is not what Consul answers/,
+    /is not a valid Consul response/,
   ],
 ];
 
@@ -102,7 +102,7 @@ describe('one server of three answers with', () => {
   }
 
   it.each(ANSWERS)(
-    '%s: the others are shown as they are, and it says what was wrong',
+    '%s: the other servers are unaffected, and the error is reported',
     async (_, answer, words) => {
       const whole = assessApp(loadFixture('consul-healthy'), 1);
       const view = await assessed(answer);
@@ -129,7 +129,7 @@ describe('one server of three answers with', () => {
     },
   );
 
-  it('names that are made to be seen elsewhere: they are shown clean', async () => {
+  it('names that try to inject content: they are sanitized', async () => {
     const name = `${ESCAPE}[31mconsul-2\u202e<img src=x onerror=alert(1)>`;
     const view = await assessed(operation =>
       operation === 'consul-agent-members'

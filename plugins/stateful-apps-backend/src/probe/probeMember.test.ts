@@ -64,7 +64,7 @@ describe('probeMember', () => {
     };
   });
 
-  it('asks a Consul server for its own view, and the leader for autopilot', async () => {
+  it("queries a Consul server's own view, and the leader's Autopilot health", async () => {
     const probe = await ask<ConsulProbe>(SERVER);
     expect(probe).toMatchObject({
       podUid: 'uid-0',
@@ -81,7 +81,7 @@ describe('probeMember', () => {
     ]);
   });
 
-  it('asks for how long servers have to be well while one has just become so', async () => {
+  it('queries the stabilization time while a server has just become healthy', async () => {
     const healthSince = (StableSince: string) =>
       answer({
         Healthy: true,
@@ -102,7 +102,7 @@ describe('probeMember', () => {
     );
   });
 
-  it('does not ask a follower for autopilot, which would hang without a leader', async () => {
+  it('does not query Autopilot on a follower, where it hangs without a leader', async () => {
     answers['consul-agent-self'] = self('Follower');
     const probe = await ask<ConsulProbe>(SERVER);
     expect(probe.autopilot).toBeUndefined();
@@ -154,7 +154,7 @@ describe('probeMember', () => {
     expect(gateway.asked).toMatchObject([{ path: '/healthz' }]);
   });
 
-  it('tells for each question what kept all of them from being asked', async () => {
+  it('reports a failed request as an error of every operation', async () => {
     gateway.askMember = async () => {
       throw new GatewayError('gateway-missing', 'Not installed.');
     };
@@ -163,11 +163,11 @@ describe('probeMember', () => {
     expect(errors[4]).toEqual({
       kind: 'failed',
       endpoint: 'GET /v1/operator/raft/configuration?stale',
-      message: 'consul-0 was not reached: Not installed.',
+      message: 'Cannot reach consul-0: Not installed.',
     });
   });
 
-  it('keeps what was answered beside what was not', async () => {
+  it('keeps successful responses alongside errors', async () => {
     answers['consul-agent-members'] = new GatewayError('timeout', 'Took 3 s.');
     answers['consul-status-leader'] = answer('No cluster leader', 500);
     answers['consul-status-peers'] = answer('<html>', 200);
@@ -180,7 +180,7 @@ describe('probeMember', () => {
       ['timeout', 'GET /v1/agent/members'],
       ['acl', 'GET /v1/operator/raft/configuration?stale'],
     ]);
-    expect(probe.errors[2].message).toBe('consul-0 was not reached: Took 3 s.');
+    expect(probe.errors[2].message).toBe('Cannot reach consul-0: Took 3 s.');
   });
 
   it.each([
@@ -188,20 +188,20 @@ describe('probeMember', () => {
       'forbidden',
       'no',
       'forbidden',
-      /may not get pods\/proxy in namespace course/,
+      /cannot get pods\/proxy in namespace course/,
     ],
     [
       'forbidden',
       'pods "consul-0" is forbidden: User "probe" cannot create resource "pods/portforward" in API group "" in the namespace "course"',
       'forbidden',
-      /may not create pods\/portforward in namespace course/,
+      /cannot create pods\/portforward in namespace course/,
     ],
     ['untrusted', 'The certificate of', 'tls', /The certificate of/],
     ['unreachable', 'connection refused', 'refused', /connection refused/],
     ['unreachable', 'x509: unknown authority', 'tls', /x509/],
     ['too-large', 'More than 1 MiB.', 'too-large', /1 MiB/],
     ['gateway-missing', 'Not installed.', 'failed', /Not installed/],
-  ] as const)('tells %s (%s) as %s', async (reason, text, kind, message) => {
+  ] as const)('maps %s (%s) to %s', async (reason, text, kind, message) => {
     gateway.members = async () => {
       throw new GatewayError(reason, text);
     };
@@ -212,7 +212,7 @@ describe('probeMember', () => {
     }
   });
 
-  it('asks a web server for its page, and keeps its hash and title', async () => {
+  it("requests a web server's page, and keeps its hash and title", async () => {
     answers['web-page'] = answer('<title>Hello</title>', 404);
     const probe = await ask<WebProbe>(WEB);
     expect(probe).toEqual({
@@ -230,8 +230,8 @@ describe('probeMember', () => {
   });
 
   it.each([
-    ['forbidden', /may not get pods\/proxy in namespace course.*Grant/],
-    ['unauthorized', /rejects the credential.*Renew the token/],
+    ['forbidden', /cannot get pods\/proxy in namespace course.*Bind the role/],
+    ['unauthorized', /rejects the credential.*Renew the cluster's token/],
   ] as const)('advises differently when %s', async (kind, advice) => {
     answers['web-page'] = new GatewayError(kind, 'No.');
     const { errors } = await ask<WebProbe>(WEB);

@@ -34,7 +34,7 @@ describe('AppStore', () => {
     expect(changes).toHaveLength(1);
   });
 
-  it('takes the jitter of raft heartbeats for no change, and a lost contact for one', () => {
+  it('ignores Raft heartbeat jitter, but not lost contact', () => {
     const withContact = (lastContactMs: number) => {
       const view = makeView();
       view.identities[0].member = {
@@ -51,7 +51,7 @@ describe('AppStore', () => {
     expect(withContact(400)).toBeGreaterThan(first);
   });
 
-  it('tells a change of the view from one of the row', () => {
+  it('distinguishes a change of the view from a change of the row', () => {
     put(makeView());
     const view = makeView();
     view.identities[0].sentence = 'Runs on another node.';
@@ -74,14 +74,14 @@ describe('AppStore', () => {
     expect(later.summary.changedAt).toBe('2026-11-22T10:01:00Z');
   });
 
-  it('does not take what is known for the first time for a change', () => {
+  it('does not count the first known state as a change', () => {
     put(makeView({ state: 'unknown' }));
     expect(
       put(makeView({ state: 'healthy' })).summary.changedAt,
     ).toBeUndefined();
   });
 
-  it('tells who comes back what changed and what went', () => {
+  it('returns the changes and removals since a revision', () => {
     put(makeView({ name: 'old' }));
     const { revision } = put(makeView({ name: 'web' })).view;
     put(makeView({ name: 'web', state: 'healing' }));
@@ -95,7 +95,7 @@ describe('AppStore', () => {
     });
   });
 
-  it('tells who comes from another replica what that one may not have noticed yet', async () => {
+  it('resumes earlier for a revision of another backend replica', async () => {
     put(makeView({ name: 'old' }));
     await clock.advance(600_000);
     const { revision } = put(makeView({ name: 'web' })).view;
@@ -109,7 +109,7 @@ describe('AppStore', () => {
     expect(store.changesSince(unknown)).toBeUndefined();
   });
 
-  it('owns up to not knowing what was before it started, or long ago', () => {
+  it('returns no changes for a revision before its start or too long ago', () => {
     expect(store.changesSince(store.revision - 1)).toBeUndefined();
     const { revision } = store;
     for (let index = 0; index <= 1000; index++) {
@@ -119,7 +119,7 @@ describe('AppStore', () => {
     expect(store.changesSince(revision)).toBeUndefined();
   });
 
-  it('tells nothing of the removal of an app that came back', () => {
+  it('drops the removal of an app that came back', () => {
     const { revision } = store;
     put(makeView());
     store.remove(makeView().ref, 'Deleted.');

@@ -52,7 +52,7 @@ describe('AssessmentScheduler', () => {
     expect(runs).toEqual([1000]);
   });
 
-  it('shows a change in one app before what all others have to hear of', async () => {
+  it('assesses a changed app before the apps of a fleet-wide refresh', async () => {
     let work = 0;
     const busy: ManualClock = Object.assign(Object.create(clock), {
       now: () => clock.now() + work,
@@ -77,7 +77,7 @@ describe('AssessmentScheduler', () => {
     );
     for (const each of apps) each.scheduleWithOthers();
     await clock.advance(1000);
-    // Those of the stretch that was under way, then the one that changed.
+    // Only the rest of the current slice runs before the changed app.
     expect(order.indexOf(999)).toBeLessThan(25);
     expect(new Set(order).size).toBe(1000);
   });
@@ -92,7 +92,7 @@ describe('AssessmentScheduler', () => {
 });
 
 describe('SlicedQueue', () => {
-  it('gives others their turn when tasks take long', async () => {
+  it('yields to the event loop when tasks take long', async () => {
     const clock = new ManualClock();
     const queue = new SlicedQueue(clock);
     const order: string[] = [];

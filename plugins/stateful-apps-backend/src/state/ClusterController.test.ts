@@ -21,7 +21,9 @@ import { ClusterController } from './ClusterController';
 
 const REF: AppRef = { cluster: 'one', namespace: 'course', name: 'web' };
 
-/** A store of which one read fails on demand, as on facts that nobody thought of. */
+/**
+ * A store with one read that throws on demand, like a bug on unexpected facts.
+ */
 class FragileStore extends DefaultClusterStore {
   broken = false;
 
@@ -112,7 +114,7 @@ describe('ClusterController', () => {
 
   const verdict = () => apps.get(REF)!.view.verdict;
 
-  it('calls an app whose assessment fails unknown, says so once, and takes it up again by itself', async () => {
+  it('reports a failed assessment as unknown, logs it once, and retries', async () => {
     await clock.advance(1_000);
     expect(verdict().state).toBe('healthy');
 

@@ -27,7 +27,7 @@ describe('the fleet', () => {
     plugin = await startPlugin({ gateway, clock });
   }
 
-  /** As `start`, where apps may be created in the cluster `one`. */
+  /** Like `start`, with app creation enabled in the cluster `one`. */
   async function startCreating(): Promise<void> {
     const clusters = [{ name: 'one', namespaces: ['course'] }];
     plugin = await startPlugin({
@@ -44,7 +44,7 @@ describe('the fleet', () => {
     });
   }
 
-  /** Whether all components are known that StatefulSets describe. */
+  /** Whether the list of described components is complete. */
   async function isComplete(): Promise<boolean> {
     const { body } = await request(plugin.url).get('/entities');
     return body.complete;
@@ -121,7 +121,7 @@ describe('the fleet', () => {
     expect(whole).not.toHaveProperty('loading');
   });
 
-  it('does not call an app healthy of which a pod cannot be read, and no other app worse', async () => {
+  it('does not report an app with an unreadable pod as healthy, and leaves other apps alone', async () => {
     for (const name of ['web', 'shop']) {
       gateway.put('statefulsets', rawStatefulSet(name));
       gateway.put('pods', rawPod(name, 0));
@@ -133,7 +133,7 @@ describe('the fleet', () => {
     const of = async (path: string) =>
       (await request(plugin.url).get(path)).body;
     const { metadata, ...pod } = rawPod('web', 0);
-    // Too long for a uid: nothing that the API server gives has one like it.
+    // Too long for a UID, so the pod cannot be projected.
     const uid = 'x'.repeat(200);
     gateway.put('pods', { ...pod, metadata: { ...metadata, uid } });
     await pass(1000);
@@ -141,7 +141,7 @@ describe('the fleet', () => {
     expect(verdict).toMatchObject({
       state: 'unknown',
       reason: 'Unreadable',
-      sentence: 'Not known how it is: some pods cannot be read.',
+      sentence: 'Unknown: some pods cannot be read.',
     });
     expect(notLive).toMatchObject([
       { resource: 'pods', message: expect.stringMatching('course/web-0') },
@@ -168,7 +168,7 @@ describe('the fleet', () => {
     expect(await isComplete()).toBe(true);
   });
 
-  it('calls its components complete by the clusters in which apps are created, and by no others', async () => {
+  it('bases the completeness of components only on clusters with app creation', async () => {
     const personal = {
       ...cluster('personal'),
       readable: false,
@@ -177,13 +177,13 @@ describe('the fleet', () => {
     gateway.clusters = [cluster('one'), personal];
     await startCreating();
     while (!(await isComplete())) await pass(500);
-    // Its locator has failed for a moment: what is there has not gone.
+    // The cluster locator failed briefly, but the apps still exist.
     gateway.clusters = [personal];
     await pass(70_000, 5_000);
     expect(await isComplete()).toBe(false);
   });
 
-  it('takes apps of a cluster away with the cluster, and says so', async () => {
+  it("removes a cluster's apps with the cluster, and gives the reason", async () => {
     gateway.put('statefulsets', rawStatefulSet('web'));
     gateway.put('pods', rawPod('web', 0));
     await start();
@@ -194,10 +194,10 @@ describe('the fleet', () => {
     gateway.clusters = [];
     await pass(70_000, 5_000);
     const gone = await reader.next(it => it.type === 'gone');
-    expect(gone.reason).toBe('Cluster one is no longer read.');
+    expect(gone.reason).toBe('Cluster one is no longer watched.');
   });
 
-  it('tells nobody that apps are gone because the backend ends', async () => {
+  it('does not report apps as deleted when the backend stops', async () => {
     gateway.put('statefulsets', rawStatefulSet('web'));
     gateway.put('pods', rawPod('web', 0));
     await start();
@@ -227,7 +227,7 @@ describe('the fleet', () => {
     expect(text.length).toBeLessThanOrEqual(10_000);
   });
 
-  it('asks the members as often for thirty viewers as for one', async () => {
+  it('probes as often for thirty viewers as for one', async () => {
     const set = rawStatefulSet('web', { replicas: 3, image: 'nginx' });
     gateway.put('statefulsets', set);
     for (const ordinal of [0, 1, 2])
@@ -244,7 +244,7 @@ describe('the fleet', () => {
       await reader.next();
     };
     await view();
-    // A silence that has just begun is asked about each second, for a while.
+    // A server that just became silent is probed every second for a while.
     await pass(90_000);
     const count = async () => {
       const before = gateway.asked.length;

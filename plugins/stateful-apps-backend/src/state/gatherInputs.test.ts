@@ -8,7 +8,7 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { gatherInputs } from './gatherInputs';
 
-/** What is gathered of an app whose objects are these. */
+/** Gathers the inputs from a store with these objects. */
 function gatheredOf(recorded: AppInputs): AppInputs {
   const store = new DefaultClusterStore();
   const put = <R extends ResourceName>(
@@ -35,7 +35,7 @@ describe('gatherInputs', () => {
   const recorded = loadFixture('consul-persistent-healthy');
   const { claims, freshness, persistentVolumes } = recorded;
 
-  it('knows the volume that a claim left behind, so that nobody replaces it', () => {
+  it('includes the PersistentVolume of a deleted PVC, so that it is not replaced', () => {
     const inputs = gatheredOf({
       ...recorded,
       claims: claims.filter(({ name }) => name !== 'data-consul-persistent-1'),
@@ -47,7 +47,7 @@ describe('gatherInputs', () => {
     });
   });
 
-  it('knows it also once there is another claim of that name, with a volume of its own', () => {
+  it('includes it even if a new PVC of that name has its own volume', () => {
     const kept = { ...persistentVolumes[0], uid: 'kept', name: 'kept' };
     const inputs = gatheredOf({
       ...recorded,
@@ -57,7 +57,7 @@ describe('gatherInputs', () => {
     expect(inputs.persistentVolumes).toContain(kept);
   });
 
-  it('knows a claim that all pods share while there is no pod', () => {
+  it('includes a shared PVC while there is no pod', () => {
     const shared = { ...claims[0], uid: 'shared', name: 'shared' };
     const templateVolumes = [
       { name: 'pages', source: 'persistentVolumeClaim', claimName: 'shared' },

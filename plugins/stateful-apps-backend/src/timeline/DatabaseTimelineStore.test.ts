@@ -59,7 +59,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     return { knex, open, store, sentences };
   }
 
-  it('loads a fleet with few queries, and gives each app its own', async () => {
+  it('loads a fleet with few queries, and keeps apps apart', async () => {
     const { store, knex } = await create();
     const refs = Array.from({ length: 60 }, (_, n) => ({
       cluster: `cluster-${n % 3}`,
@@ -78,7 +78,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(onQuery.mock.calls.length).toBeLessThan(10);
   });
 
-  it('remembers over a restart, each app by itself', async () => {
+  it("persists each app's timeline across a restart", async () => {
     const { store, open } = await create();
     await store.keep(REF, seen(change('failed', 1)));
     const restarted = await open();
@@ -94,7 +94,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(await restarted.list(other, { limit: 10 })).toEqual({ items: [] });
   });
 
-  it('tells once what several replicas see at the same time', async () => {
+  it('stores a change once if several backend replicas see it', async () => {
     const { open, sentences } = await create();
     const replicas = await Promise.all([open(), open(), open()]);
     const kept = await Promise.all(
@@ -107,7 +107,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(await sentences()).toEqual(['failed']);
   });
 
-  it('tells again what comes again', async () => {
+  it('stores a change again if it recurs', async () => {
     const { store, sentences } = await create();
     for (const [index, value] of ['failed', 'alive', 'failed'].entries()) {
       await store.keep(REF, seen(change(value, index)));
@@ -115,7 +115,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(await sentences()).toEqual(['failed', 'alive', 'failed']);
   });
 
-  it('forgets the mark of what is gone', async () => {
+  it('deletes a removed mark', async () => {
     const { store } = await create();
     await store.keep(REF, seen(change('failed', 0)));
     const { value: _, ...gone } = change('gone', 1);
@@ -127,7 +127,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect((await store.load(REF)).marks).toEqual(new Map());
   });
 
-  it('gives page after page, also where many things happened at once', async () => {
+  it('paginates, even across entries with the same timestamp', async () => {
     const { store } = await create();
     for (const index of [0, 1, 2, 3, 4, 5, 6]) {
       await store.add(REF, entry(String(index), Math.floor(index / 4)));
@@ -159,7 +159,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(await knex('timeline_marks')).toEqual([]);
   });
 
-  it('goes back to an empty database', async () => {
+  it('rolls its migrations back to an empty database', async () => {
     const { knex } = await create();
     const directory = `${__dirname}/../../migrations`;
     await knex.migrate.rollback({ directory }, true);

@@ -10,7 +10,7 @@ import { TimelineStore } from './TimelineStore';
 const BEFORE = () => loadFixture('web-two-identities');
 const { ref: REF } = BEFORE();
 
-/** The same app with another pod behind its last identity. */
+/** The same app with its last pod replaced. */
 function after(uid = 'new'): AppInputs {
   const inputs = BEFORE();
   inputs.pods[1].uid = uid;
@@ -34,7 +34,7 @@ describe('TimelineRecorder', () => {
     return {
       keeper: recorder,
       observe,
-      /** What it was the first to tell. */
+      /** The reasons of the entries that it saved first. */
       told: () => news.flatMap(it => it.entries.map(({ reason }) => reason)),
       async loaded() {
         observe(BEFORE());
@@ -77,7 +77,7 @@ describe('TimelineRecorder', () => {
     expect(await kept()).toContain('PodReplaced');
   });
 
-  it('has each change told by one of two replicas, and both know of it', async () => {
+  it('publishes each change from one of two backend replicas, and both see it', async () => {
     const both = [replica(), replica()];
     for (const each of both) await each.loaded();
     await eventually(
@@ -95,7 +95,7 @@ describe('TimelineRecorder', () => {
     expect((await kept()).filter(it => it === 'PodReplaced')).toHaveLength(1);
   });
 
-  it('goes on without a database, says so once, and keeps what it missed', async () => {
+  it('continues during a database outage, logs it once, and saves afterwards', async () => {
     const { observe, loaded, told } = replica();
     await loaded();
     await eventually(async () => (await kept()).length > 0, 'it is kept');
@@ -119,7 +119,7 @@ describe('TimelineRecorder', () => {
     );
   });
 
-  it('keeps what somebody did, also to an app that is not there', async () => {
+  it("records a user's action, even on an app that does not exist", async () => {
     const { keeper: recorder, told } = replica();
     await recorder.record(REF, {
       at: '2026-12-17T10:00:00.000Z',

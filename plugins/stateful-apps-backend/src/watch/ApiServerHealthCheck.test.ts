@@ -18,7 +18,7 @@ describe('ApiServerHealthCheck', () => {
 
   afterAll(() => stop.abort());
 
-  it('asks each 15 s of silence, and proves the instant of the question', async () => {
+  it('checks after each 15 s of silence, and records the time of the request', async () => {
     await clock.advance(10_000);
     expect(gateway.requests).toBe(0);
     await clock.advance(30_000);
@@ -26,7 +26,7 @@ describe('ApiServerHealthCheck', () => {
     expect(healthCheck.answeredAt).toBe(30_000);
   });
 
-  it('asks nothing while watches prove that the server is there', async () => {
+  it('sends nothing while watches show that the server responds', async () => {
     for (let second = 0; second < 120; second += 10) {
       await clock.advance(10_000);
       healthCheck.recordResponse();
@@ -37,7 +37,7 @@ describe('ApiServerHealthCheck', () => {
     expect(gateway.requests).toBe(1);
   });
 
-  it('asks on when the clock is set back, and tells by it when it was answered', async () => {
+  it('keeps checking if the wall clock is set back, and adjusts the reported time', async () => {
     await clock.advance(10_000);
     clock.setBack(3_600_000);
     await clock.advance(5_000);
@@ -45,7 +45,7 @@ describe('ApiServerHealthCheck', () => {
     expect(healthCheck.answeredAt).toBe(15_000 - 3_600_000);
   });
 
-  it('proves nothing while there is no answer, and again once there is', async () => {
+  it('records nothing until the server responds again', async () => {
     await clock.advance(1_000);
     const list = gateway.list.bind(gateway);
     gateway.list = (_cluster, _resource, options) =>
@@ -66,16 +66,19 @@ describe('ApiServerHealthCheck', () => {
     ['unreachable', 0],
     ['unauthorized', 0],
     ['gateway-missing', 0],
-  ] as const)('takes %s for what it is', async (reason, answeredAt) => {
-    await clock.advance(1_000);
-    gateway.list = async () => {
-      throw new GatewayError(reason, 'No.');
-    };
-    await clock.advance(15_000);
-    expect(healthCheck.answeredAt).toBe(answeredAt);
-  });
+  ] as const)(
+    'decides whether %s counts as a response',
+    async (reason, answeredAt) => {
+      await clock.advance(1_000);
+      gateway.list = async () => {
+        throw new GatewayError(reason, 'No.');
+      };
+      await clock.advance(15_000);
+      expect(healthCheck.answeredAt).toBe(answeredAt);
+    },
+  );
 
-  it('ends at once, also while it waits for an answer', async () => {
+  it('stops immediately, even during a request', async () => {
     const ending = new AbortController();
     const other = new ApiServerHealthCheck(gateway, 'one', clock);
     const running = other.run(ending.signal);

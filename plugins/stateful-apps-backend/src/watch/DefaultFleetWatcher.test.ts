@@ -141,7 +141,7 @@ describe('DefaultFleetWatcher', () => {
     expect(clusterChanges()).toBe(before + 1);
   });
 
-  it('tells of every set and state, and leaves nothing open when it stops', async () => {
+  it('reports every StatefulSet and state, and leaves nothing open when it stops', async () => {
     gateway.clusters = [cluster('a')];
     start();
     await clock.advance(1_000);

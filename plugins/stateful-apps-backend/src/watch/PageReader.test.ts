@@ -38,7 +38,7 @@ async function read(gateway: Gateway): Promise<unknown[]> {
 }
 
 describe('PageReader', () => {
-  it('asks for pages of about 2 MB', async () => {
+  it('requests pages of about 2 MB', async () => {
     const large = gatewayWith(1000, 27_000);
     expect(await read(large.gateway)).toHaveLength(1000);
     expect(large.limits.slice(0, 2)).toEqual([250, 77]);
@@ -47,7 +47,7 @@ describe('PageReader', () => {
     expect(small.limits).toEqual([250, 500, 500, 500, 500]);
   });
 
-  it('asks for less where a page is too large, down to one object', async () => {
+  it('lowers the limit if a page is too large, down to one object', async () => {
     const { gateway, limits } = gatewayWith(20, 1000, 1500);
     expect(await read(gateway)).toEqual(
       Array.from({ length: 20 }, (_, i) => i),
@@ -58,14 +58,14 @@ describe('PageReader', () => {
     );
   });
 
-  it('asks for a page that was too large once, not for each page anew', async () => {
+  it('keeps the lower limit for later pages', async () => {
     const { gateway, limits } = gatewayWith(20, 1_500_000, 4_000_000);
     await read(gateway);
     expect(limits.slice(0, 4)).toEqual([250, 62, 15, 3]);
     expect(Math.max(...limits.slice(4))).toBe(1);
   });
 
-  it('takes a list without objects, and nothing that is not a list', async () => {
+  it('accepts an empty list, and rejects anything that is not a list', async () => {
     const answers = (answer: unknown) =>
       ({ list: async () => answer } as unknown as Gateway);
     const metadata = { resourceVersion: '1' };

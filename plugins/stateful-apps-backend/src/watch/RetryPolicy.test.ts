@@ -5,14 +5,14 @@ function failure(reason: WatchFailureReason, retryAfterMs?: number) {
   return new WatchFailure(reason, 'list', 'x', { retryAfterMs });
 }
 
-/** Waits of failures of one kind in a row. */
+/** The delays after consecutive failures of one kind. */
 function waits(reason: WatchFailureReason, random: number, count: number) {
   const policy = new RetryPolicy(() => random);
   return Array.from({ length: count }, () => policy.failed(failure(reason)));
 }
 
 describe('RetryPolicy', () => {
-  it('doubles from 0.8 s to 30 s, less up to half by chance', () => {
+  it('doubles from 0.8 s to 30 s, with up to half as jitter', () => {
     expect(waits('server-error', 0, 8)).toEqual([
       800, 1600, 3200, 6400, 12800, 25600, 30000, 30000,
     ]);
@@ -21,7 +21,7 @@ describe('RetryPolicy', () => {
     ]);
   });
 
-  it('is back within 5 s where there was no connection', () => {
+  it('retries a failed connection within 5 s', () => {
     expect(Math.max(...waits('unreachable', 0, 100))).toBe(4000);
   });
 
@@ -30,13 +30,13 @@ describe('RetryPolicy', () => {
     expect(waits('gone', 0, 3)).toEqual([0, 1600, 3200]);
   });
 
-  it('waits as long as the server says, within reason', () => {
+  it('honors Retry-After, up to a limit', () => {
     const policy = new RetryPolicy(() => 0);
     expect(policy.failed(failure('throttled', 20_000))).toBe(20_000);
     expect(policy.failed(failure('throttled', 1e9))).toBe(300_000);
   });
 
-  it('begins again after success, and after a failure of another kind', () => {
+  it('resets after a success or a failure of another kind', () => {
     const policy = new RetryPolicy(() => 0);
     policy.failed(failure('server-error'));
     expect(policy.failed(failure('server-error'))).toBe(1600);

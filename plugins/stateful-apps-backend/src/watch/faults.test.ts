@@ -2,7 +2,7 @@ import { eventually } from '../gateway/__testUtils__/eventually';
 import { pod, statefulSet } from '../gateway/__testUtils__/objects';
 import { WatchHarness } from './__testUtils__/WatchHarness';
 
-// Real sockets, on machines that have other things to do.
+// Real sockets are slow on a busy host.
 jest.setTimeout(60_000);
 
 describe('faults between us and the API server', () => {
@@ -19,7 +19,7 @@ describe('faults between us and the API server', () => {
       change.type === 'objects' ? [...change.touched] : [],
     );
 
-  it('follows what happens, and says which sets it concerns', async () => {
+  it('follows changes, and reports the affected StatefulSets', async () => {
     rig.api.put('statefulsets', statefulSet('web'));
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
@@ -47,9 +47,9 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['web-0-uid']);
     expect(rig.freshness('pods')).toMatchObject({
       since: '2026-11-22T10:01:01.000Z',
-      message: expect.stringContaining('The last known data are shown.'),
+      message: expect.stringContaining('Showing the last known data.'),
     });
-    // Long enough for the wait between tries to be at its longest.
+    // Long enough to reach the maximum backoff.
     const failures = () => rig.watcher.counters('pods').failures;
     while (failures() < 6) await rig.clock.advance(1_000);
     expect(
@@ -104,7 +104,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
-  it('3: opens a watch again on which nothing came for 90 s', async () => {
+  it('3: reopens a watch that was silent for 90 s', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.put('pods', pod('web', 1));
@@ -121,7 +121,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(1);
   });
 
-  it('3: says since when nothing comes if the API server does not answer any more', async () => {
+  it('3: reports since when the API server has not responded', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.frozen = true;
@@ -130,14 +130,14 @@ describe('faults between us and the API server', () => {
     await rig.clock.advance(5_000);
     expect(rig.freshness('pods')).toMatchObject({
       state: 'stale',
-      // When the last sign of life came, not when we noticed.
+      // The time of the last activity, not of the detection.
       since: expect.stringMatching(/^2026-11-22T10:00:0[01]/),
-      message: expect.stringContaining('not even a bookmark'),
+      message: expect.stringContaining('including bookmarks'),
     });
     expect(rig.podUids()).toEqual(['web-0-uid']);
   });
 
-  it('3: lists again where a watch has been silent all its life', async () => {
+  it('3: relists if a watch never delivered anything', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     await rig.clock.advance(90_000);
@@ -147,7 +147,7 @@ describe('faults between us and the API server', () => {
     expect(rig.freshness('pods').state).toBe('live');
   });
 
-  it('3: asks for bookmarks and for an end of each watch between 5 and 10 minutes', async () => {
+  it('3: requests bookmarks and a timeout between 5 and 10 minutes', async () => {
     await rig.watchLive();
     const watches = rig.api.seen.filter(({ verb }) => verb === 'watch');
     for (const { url } of watches) {
@@ -156,7 +156,7 @@ describe('faults between us and the API server', () => {
       expect(seconds).toBeGreaterThanOrEqual(300);
       expect(seconds).toBeLessThanOrEqual(600);
     }
-    // A watch that ends in its time is no failure.
+    // A watch that times out normally is not a failure.
     await rig.clock.advance(30_000);
     rig.api.endWatches('pods');
     await eventually(() => rig.api.count('watch', 'pods') === 2, 'reopened');
@@ -170,7 +170,7 @@ describe('faults between us and the API server', () => {
     await rig.clock.advance(600);
     await rig.becomes('pods', 'failed');
     expect(rig.freshness('pods').message).toMatch(
-      /rejects the credential .* renew the cluster's token/,
+      /rejected the credential .* Renew the cluster's token/,
     );
     rig.api.fault = undefined;
     await rig.clock.advance(30_000);
@@ -226,7 +226,7 @@ describe('faults between us and the API server', () => {
     await eventually(() => rig.api.openWatches('pods') === 1, 'one watch');
   });
 
-  it('6: comes back no earlier than Retry-After says, with one request at a time', async () => {
+  it('6: honors Retry-After, with one request at a time', async () => {
     rig.api.fault = ({ resource }) =>
       resource === 'pods'
         ? {
@@ -247,7 +247,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
-  it('7: takes nothing from an API server that lags behind', async () => {
+  it('7: ignores an API server that lags behind', async () => {
     rig.api.put('pods', pod('web', 0, { uid: 'old' }));
     const goBack = rig.api.snapshot();
     rig.api.put('pods', pod('web', 0, { uid: 'new' }));
@@ -272,7 +272,7 @@ describe('faults between us and the API server', () => {
       'an older list',
     );
     expect(rig.podUids()).toEqual(['new']);
-    expect(rig.freshness('pods').message).toContain('older state');
+    expect(rig.freshness('pods').message).toContain('older resource version');
 
     // It has caught up.
     rig.api.put('pods', pod('web', 0, { uid: 'new' }));
@@ -282,7 +282,7 @@ describe('faults between us and the API server', () => {
     await rig.becomes('pods', 'live');
   });
 
-  it('7: believes a cluster that stays set back', async () => {
+  it('7: accepts a cluster that was restored to an older version', async () => {
     rig.api.put('pods', pod('web', 0, { uid: 'old' }));
     const goBack = rig.api.snapshot();
     rig.api.put('pods', pod('web', 0, { uid: 'new' }));
@@ -303,7 +303,7 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['old']);
   });
 
-  it('8: counts and leaves out garbage, stays up, and lists again for what it may have missed', async () => {
+  it('8: counts and skips invalid lines, and relists for what it may have missed', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     await rig.clock.advance(120_000);
@@ -323,7 +323,7 @@ describe('faults between us and the API server', () => {
     expect(rig.watcher.counters('pods').skippedLines).toBeGreaterThan(0);
     expect(rig.freshness('pods').state).toBe('live');
 
-    // Garbage without end makes a list a minute, not more.
+    // Endless invalid lines cause at most one list a minute.
     for (let turn = 0; turn < 5; turn += 1) {
       rig.api.inject('pods', 'garbage');
       await new Promise(resolve => setTimeout(resolve, 10));
@@ -346,7 +346,7 @@ describe('faults between us and the API server', () => {
     expect(kept.length).toBeLessThan(10_000);
   });
 
-  it('8: passes over an object of 13 MB', async () => {
+  it('8: skips an object of 13 MB', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.inject(

@@ -15,7 +15,7 @@ describe('docs/rbac/read.yaml', () => {
     document.toJS(),
   );
 
-  it('grants the role of the backend what is watched, and nothing else', () => {
+  it('grants the read role exactly the watched resources', () => {
     const role = objects.find(
       ({ kind, metadata }) =>
         kind === 'ClusterRole' && metadata.name === 'stateful-apps-read',
@@ -32,7 +32,7 @@ describe('docs/rbac/read.yaml', () => {
     );
   });
 
-  it('reaches into no pod, and reads no log', () => {
+  it('grants no subresource, such as exec, proxy or log', () => {
     const rules: Rule[] = objects.flatMap(object => object.rules ?? []);
     const resources = rules.flatMap(rule => rule.resources);
     expect(resources).toContain('pods');

@@ -12,7 +12,7 @@ describe('objects that cannot be read', () => {
   });
   afterAll(() => rig.stop());
 
-  it('are dropped and named, until they can', async () => {
+  it('are dropped and named until they are readable again', async () => {
     let odd = false;
     rig.api.put('pods', pod('web', 0));
     rig.api.put('pods', pod('web', 1));

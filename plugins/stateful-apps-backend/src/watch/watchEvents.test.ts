@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { parseWatchEvent } from './watchEvents';
 
 describe('parseWatchEvent', () => {
-  it('makes of any text an event with a version or an error, and never throws', () => {
+  it('turns any text into an event with a version or an error, and never throws', () => {
     fc.assert(
       fc.property(
         fc.oneof(

@@ -31,7 +31,7 @@ interface Change {
   object: RawObject;
 }
 
-/** A request as a fault sees it. */
+/** The request that is passed to `fault`. */
 export interface SeenRequest {
   url: URL;
   verb: 'list' | 'watch' | 'other';
@@ -47,18 +47,18 @@ export interface FaultAnswer {
 }
 
 /**
- * An API server with as much of lists and watches as a reflector meets, and
- * with faults on demand. Real HTTP on a port of its own.
+ * An HTTP API server with the list and watch behavior that a reflector needs,
+ * and with fault injection.
  */
 export class FakeApiServer {
   readonly seen: SeenRequest[] = [];
-  /** Answers in place of the server where it returns something. */
+  /** Overrides the response if it returns one. */
   fault?: (request: SeenRequest) => FaultAnswer | undefined;
   /** Accepts requests and answers none, as behind a firewall that drops. */
   frozen = false;
   /** Answers everything that is neither list nor watch. */
   other?: http.RequestListener;
-  /** Versions up to this one are forgotten: watches from before are told 410. */
+  /** Watches from before this version get a 410. */
   compactedTo = 0;
   #version = 1000;
   #objects = new Map<ResourceName, Map<string, RawObject>>();
@@ -165,7 +165,7 @@ export class FakeApiServer {
     });
   }
 
-  /** Tells every open watch the present version. */
+  /** Sends a bookmark with the current version to every open watch. */
   bookmark(): void {
     for (const { resource, response } of this.#watches) {
       writeLine(response, {
@@ -185,14 +185,14 @@ export class FakeApiServer {
     }
   }
 
-  /** Ends the open watches as the server does when their time is over. */
+  /** Closes the open watches, as the server does on timeout. */
   endWatches(resource: ResourceName): void {
     for (const watch of this.#watches) {
       if (watch.resource === resource) watch.response.end();
     }
   }
 
-  /** The whole state, to be gone back to. */
+  /** Saves the state. Returns a function that restores it. */
   snapshot(): () => void {
     const version = this.#version;
     const changes = [...this.#changes];

@@ -1,4 +1,4 @@
-/** Waits, for at most 20 s of real time, until something holds; real sockets take real time. */
+/** Polls a condition for up to 20 s of real time, which real sockets need. */
 export async function eventually(
   holds: () => boolean | Promise<boolean>,
   what: string,

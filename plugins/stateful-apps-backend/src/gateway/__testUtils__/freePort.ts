@@ -1,6 +1,6 @@
 import { AddressInfo, createServer } from 'node:net';
 
-/** A port on which nobody listens. */
+/** An unused loopback port. */
 export async function freePort(): Promise<number> {
   const server = createServer();
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));

@@ -18,13 +18,13 @@ import { CreateGatewayClient } from '../CreateGatewayClient';
 import { GatewayClient } from '../GatewayClient';
 import { RepairGatewayClient } from '../RepairGatewayClient';
 
-/** plugin-kubernetes with the gateway's module, and the client of stateful-apps. */
+/** The Kubernetes plugin with the gateway module, and this plugin's clients. */
 export async function startGateway(options: {
   clusters: JsonObject[];
   config?: JsonObject;
   /** The strategy of clusters with `authProvider: test`. */
   strategy?: Pick<AuthenticationStrategy, 'getCredential'>;
-  /** In place of the gateway's module, or besides it. */
+  /** Replaces the default list, which has only the gateway module. */
   features?: BackendFeature[];
   /** Backstage's own services, with tokens and compression, in place of mocks. */
   real?: boolean;
@@ -41,8 +41,8 @@ export async function startGateway(options: {
     kubernetesPlugin,
     ...(options.features ?? [gatewayModule]),
     catalogServiceMock.factory(),
-    // The stock strategies load an ES module when they are first asked, which
-    // Jest cannot.
+    // The stock strategies load an ES module on first use, which Jest cannot
+    // do.
     createBackendModule({
       pluginId: 'kubernetes',
       moduleId: 'test-strategy',

@@ -23,7 +23,7 @@ describe('a group of writes', () => {
     return { write, notes, commits: () => commits };
   }
 
-  it('takes few commits, and answers each of them', async () => {
+  it("uses few commits, and returns each write's result", async () => {
     const { write, notes, commits } = await prepare();
     const texts = Array.from({ length: 90 }, (_, n) => String(n + 10));
     expect(await Promise.all(texts.map(write))).toEqual(texts);
@@ -31,7 +31,7 @@ describe('a group of writes', () => {
     expect(commits()).toBe(3);
   });
 
-  it('lets requests have their turn between two commits', async () => {
+  it('yields to the event loop between commits', async () => {
     const { write, commits } = await prepare();
     const writes = Array.from({ length: 90 }, (_, n) => write(String(n)));
     await writes[0];
@@ -40,7 +40,7 @@ describe('a group of writes', () => {
     await Promise.all(writes);
   });
 
-  it('keeps what others write when one of them fails', async () => {
+  it('keeps the other writes when one fails', async () => {
     const { write, notes } = await prepare();
     const ends = await Promise.allSettled(['a', 'b', 'a', 'c'].map(write));
     expect(ends.map(({ status }) => status)).toEqual([

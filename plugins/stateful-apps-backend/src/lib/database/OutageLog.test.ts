@@ -2,7 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { OutageLog } from './OutageLog';
 
 describe('OutageLog', () => {
-  it('tells each outage once, and its end', () => {
+  it('logs each outage and its end once', () => {
     const logger = mockServices.logger.mock();
     const outage = new OutageLog('Timelines', logger);
     const error = new Error('No database.');
@@ -17,9 +17,11 @@ describe('OutageLog', () => {
       expect(logger.info).toHaveBeenCalledTimes(times);
     }
     expect(logger.warn).toHaveBeenLastCalledWith(
-      'Timelines cannot be read or kept; it is tried again by itself.',
+      'Timelines cannot be read from or saved to the database. Retrying automatically.',
       error,
     );
-    expect(logger.info).toHaveBeenLastCalledWith('Timelines are kept again.');
+    expect(logger.info).toHaveBeenLastCalledWith(
+      'Timelines are being saved again.',
+    );
   });
 });

@@ -5,12 +5,12 @@ import { freeBytes, isInMemory } from './openDatabase';
 
 const MIB = 1024 ** 2;
 
-describe('the room of a database', () => {
+describe('the free space of a database', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 
   afterEach(() => jest.restoreAllMocks());
 
-  it('is what is free on its disk, and in its file where something was deleted', async () => {
+  it("is the free disk space plus the file's free pages", async () => {
     const disk = { bavail: 3, bsize: MIB };
     jest.spyOn(fs, 'statfs').mockResolvedValue(disk as any);
     const { knex, close } = await openFileDatabase();
@@ -27,7 +27,7 @@ describe('the room of a database', () => {
     }
   });
 
-  it('is not known where it is in memory', async () => {
+  it('is unknown for an in-memory database', async () => {
     const knex = await databases.init('SQLITE_3');
     expect(await freeBytes(knex)).toBeUndefined();
     expect(await isInMemory(knex)).toBe(true);

@@ -14,7 +14,7 @@ import { ClusterChange, Project, WatchedFreshness } from '../types';
 
 type Stack = Awaited<ReturnType<typeof startGateway>>;
 
-/** One API server, watched through the real gateway, by a clock that stands still. */
+/** One API server, watched through the real gateway with a manual clock. */
 export class WatchHarness {
   clock = new ManualClock();
   changes: ClusterChange[] = [];
@@ -37,7 +37,7 @@ export class WatchHarness {
     return new WatchHarness(api, stack);
   }
 
-  /** A new and empty API server at the same address, and nothing that watches it. */
+  /** Stops the watcher and starts an empty API server at the same address. */
   async reset(): Promise<void> {
     await this.watcher?.stop();
     await this.api.kill();

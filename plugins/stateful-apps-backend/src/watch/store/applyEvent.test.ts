@@ -56,14 +56,14 @@ describe('applyEvent', () => {
     ...more,
   });
 
-  it('puts another uid under the same name in the place of the old one', () => {
+  it('replaces an object that has the same name but another UID', () => {
     expect(put('pods', pod('web', 0, { uid: 'new' }))).toEqual(['web-uid']);
     expect(store.podsOf('web-uid').map(({ uid }) => uid)).toEqual(['new']);
     expect(store.get('pods', 'web-0-uid')).toBeUndefined();
     expect(store.find('pods', 'web-0', 'course')?.uid).toBe('new');
   });
 
-  it('lets a late word about the old one not touch the new one', () => {
+  it('ignores a late event about the replaced object', () => {
     put('pods', pod('web', 0, { uid: 'new' }));
     expect(remove('pods', 'web-0-uid')).toEqual([]);
     expect(store.find('pods', 'web-0', 'course')?.uid).toBe('new');
@@ -79,7 +79,7 @@ describe('applyEvent', () => {
     expect(store.get('pods', 'web-0-uid')?.phase).toBe('Failed');
   });
 
-  it('says nothing when nothing that is kept has changed', () => {
+  it('reports nothing if no stored field changed', () => {
     expect(put('pods', pod('web', 0))).toEqual([]);
     expect(put('pods', pod('web', 0, { phase: 'Failed' }))).toEqual([
       'web-uid',
@@ -116,7 +116,7 @@ describe('applyEvent', () => {
     ]);
   });
 
-  it('tells a set without pods of a claim that its pod template names', () => {
+  it('matches a StatefulSet without pods to a PVC that its pod template names', () => {
     const db = statefulSet('db');
     const volumes = [
       { name: 'pages', persistentVolumeClaim: { claimName: 'shared' } },
@@ -129,7 +129,7 @@ describe('applyEvent', () => {
     expect(remove('persistentvolumeclaims', 'shared-uid')).toEqual(['db-uid']);
   });
 
-  it('finds the claims of a set by the names its templates give, of any ordinal', () => {
+  it("finds a StatefulSet's PVCs by their template names, with any ordinal", () => {
     const claim = (name: string) => ({
       metadata: meta(name),
       spec: { accessModes: ['ReadWriteOnce'], volumeName: `pv-${name}` },
@@ -197,7 +197,7 @@ describe('applyEvent', () => {
     ).toEqual(['db-uid', 'web-uid']);
   });
 
-  it('knows which sets a service, its slices, a budget and a revision concern', () => {
+  it('finds the StatefulSets affected by a Service, EndpointSlice, PodDisruptionBudget or revision', () => {
     expect(
       put('services', { metadata: meta('web'), spec: { clusterIP: 'None' } }),
     ).toEqual(['web-uid']);
@@ -265,7 +265,7 @@ describe('applyEvent', () => {
       ).toEqual(['event-2']);
     });
 
-    it('leaves out what cannot concern a set, and tells which sets the rest concerns', () => {
+    it('drops irrelevant events, and reports the StatefulSets that the others affect', () => {
       put('events', event(1, { kind: 'Node', name: 'node-1' }));
       expect(store.count('events')).toBe(0);
       expect(put('events', event(2, webPod))).toEqual(['web-uid']);
