@@ -33,7 +33,7 @@ describe('data loss on all servers', () => {
       }
       for (const reason of ['AllLost', 'RecreatedEmpty']) {
         expect(next.get(reason)).toContain(
-          'cronjob/save takes snapshots; look where it puts them.',
+          'cronjob/save takes snapshots; check where it stores them.',
         );
       }
     } finally {

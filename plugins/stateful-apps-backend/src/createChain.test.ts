@@ -81,7 +81,7 @@ describe('from the form to the cluster', () => {
     const tried = await create(asked, true);
     expect(tried.failure).toBeUndefined();
     expect(tried.notes).toEqual([
-      expect.stringMatching(/RoleBinding course\/safe only where its Role/),
+      expect.stringMatching(/RoleBinding course\/safe until its Role exists/),
     ]);
     expect(namesOf('secrets', 'course')).not.toContain('safe-ca');
 

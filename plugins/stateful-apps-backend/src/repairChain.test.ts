@@ -76,7 +76,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
       const run = await stage.ended(await stage.repair());
       expect(told(run)).toMatch(/^done/);
       expect(run.plan.loss!.sentence).toContain(
-        'ever acknowledged is not known',
+        'may never have been acknowledged',
       );
       const { text } = (await stage.ask(survivor, '/v1/kv/late?raw')) ?? {};
       expect(text).toBe(CANARY);

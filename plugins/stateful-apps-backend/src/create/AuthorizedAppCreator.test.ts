@@ -76,11 +76,11 @@ describe('permissions to create and delete apps', () => {
   };
 
   it.each([
-    ['switched off', { permission: { enabled: true } }, /create\.enabled/],
+    ['disabled', { permission: { enabled: true } }, /create\.enabled/],
     [
       'without the permission framework',
       { statefulApps: { create: CREATE } },
-      /permission\.enabled is not true/,
+      /Set permission\.enabled to true/,
     ],
     [
       'with the permission framework off',
@@ -88,7 +88,7 @@ describe('permissions to create and delete apps', () => {
         permission: { enabled: false },
         statefulApps: { create: CREATE },
       },
-      /permission\.enabled is not true/,
+      /Set permission\.enabled to true/,
     ],
   ])(
     'refuses everyone if it is %s, and gives the reason',
@@ -117,7 +117,7 @@ describe('permissions to create and delete apps', () => {
     const created = await creator.create(nginxRequest());
     expect(created.status).toBe(403);
     expect(created.body.error.message).toMatch(
-      /may not create one\/course\/web.*stateful-apps\.app\.create/,
+      /cannot create one\/course\/web.*stateful-apps\.app\.create/,
     );
     decisions['stateful-apps.app.delete'] = denied;
     const deleted = await creator.remove('web', KEEP);
@@ -195,7 +195,9 @@ describe('permissions to create and delete apps', () => {
     const warned = [
       expect.objectContaining({
         level: 'warning',
-        sentence: expect.stringMatching(/default\/them, you may not see it/),
+        sentence: expect.stringMatching(
+          /default\/them owns the app, you lack permission to view it/,
+        ),
       }),
     ];
     expect(await warningsFor('group:default/them')).toEqual([warned, warned]);

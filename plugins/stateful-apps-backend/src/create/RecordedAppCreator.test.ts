@@ -62,7 +62,7 @@ describe('creations and deletions', () => {
     await creator.create(nginxRequest());
     const [entry] = await timeline();
     expect(entry.sentence).toMatch(
-      /^The app was changed: 1 object\. It ended half way, at Service course\/web: /,
+      /^The app was changed: 1 object\. It failed partway, at Service course\/web: /,
     );
   });
 });

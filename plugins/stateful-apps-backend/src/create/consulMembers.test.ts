@@ -32,10 +32,13 @@ describe('parseVoters', () => {
     ['nothing', ''],
     ['no servers', TABLE.split('\n')[0]],
     ['another table', TABLE.replace('Voter', 'Votes')],
-    ['a line that broke off', TABLE.slice(0, TABLE.lastIndexOf('false'))],
-    ['another word for a vote', TABLE.replace('false', 'maybe')],
-    ['a name without an end', TABLE.replace('registry-0', 'x'.repeat(257))],
-    ['a name that is none', TABLE.replace('registry-0', '\u001b[31m')],
+    ['a truncated line', TABLE.slice(0, TABLE.lastIndexOf('false'))],
+    ['an invalid Voter value', TABLE.replace('false', 'maybe')],
+    ['an overlong name', TABLE.replace('registry-0', 'x'.repeat(257))],
+    [
+      'a name with control characters',
+      TABLE.replace('registry-0', '\u001b[31m'),
+    ],
     ['more servers than a cluster has', TABLE + ROW.repeat(1000)],
   ])('returns undefined for %s', (_, table) => {
     expect(parseVoters(table)).toBeUndefined();

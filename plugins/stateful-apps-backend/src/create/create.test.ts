@@ -37,7 +37,7 @@ describe('creating apps', () => {
     expect(body.failure).toBeUndefined();
     expect(body).toMatchObject({ dryRun: false, outcome: 'done' });
     expect(body.notes).toEqual([
-      expect.stringMatching(/certificate of the servers ends at 2027-11-22/),
+      expect.stringMatching(/server certificate expires at 2027-11-22/),
     ]);
     expect(changes(body)).toEqual([
       'created Secret consul-gossip',
@@ -189,7 +189,9 @@ describe('creating apps', () => {
     expect(body.failure).toMatchObject({
       object: { kind: 'StatefulSet', namespace: 'course', name: 'web' },
       message: expect.stringContaining('conflict with "kubectl"'),
-      next: expect.stringMatching(/by force.*ask again.*delete the app/),
+      next: expect.stringMatching(
+        /not forced.*Repeat the request.*delete the app/,
+      ),
     });
     creator.cluster.onWrite = async () => {};
     const again = await creator.create(nginxRequest());
@@ -212,7 +214,7 @@ describe('creating apps', () => {
     const second = await creator.create(nginxRequest());
     expect(second.status).toBe(409);
     expect(second.body.error.message).toMatch(
-      /one\/course\/web is being created/,
+      /Another request is creating .* one\/course\/web/,
     );
     creator.cluster.onWrite = async () => {};
     go();
@@ -241,7 +243,7 @@ describe('creating apps', () => {
     expect(creator.audited).toMatchObject([
       {
         outcome: 'fail',
-        error: expect.stringMatching(/Whoever asked for it went away/),
+        error: expect.stringMatching(/The request was cancelled/),
         result: {
           changes: [
             'created ConfigMap course/web-html',
@@ -298,8 +300,12 @@ describe('creating apps', () => {
       ({ level }: any) => level === 'refusal',
     );
     expect(refusals).toMatchObject([
-      { sentence: expect.stringMatching(/"Not An Image" is no reference/) },
-      { sentence: expect.stringMatching(/no storage class nowhere/) },
+      {
+        sentence: expect.stringMatching(
+          /"Not An Image" is not a valid image reference/,
+        ),
+      },
+      { sentence: expect.stringMatching(/no StorageClass nowhere/) },
     ]);
     expect(creator.cluster.writes).toEqual([]);
   });
@@ -315,7 +321,7 @@ describe('creating apps', () => {
       expect(body.findings[0]).toMatchObject({
         check: 'cluster',
         level: 'refusal',
-        sentence: 'The cluster one cannot be written to: Set its caData.',
+        sentence: 'Cannot write to cluster one: Set its caData.',
       });
     },
   );

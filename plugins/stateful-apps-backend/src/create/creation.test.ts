@@ -51,7 +51,7 @@ describe('the creation API', () => {
     ],
     ['an even number of servers', consulRequest({ servers: 4 }), /odd/],
     [
-      'a size that is none',
+      'an invalid size',
       nginxRequest({
         volume: { type: 'claim', size: '10Gb', accessMode: 'ReadWriteOnce' },
       }),
@@ -60,12 +60,12 @@ describe('the creation API', () => {
     [
       'a name of 300 letters',
       { ...web, ref: { ...web.ref, name: 'x'.repeat(300) } },
-      /52 characters/,
+      /characters; the limit is 52/,
     ],
     [
-      'a name that leads elsewhere',
+      'a path as a name',
       { ...web, ref: { ...web.ref, namespace: '../kube-system' } },
-      /no name of a namespace/,
+      /not a valid namespace name/,
     ],
     [
       'a page with a script',
@@ -83,7 +83,7 @@ describe('the creation API', () => {
           image: 'alpine/git',
         },
       }),
-      /user or a password/,
+      /user or password/,
     ],
     [
       'an image of 600 letters',
@@ -95,7 +95,7 @@ describe('the creation API', () => {
       nginxRequest({
         resources: { requests: { cpu: '2' }, limits: { cpu: '1' } },
       }),
-      /more than the limit/,
+      /exceeds the limit/,
     ],
   ])('refuses %s and names the problem', async (_, body, why) => {
     for (const send of [creator.create, creator.preflight]) {
@@ -231,7 +231,9 @@ describe('the creation API', () => {
       for (const name of ['theirs', 'nothing']) {
         const { status, body } = await ask(name);
         expect(status).toBe(404);
-        expect(body.error.message).toMatch(/created here/);
+        expect(body.error.message).toMatch(
+          /not a Consul cluster that this plugin created/,
+        );
       }
       expect(creator.cluster.commands).toEqual([]);
     });

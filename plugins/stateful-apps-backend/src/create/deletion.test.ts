@@ -123,7 +123,7 @@ describe('deleting apps', () => {
       changes: [],
       failure: {
         object: { kind: 'StatefulSet', name: 'theirs' },
-        message: expect.stringMatching(/is not of the app theirs/),
+        message: expect.stringMatching(/does not belong to the app theirs/),
       },
     });
     expect(creator.cluster.writes).toEqual([]);
@@ -133,7 +133,7 @@ describe('deleting apps', () => {
     const set = creator.cluster.find('statefulsets', 'consul', 'course');
     set.spec.persistentVolumeClaimRetentionPolicy = { whenDeleted: 'Delete' };
     const { body } = await creator.remove('consul', KEEP);
-    expect(body.failure.message).toMatch(/take its claims with it/);
+    expect(body.failure.message).toMatch(/would also delete its PVCs/);
     expect(creator.cluster.writes).toEqual([]);
     const all = await creator.remove('consul', ALL);
     expect(all.body.outcome).toBe('done');
@@ -151,7 +151,9 @@ describe('deleting apps', () => {
       failure: {
         object: { kind: 'Role', name: 'consul' },
         message: 'roles is forbidden',
-        next: expect.stringMatching(/docs\/rbac\/create\.yaml.*ask again/),
+        next: expect.stringMatching(
+          /docs\/rbac\/create\.yaml.*Repeat the request/,
+        ),
       },
     });
     creator.cluster.onWrite = async () => {};
@@ -178,7 +180,7 @@ describe('deleting apps', () => {
   it('reports an app that does not exist', async () => {
     const { status, body } = await creator.remove('nothing', KEEP);
     expect(status).toBe(404);
-    expect(body.error.message).toMatch(/nothing of one\/course\/nothing/);
+    expect(body.error.message).toMatch(/one\/course\/nothing was not found/);
   });
 
   it('deletes nothing if it cannot list the objects', async () => {
@@ -187,7 +189,9 @@ describe('deleting apps', () => {
     };
     const { status, body } = await creator.remove('consul', KEEP);
     expect(status).toBe(503);
-    expect(body.error.message).toMatch(/cannot be read: Nobody answers/);
+    expect(body.error.message).toMatch(
+      /Cannot read the objects .*: Nobody answers/,
+    );
     expect(creator.cluster.writes).toEqual([]);
   });
 });

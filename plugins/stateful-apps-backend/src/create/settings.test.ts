@@ -24,7 +24,7 @@ describe('readCreateSettings', () => {
   it('is disabled without the permission framework', () => {
     for (const permission of [undefined, {}, { enabled: false }]) {
       const settings = read({ enabled: true, clusters }, permission);
-      expect(settings.off).toMatch(/permission\.enabled is not true/);
+      expect(settings.off).toMatch(/Set permission\.enabled to true/);
       expect(settings.clusters.size).toBe(0);
     }
   });

@@ -79,7 +79,7 @@ describe('creating apps among existing objects', () => {
     const { body } = await creator.create(nginxRequest());
     expect(body.outcome).toBe('failed');
     expect(body.failure.object).toMatchObject({ name: 'web-client' });
-    expect(body.failure.message).toMatch(/not of the app web/);
+    expect(body.failure.message).toMatch(/does not belong to the app web/);
     expect(
       creator.cluster.find('statefulsets', 'web', 'course'),
     ).toBeUndefined();
@@ -96,7 +96,9 @@ describe('creating apps among existing objects', () => {
     };
     const { body } = await creator.create(nginxRequest());
     expect(body.outcome).toBe('failed');
-    expect(body.failure.message).toMatch(/web-client is not of the app web/);
+    expect(body.failure.message).toMatch(
+      /web-client does not belong to the app web/,
+    );
     expect(
       creator.cluster.find('services', 'web-client', 'course').spec,
     ).toBeUndefined();

@@ -66,8 +66,8 @@ describe('NodeLeases', () => {
       /missing verb get on leases in namespace kube-node-lease.*read\.yaml/,
     ],
     [new GatewayError('timeout', 'No answer.'), /cannot be read: No answer\.$/],
-    [undefined, /no Lease in kube-node-lease tells/],
-    [{ metadata: {}, spec: {} }, /no Lease in kube-node-lease tells/],
+    [undefined, /no Lease in kube-node-lease shows/],
+    [{ metadata: {}, spec: {} }, /no Lease in kube-node-lease shows/],
   ])('prove nothing if they cannot be read: %s', async (found, words) => {
     answer = () => {
       if (found instanceof Error) throw found;

@@ -145,7 +145,7 @@ describe('repair permissions', () => {
 
   it.each<[string, Parameters<typeof start>[0], RegExp, boolean]>([
     [
-      'while it is switched off',
+      'while repairs are disabled',
       { config: { permission } },
       /repair\.enabled to true/,
       true,
@@ -153,11 +153,11 @@ describe('repair permissions', () => {
     [
       'without the permission framework',
       { config: { statefulApps: { repair } } },
-      /permission\.enabled is not true/,
+      /Set permission\.enabled to true/,
       true,
     ],
     [
-      'without a key for what is saved',
+      'without a backupKey',
       {
         config: {
           permission,
@@ -174,7 +174,7 @@ describe('repair permissions', () => {
       true,
     ],
     [
-      'in a namespace that is not named',
+      'in a namespace that is not configured',
       {
         config: {
           permission,
@@ -185,15 +185,15 @@ describe('repair permissions', () => {
       true,
     ],
     [
-      'to whom the policy denies it',
+      'whom the policy denies',
       { decision: { result: AuthorizeResult.DENY } },
-      /stateful-apps\.repair\.execute does not cover it/,
+      /Permission denied.*stateful-apps\.repair\.execute/,
       false,
     ],
     [
-      'of others',
+      'who is not an owner',
       { decision: ownedBy('group:default/others') },
-      /stateful-apps\.repair\.execute does not cover it/,
+      /Permission denied.*stateful-apps\.repair\.execute/,
       false,
     ],
   ])(
@@ -232,9 +232,9 @@ describe('repair permissions', () => {
     [
       'stateful-apps.snapshot.download',
       403,
-      /snapshot\.download does not cover/,
+      /Permission denied.*snapshot\.download/,
     ],
-    ['stateful-apps.repair.execute', 404, /There is no repair/],
+    ['stateful-apps.repair.execute', 404, /has no repair/],
   ])(
     'check saved data separately: without %s the status is %d',
     async (name, status, message) => {
@@ -257,10 +257,10 @@ describe('repair permissions', () => {
       'earlier',
       ownedBy(TEAM),
       403,
-      /before it was created anew/,
+      /before it was recreated/,
     ],
     [
-      'of an earlier app of this name to who may download all',
+      'of an earlier app of this name to a user who may download everything',
       'earlier',
       ALLOW,
       404,
@@ -279,7 +279,7 @@ describe('repair permissions', () => {
     // The permissions pass, and the file does not exist.
     const file = await request(repairUrl).get('/backups/web-0.snap');
     expect(file.status).toBe(status);
-    expect(file.body.error.message).toMatch(off ?? /Nothing is kept/);
+    expect(file.body.error.message).toMatch(off ?? /has no saved files/);
   });
 
   it.each<[string, PolicyDecision, boolean]>([

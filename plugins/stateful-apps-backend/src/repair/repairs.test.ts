@@ -122,7 +122,7 @@ describe('the repair API', () => {
       expect(body.error).toEqual({
         name: 'ConflictError',
         message: expect.stringMatching(
-          /^Another approval has the id .* new one/,
+          /^Another approval already has the ID .* new ID/,
         ),
       });
     },
@@ -130,11 +130,15 @@ describe('the repair API', () => {
 
   it.each<[string, Partial<RepairApproval>, RegExp]>([
     ['an id that is no UUID', { id: 'one' }, /id: must be a UUID/],
-    ['another name', { name: 'consul-2' }, /type consul\./],
-    ['a loss that nobody accepts', { acceptsLoss: false }, /accepted/],
-    ['no reason', { reason: ' ' }, /reason: must say why/],
+    ['another name', { name: 'consul-2' }, /Type consul\./],
+    [
+      'a loss that nobody accepts',
+      { acceptsLoss: false },
+      /Accept the data loss/,
+    ],
+    ['no reason', { reason: ' ' }, /reason: must give a reason/],
     ['a reason of two lines', { reason: 'one\ntwo' }, /reason: must be one/],
-    ['a reason without end', { reason: 'x'.repeat(501) }, /reason/],
+    ['an overlong reason', { reason: 'x'.repeat(501) }, /reason/],
     ['no plan', { planId: 'latest' }, /planId/],
   ])('refuses an approval with %s', async (_, changes, message) => {
     const { status, body } = await approve(changes);
@@ -162,7 +166,7 @@ describe('the repair API', () => {
     app.see(onEmptyDir(quorumLostInputs()));
     const answer = await request(app.url).post('/repairs').send(read);
     expect(answer.status).toBe(409);
-    expect(answer.body.error.message).toMatch(/read it again/);
+    expect(answer.body.error.message).toMatch(/Review it again/);
   });
 
   it('names the precheck that has blocked a plan since it was read', async () => {
@@ -171,20 +175,22 @@ describe('the repair API', () => {
     const answer = await request(app.url).post('/repairs').send(read);
     expect(answer.status).toBe(409);
     expect(answer.body.error.message).toMatch(
-      /another one by now.* QuorumLost keeps it back: .* it is certain/,
+      /has changed.* QuorumLost blocks it: .* confirmed after 30 s/,
     );
   });
 
   it('refuses an expired plan', async () => {
     const answer = await approve({ expiresAt: '2026-01-01T00:00:00Z' });
     expect(answer.status).toBe(409);
-    expect(answer.body.error.message).toMatch(/has expired: read it again/);
+    expect(answer.body.error.message).toMatch(/has expired\. Review it again/);
   });
 
   it('refuses an expiry later than any plan can have', async () => {
     const answer = await approve({ expiresAt: '2026-11-22T14:54:00Z' });
     expect(answer.status).toBe(409);
-    expect(answer.body.error.message).toMatch(/until .* read it again/);
+    expect(answer.body.error.message).toMatch(
+      /until .* Request the plan again/,
+    );
   });
 
   it('accepts a plan from a replica whose clock is a few minutes ahead', async () => {
@@ -197,7 +203,7 @@ describe('the repair API', () => {
     const answer = await approve();
     expect(answer.status).toBe(409);
     expect(answer.body.error.message).toMatch(
-      /may not create leases in namespace .*repair.yaml.* Nothing was changed/,
+      /cannot create leases in namespace .*repair.yaml.* Nothing was changed/,
     );
     const { repairs } = (await request(app.url).get('/repairs')).body;
     expect(repairs).toEqual([]);
@@ -224,7 +230,7 @@ describe('the repair API', () => {
       expect(answer.status).toBe(409);
       expectDescribed(`POST ${REPAIRS}`, answer.status, answer.body);
       const { message, repair } = answer.body.error;
-      expect(message).toContain(`approved by ${approvedBy}: repair ${id}`);
+      expect(message).toContain(`${approvedBy} approved repair ${id}`);
       expect(repair).toEqual({ id, approvedBy, approvedAt, page });
     }
   });
@@ -251,7 +257,7 @@ describe('the repair API', () => {
     const saved = `/repairs/${body.id}/backups`;
     const nothing = await request(app.url).get(`${saved}/consul-0.snap`);
     expectDescribed(BACKUP, nothing.status, nothing.body);
-    expect(nothing.body.error.message).toMatch(/Nothing is kept/);
+    expect(nothing.body.error.message).toMatch(/has no saved files/);
     const [seen] = await app.journal.open();
     const hold = (await app.journal.take(seen, 'one'))!;
     const content = Buffer.alloc(1_000_000, 'all keys ');
@@ -267,7 +273,7 @@ describe('the repair API', () => {
     expect(content.equals(found.body)).toBe(true);
     const other = await request(app.url).get(`${saved}/consul-1.snap`);
     expect(other.status).toBe(404);
-    expect(other.body.error.message).toMatch(/there are consul-0\.snap/);
+    expect(other.body.error.message).toMatch(/Its files are: consul-0\.snap/);
   });
 
   it('does not find a repair under another name', async () => {

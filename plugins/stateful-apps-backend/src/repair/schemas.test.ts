@@ -43,7 +43,7 @@ describe('a repair request', () => {
     { repair: 'force-leave', member: 'a;b' },
   ])('refuses %j', query => {
     expect(() => readQuery(repairQuerySchema, query)).toThrow(
-      'The request cannot be read',
+      'Invalid request',
     );
   });
 

@@ -35,11 +35,11 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/journal/DatabaseRepairJournal.test.ts',
-      'never forgets which servers were left out',
+      'never prunes the record of excluded servers',
     ],
     [
       'backend/repair/execute/lateStatus.test.ts',
-      'is not taken for one that was never done',
+      'is not mistaken for a restart that never happened',
     ],
   ],
   'Prefer existing data': [
@@ -61,7 +61,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repairChain.test.ts',
-      'is repaired with the last write, which only the survivor has and nobody acknowledged',
+      'is repaired with an unacknowledged last write that only the survivor has',
     ],
   ],
   'Protect the last copy': [
@@ -83,7 +83,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/actions/diskSpace.test.ts',
-      'restarts no server that has room for its data only where they are compressed',
+      'restarts no server that has space only for a compressed snapshot',
     ],
   ],
   'Leave no `peers.json`': [
@@ -93,7 +93,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/execute/halfRestarted.test.ts',
-      'leaves no peers.json in one that follows the best as it is',
+      'removes peers.json from a server that follows without a restart',
     ],
   ],
   'Act once': [
@@ -103,17 +103,17 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/execute/execute.test.ts',
-      'does not restore again where only the answer was lost',
+      'does not restore again if only the response was lost',
     ],
     [
       'backend/repair/execute/lateStatus.test.ts',
-      'is not done again to a server that may lead by now',
+      'is not repeated for a server that may already be the leader',
     ],
   ],
   'Keep one executor': [
     [
       'backend/repair/execute/lostGround.test.ts',
-      'breaks off what it does before others begin when the database hangs',
+      'aborts its work before a takeover if the database hangs',
     ],
     [
       'backend/repair/execute/lostGround.test.ts',
@@ -127,7 +127,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/execute/execute.test.ts',
-      'bears short failures once there is no way back',
+      'tolerates brief failures after the point of no return',
     ],
   ],
   'Verify the data': [
@@ -137,7 +137,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'backend/repair/actions/verify.test.ts',
-      'looks for what was restored again where it was broken off',
+      'checks the restore marker again after an interruption',
     ],
     [
       'common/repair/transitions/leadsWithoutData.test.ts',

@@ -159,13 +159,13 @@ describe('certificates', () => {
       await renewalReason({ ...asked, now: NOW + 334 * DAY_MS }),
     ).toBeUndefined();
     expect(await renewalReason({ ...asked, now: NOW + 336 * DAY_MS })).toMatch(
-      /^it ends at 20/,
+      /^it expires at 20/,
     );
     const more = { ...names, dnsNames: [...names.dnsNames, 'consul.example'] };
     expect(await renewalReason({ ...asked, names: more })).toMatch(/names/);
     const other = await createAuthority({ ...app, now: NOW });
     expect(
       await renewalReason({ ...asked, authority: other.certificate }),
-    ).toMatch(/another authority/);
+    ).toMatch(/another CA/);
   });
 });

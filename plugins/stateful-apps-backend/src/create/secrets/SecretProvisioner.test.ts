@@ -59,7 +59,9 @@ describe('SecretProvisioner', () => {
     await keepAll();
     const before = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
     expect((await keepAll({ now: NOW + 330 * DAY_MS })).notes).toEqual([
-      expect.stringMatching(/ends at 2027-11-22.* again in its last 30 days/),
+      expect.stringMatching(
+        /expires at 2027-11-22.* again .* during its last 30 days/,
+      ),
     ]);
     const { changes, notes } = await keepAll({ now: NOW + 340 * DAY_MS });
     expect(changes).toEqual([
@@ -70,9 +72,9 @@ describe('SecretProvisioner', () => {
     ]);
     expect(notes).toEqual([
       expect.stringMatching(
-        /made anew, as it ends at 2027-11-22.* -l app=consul .*kill -HUP/,
+        /renewed because it expires at 2027-11-22.* -l app=consul .*kill -HUP/,
       ),
-      expect.stringMatching(/ends at 2028-10-27/),
+      expect.stringMatching(/expires at 2028-10-27/),
     ]);
     const after = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
     const authority = new X509Certificate(valueOf('consul-ca', 'tls.crt'));
@@ -86,12 +88,10 @@ describe('SecretProvisioner', () => {
     await keepAll();
     const { changes, notes } = await keepAll({ now: NOW + 3300 * DAY_MS });
     expect(changes).toContain('unchanged consul-ca');
-    expect(notes.join()).toMatch(
-      /authority in Secret course\/consul-ca ends at/,
-    );
+    expect(notes.join()).toMatch(/CA in Secret course\/consul-ca expires at/);
     await expect(keepAll({ now: NOW + 3651 * DAY_MS })).rejects.toMatchObject({
       message: expect.stringMatching(
-        /consul-ca cannot be used: the authority ended/,
+        /consul-ca cannot be used: the CA expired/,
       ),
     });
   });
@@ -147,11 +147,13 @@ describe('SecretProvisioner', () => {
       cluster.objects.delete(`secrets course/${name}`);
       await expect(keepAll({ running: true })).rejects.toMatchObject({
         object: { kind: 'Secret', name },
-        message: expect.stringMatching(/is gone, but pods of the app may use/),
+        message: expect.stringMatching(
+          /is missing, but running pods may still use/,
+        ),
         next: expect.stringMatching(
           purpose === 'gossip-key'
-            ? /with its Secrets and its claims/
-            : /but no claims/,
+            ? /with its Secrets and PVCs/
+            : /keep its PVCs/,
         ),
       });
       expect(cluster.find('secrets', name, 'course')).toBeUndefined();
@@ -163,7 +165,7 @@ describe('SecretProvisioner', () => {
     const metadata = { name: need.name, namespace: 'course' };
     cluster.put('secrets', { kind: 'Secret', metadata });
     await expect(provisioner().ensure(need)).rejects.toMatchObject({
-      message: expect.stringMatching(/is not of the app consul/),
+      message: expect.stringMatching(/does not belong to the app consul/),
     });
     cluster.put('secrets', {
       kind: 'Secret',

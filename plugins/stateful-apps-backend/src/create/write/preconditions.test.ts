@@ -37,7 +37,7 @@ describe('Kubernetes schema validation', () => {
     set.spec.replicas = 'three';
     delete set.spec.selector;
     expect(() => check(set)).toThrow(
-      /^StatefulSet course\/web does not fit .*selector.*replicas|replicas.*selector/,
+      /^StatefulSet course\/web does not match .*selector.*replicas|replicas.*selector/,
     );
   });
 });

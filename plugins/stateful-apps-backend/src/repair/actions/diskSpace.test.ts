@@ -54,7 +54,7 @@ describe('a repair', () => {
       .mockResolvedValue(35.9 * 1024 ** 2);
     const save = jest.spyOn(rig.gateway, 'save');
     expect(await ended({ 'consul-0': disk(1_000_000, 65_540) })).toMatchObject({
-      why: "The data of consul-0 take 65 MiB, and 35 MiB are free where Backstage's database lies: make room there first.",
+      why: "The data of consul-0 needs 65 MiB, but only 35 MiB is free on the disk of Backstage's database. Free up space first.",
       changes: [],
     });
     expect(save).not.toHaveBeenCalled();
@@ -68,7 +68,7 @@ describe('a repair', () => {
     const each = disk(1_000_000, 65_540);
     const disks = { 'consul-0': each, 'consul-1': each };
     expect(await ended(disks, [server, other])).toMatchObject({
-      why: "The data of consul-0 and consul-1 take 129 MiB, and 100 MiB are free where Backstage's database lies: make room there first.",
+      why: "The data of consul-0 and consul-1 needs 129 MiB, but only 100 MiB is free on the disk of Backstage's database. Free up space first.",
       changes: [],
     });
     expect(save).not.toHaveBeenCalled();
@@ -76,7 +76,7 @@ describe('a repair', () => {
 
   it('stops before any change if the disk of the last server is full', async () => {
     expect(await ended({ 'consul-0': disk(0, 65_540) })).toMatchObject({
-      why: 'A snapshot of consul-0 may take 1 MiB, and 0 MiB are free where its data lie: make room there first.',
+      why: 'A snapshot of consul-0 may need 1 MiB, but only 0 MiB is free on its data volume. Free up space first.',
       changes: [],
     });
   });
@@ -91,7 +91,7 @@ describe('a repair', () => {
         peers: [],
       }),
     ).toMatchObject({
-      why: 'A snapshot of consul-0 may take 300 MiB, and 100 MiB are free where its data lie: make room there first.',
+      why: 'A snapshot of consul-0 may need 300 MiB, but only 100 MiB is free on its data volume. Free up space first.',
       changes: [],
     });
   });
@@ -102,7 +102,7 @@ describe('a repair', () => {
       [RESCUE_POD]: disk(20_480, 4),
     };
     expect(await ended(disks)).toMatchObject({
-      why: 'The data of consul-0 take 65 MiB, and 20 MiB are free where consul-rescue runs: make room there first.',
+      why: 'The data of consul-0 needs 65 MiB, but only 20 MiB is free on the node of consul-rescue. Free up space first.',
       changes: ['create pods consul-rescue'],
     });
   });

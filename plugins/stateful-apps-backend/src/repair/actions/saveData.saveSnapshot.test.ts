@@ -49,7 +49,7 @@ describe('deleting the data of a server', () => {
       outcome: 'done',
       told: [
         expect.stringMatching(/^Saved and read back: consul-0\.snap, /),
-        expect.stringMatching(/^A snapshot of all data is in /),
+        expect.stringMatching(/^Saved a snapshot of all data in /),
       ],
       changes: ['delete persistentvolumeclaims data-consul-1'],
     });
@@ -60,9 +60,9 @@ describe('deleting the data of a server', () => {
     expect(await ended()).toMatchObject({
       outcome: 'done',
       told: [
-        'Consul gives no snapshot: Permission denied',
+        'Consul refused to take a snapshot: Permission denied',
         expect.stringMatching(/^Saved and read back: consul-0-data\.tar\.gz, /),
-        expect.stringMatching(/^The data of consul-0 are in /),
+        expect.stringMatching(/^Saved the data of consul-0 in /),
       ],
     });
   });

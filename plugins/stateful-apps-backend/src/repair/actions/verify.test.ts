@@ -65,7 +65,7 @@ describe('the verification of a repair', () => {
     expect(await verified(ALIKE)).toEqual({
       state: 'done',
       outcome: 'done',
-      told: 'A key was written and read with each of 3 servers, and all of them have the same nodes, services, and keys and values. Not compared, as Consul does not tell all of them: ACL tokens.',
+      told: 'A test key was written and read through each of 3 servers, and all servers have the same nodes, services, and keys and values. Not compared, because Consul does not return them in full: ACL tokens.',
     });
     expect(ofRepair()).toEqual([
       'write-marker consul-0',
@@ -87,13 +87,13 @@ describe('the verification of a repair', () => {
   } as const;
 
   it.each<[string, Partial<DetectedApp>, RegExp]>([
-    ['no token', { consul }, /^Not verified, as no repairToken is set: /],
+    ['no token', { consul }, /^Not verified, because no repairToken is set: /],
     [
-      'no token, and the servers alone tell of access control',
+      'no token, and only the servers report ACLs',
       { consul: { ...consul, acl: undefined, unread: ['/consul/config'] } },
-      /^Not verified, as no repairToken is set: /,
+      /^Not verified, because no repairToken is set: /,
     ],
-    ['no authority', { endpoint }, /^Not verified, as no ca is set for/],
+    ['no CA', { endpoint }, /^Not verified, because no ca is set for/],
   ])(
     'is left to an operator, and not reported as verified, if there is %s',
     async (_, change, words) => {
@@ -109,7 +109,7 @@ describe('the verification of a repair', () => {
   it('passes with TLS and no ACLs if a CA is configured', async () => {
     expect(await verified(ALIKE, { endpoint })).toMatchObject({
       outcome: 'done',
-      told: expect.stringContaining('all of them have the same nodes'),
+      told: expect.stringContaining('all servers have the same nodes'),
     });
   });
 
@@ -118,7 +118,7 @@ describe('the verification of a repair', () => {
       () => 'nodes: 4 a\nkeys and values:',
     );
     expect(outcome).toBe('unfinished');
-    expect(told).toMatch(/Not verified: .* may not read all of them/);
+    expect(told).toMatch(/Not verified: .* cannot read all keys/);
   });
 
   it('is unfinished if the servers never report a common index', async () => {
@@ -140,7 +140,7 @@ describe('the verification of a repair', () => {
       state: 'needs-person',
       outcome: 'failed',
       told: expect.stringMatching(
-        /consul-0 and consul-2 have different nodes .* two histories have grown/,
+        /consul-0 and consul-2 have different nodes .* Raft logs have diverged/,
       ),
     });
     expect(ofRepair().at(-1)).toBe('delete-marker consul-0');
@@ -191,7 +191,9 @@ describe('the verification of a repair', () => {
       const id = await rig.approve([restore, { type: 'verify' }]);
       expect(await ended(id)).toMatchObject({
         state: 'needs-person',
-        why: expect.stringMatching(/^consul-2 does not show that it has what/),
+        why: expect.stringMatching(
+          /^Cannot confirm that consul-2 has the restored data/,
+        ),
       });
       // Nothing is written to a cluster that an operator must inspect.
       expect(ofRepair()).toEqual([]);
@@ -229,7 +231,9 @@ describe('the verification of a repair', () => {
       });
       expect(await ended(id)).toMatchObject({
         state: 'needs-person',
-        why: expect.stringMatching(/does not show that it has what was/),
+        why: expect.stringMatching(
+          /Cannot confirm that .* has the restored data/,
+        ),
       });
       expect(isLost).toBe(true);
     });
@@ -266,7 +270,7 @@ describe('the verification of a repair', () => {
         });
         const { state, told } = await ended(id);
         expect({ state, isDown }).toEqual({ state: 'done', isDown: true });
-        expect(told[0]).toBe('Every server has what was restored.');
+        expect(told[0]).toBe('Every server has the restored data.');
         expect([...keys]).toEqual([]);
       },
     );
@@ -279,7 +283,7 @@ describe('the verification of a repair', () => {
       const { id } = await rig.journal.add(approvedRun(inputs, { plan }));
       expect(await ended(id)).toMatchObject({
         state: 'needs-person',
-        why: expect.stringMatching(/^No server shows a log .* entry 41\./),
+        why: expect.stringMatching(/^No server's Raft log reaches index 41,/),
       });
       // No unread peers.json remains, and nothing is written.
       expect(ofRepair()).toEqual([

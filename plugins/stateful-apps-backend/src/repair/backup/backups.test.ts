@@ -182,7 +182,7 @@ describe.each(databases.eachSupportedId())('backups in %p', id => {
     await expect(backups.save(hold, NAME, broken())).rejects.toThrow(/broke/);
     const large = chunkRows(Buffer.alloc(1024 ** 2), 'x');
     await expect(backups.save(hold, NAME, large)).rejects.toThrow(
-      /more than 1 MiB.*by hand/,
+      /exceeds 1 MiB.*maxBackupMiB.*manually/,
     );
     const [seen] = await journal.open();
     await journal.take(seen, 'two');

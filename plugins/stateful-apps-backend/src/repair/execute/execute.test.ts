@@ -127,7 +127,7 @@ describe('a running repair', () => {
     const run = await ended(await approve(REBUILD));
     expect(run.state).toBe('done');
     expect(lossOfRun(run)).toContain(
-      '3 keys were written to the new cluster before the restore: they are lost.',
+      '3 keys were written to the new cluster before the restore, so they are lost.',
     );
   });
 
@@ -153,7 +153,7 @@ describe('a running repair', () => {
     start();
     const run = await ended(await approve(IN_PLACE));
     expect(run.state).toBe('stopped');
-    expect(run.why).toMatch(/peers\.info is missing.*taken away again/);
+    expect(run.why).toMatch(/peers\.info is missing.*peers\.json was removed/);
     for (const { staged, starts } of gateway.servers.values()) {
       expect({ staged, starts }).toEqual({ staged: undefined, starts: 1 });
     }
@@ -217,7 +217,9 @@ describe('a running repair', () => {
     const { state, why } = await ended(await approve(IN_PLACE));
     expect({ state, why }).toEqual({
       state: 'needs-person',
-      why: expect.stringMatching(/no space left.*is not known/),
+      why: expect.stringMatching(
+        /no space left.*unknown whether an earlier attempt restarted/,
+      ),
     });
     for (const { staged } of gateway.servers.values()) {
       expect(staged).toBeUndefined();
@@ -314,7 +316,7 @@ describe('a running repair', () => {
     }, 1);
     await rig.until(async () => {
       const run = await journal.find(inputs.ref, id);
-      return /Another Backstage repairs/.test(run?.why ?? '');
+      return /Another Backstage instance is repairing/.test(run?.why ?? '');
     });
     clearInterval(renew);
     expect(gateway.changes).toEqual([]);

@@ -22,7 +22,7 @@ it("stops without changes if Backstage's database fills up before the data is sa
     const { state, why, steps } = await rig.ended(id);
     expect({ state, why }).toEqual({
       state: 'stopped',
-      why: "consul-0-data.tar.gz cannot be written into Backstage's database: database or disk is full.",
+      why: "Cannot write consul-0-data.tar.gz to Backstage's database: database or disk is full.",
     });
     expect(steps.map(({ outcome }) => outcome)).toEqual([
       'failed',

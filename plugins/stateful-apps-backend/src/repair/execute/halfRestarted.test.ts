@@ -58,7 +58,7 @@ describe('an in-place restart that misses one server', () => {
     const { state, steps } = await rig.ended(id);
     expect(state).toBe('done');
     expect(steps[0].notes.map(({ text }) => text)).toContain(
-      'peers.json may still lie in consul-1, and is taken away before the repair is done: Its node does not answer.',
+      'peers.json may still exist in consul-1. It is removed before the repair finishes. Error: Its node does not answer.',
     );
     expect(rig.gateway.servers.get('consul-1')).toMatchObject({
       starts: 1,

@@ -69,7 +69,7 @@ describe('an in-place restart that the API server reports late', () => {
     const { state, steps } = await rig.ended(await rig.approve([recover]));
     expect(state).toBe('done');
     expect(steps[0].notes.map(({ text }) => text)).toContain(
-      'Consul was not restarted in consul-0: Nobody knows why.',
+      'Consul was not restarted in consul-0: The cause is unknown.',
     );
     expect(rig.gateway.changes).toEqual(RESTARTED);
   });

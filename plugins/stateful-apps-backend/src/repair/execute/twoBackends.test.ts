@@ -105,7 +105,7 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
         wake();
         sleeper!.wake();
         await until(() =>
-          sleeper!.warnings.some(it => /does not go on with repair/.test(it)),
+          sleeper!.warnings.some(it => /stopped working on repair/.test(it)),
         );
         expect(gateway.changes).toEqual(changes);
         expect(late).toEqual([]);

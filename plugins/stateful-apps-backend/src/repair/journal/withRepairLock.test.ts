@@ -15,8 +15,8 @@ jest.setTimeout(60_000);
 
 (postgres.length > 0 ? describe : describe.skip)(
   postgres.length > 0
-    ? 'whileHeld, on PostgreSQL'
-    : 'whileHeld: no PostgreSQL is installed, not tested',
+    ? 'withRepairLock, on PostgreSQL'
+    : 'withRepairLock: no PostgreSQL is installed, not tested',
   () => {
     it('allows a takeover if the holder is suspended inside a transaction', async () => {
       const knex = await databases.init(postgres[0]);
