@@ -233,7 +233,7 @@ describe('the gateway in the Kubernetes plugin', () => {
       ),
     ).toMatchObject({
       reason: 'unreadable',
-      message: expect.stringContaining('no cluster of this name'),
+      message: expect.stringContaining('no cluster with this name'),
     });
   });
 

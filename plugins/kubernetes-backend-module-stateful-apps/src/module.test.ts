@@ -52,7 +52,7 @@ describe('the module', () => {
   it("explains the fix if another module has the Kubernetes plugin's router slot", async () => {
     await expect(
       startStack({ clusters: [], features: [ownModule, gatewayModule] }),
-    ).rejects.toThrow(/already has .* router slot.*createGatewayRouter/);
+    ).rejects.toThrow(/already uses .* router slot.*createGatewayRouter/);
   });
 
   it('can be replaced by a module that mounts the gateway in its own router', async () => {
@@ -83,22 +83,18 @@ describe('the module', () => {
     const named = { ...trusting, serverName: 'server.dc1.consul' };
     expect(() => read({ name: 'a', consul: [named] })).not.toThrow();
     for (const [words, ...entries] of [
-      [
-        /\['a'\]\.consul\['course\/consul'\] stands there twice/,
-        consul,
-        consul,
-      ],
+      [/\['a'\]\.consul\['course\/consul'\] is listed twice/, consul, consul],
       [/keep one/, { ...consul, tokenFile: 'y' }],
       [
-        /needs a token, a clientCertificate or a ca/,
+        /requires a token, a clientCertificate or a ca/,
         { namespace: 'course', name: 'consul' },
       ],
       [
-        /needs both cert and key/,
+        /requires both cert and key/,
         { ...consul, clientCertificate: { cert: 'x' } },
       ],
       [
-        /\['a'\]\.consul\['course\/consul'\] needs a ca, or the serverName/,
+        /\['a'\]\.consul\['course\/consul'\] requires a ca, or the serverName/,
         trusting,
       ],
       [/'127.0.0.1' is not a DNS name/, { ...consul, serverName: '127.0.0.1' }],

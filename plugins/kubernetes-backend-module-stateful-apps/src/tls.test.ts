@@ -143,7 +143,7 @@ describe('connections with TLS', () => {
     const before = upstream.seen.length;
     expect((await read('none')).error).toMatchObject({
       reason: 'unreachable',
-      message: expect.stringMatching(/not trusted.*set caData or caFile/),
+      message: expect.stringMatching(/not trusted.*Set caData or caFile/),
     });
     expect(upstream.seen).toHaveLength(before);
   });
@@ -152,7 +152,9 @@ describe('connections with TLS', () => {
     expect(await read('proxy')).toEqual({ client: false });
     expect((await read('anonymous')).error).toMatchObject({
       reason: 'unreadable',
-      message: expect.stringContaining('no credential without a user'),
+      message: expect.stringContaining(
+        'no credential without a signed-in user',
+      ),
     });
   });
 
@@ -208,8 +210,8 @@ describe('connections with TLS', () => {
   });
 
   it.each([
-    ['none', 'unreachable', /not trusted.*set caData or caFile[^.]*\.$/],
-    ['elsewhere', 'untrusted', /not checked.*Set its caData.*skipTLSVerify\.$/],
+    ['none', 'unreachable', /not trusted.*Set caData or caFile[^.]*\.$/],
+    ['elsewhere', 'untrusted', /not verified.*Set .*caData.*skipTLSVerify\.$/],
   ])(
     'refuses to write to a remote API server that is untrusted or unverified (%s)',
     async (cluster, reason, message) => {

@@ -114,10 +114,15 @@ describe('the snapshot route', () => {
       '/course/',
       '/kube-system/',
       'forbidden',
-      /backups.clusters allows course/,
+      /backups.clusters allows: course/,
     ],
-    ['/one/', '/two/', 'forbidden', /name it in statefulApps.backups.clusters/],
-    ['app=consul', 'app=acl', 'untrusted', /token is not sent without/],
+    [
+      '/one/',
+      '/two/',
+      'forbidden',
+      /add the cluster to statefulApps.backups.clusters/,
+    ],
+    ['app=consul', 'app=acl', 'untrusted', /tokens are not sent without TLS/],
   ])('sends nothing with %s as %s', async (from, to, reason, message) => {
     expect(await errorOf(PATH.replace(from, to))).toMatchObject({
       reason,

@@ -34,7 +34,7 @@ describe('ClusterDirectory', () => {
       clusterAt('prod', 'https://mallory.example.com'),
     ];
     const directory = directoryOf(clusters);
-    const message = expect.stringMatching(/2 clusters of this name/);
+    const message = expect.stringMatching(/2 clusters with this name/);
     expect(await directory.list()).toMatchObject([
       { name: 'prod', readable: false, message },
       { name: 'lab', readable: true },

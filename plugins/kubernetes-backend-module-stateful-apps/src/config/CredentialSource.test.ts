@@ -39,16 +39,16 @@ describe.each(['create', 'repair'] as const)('the token to %s apps', use => {
     expect(error).toMatchObject({
       reason: 'unreadable',
       message: expect.stringMatching(
-        new RegExp(`another ServiceAccount in statefulApps.${use}.clusters`),
+        new RegExp(`dedicated ServiceAccount in statefulApps.${use}.clusters`),
       ),
     });
     expect(error.message).not.toContain('canary');
   });
 
   it.each<[string, (() => Promise<KubernetesCredential>) | undefined]>([
-    ['the reading one is another', undefined],
+    ['the read token differs', undefined],
     [
-      'there is no reading one at the moment',
+      'the read token is unavailable',
       async () => {
         throw new Error('The provider restarts.');
       },

@@ -86,7 +86,7 @@ describe('runConsulCommand', () => {
       const api: typeof ask = (request, take) =>
         request.method ? breakOff() : ask(request, take);
       await expect(runConsulCommand(api, command)).rejects.toThrow(
-        /broke off\. Whether it was done .* is not known/,
+        /broke off\. The change may still have been applied/,
       );
     },
   );

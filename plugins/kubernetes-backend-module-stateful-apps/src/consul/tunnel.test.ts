@@ -174,18 +174,15 @@ describe('members that require a token or certificate', () => {
   });
 
   it.each([
-    [
-      'strange',
-      /not signed by an authority that is trusted.*set ca of .*course\/strange/,
-    ],
-    ['unknown', /not signed by an authority that is trusted/],
+    ['strange', /not signed by a trusted CA.*Set ca of .*course\/strange/],
+    ['unknown', /not signed by a trusted CA/],
     [
       'renamed',
-      /is for .*server\.dc1\.consul.* not for server\.eu\.consul; set serverName/,
+      /is valid for .*server\.dc1\.consul.* not for server\.eu\.consul\. Set serverName/,
     ],
     [
       'spoilt',
-      /ca or clientCertificate of .* cannot be used|not signed by an authority/,
+      /ca or clientCertificate of .* is invalid|not signed by a trusted CA/,
     ],
   ])(
     'get no request if their certificate cannot be verified (%s)',
@@ -203,12 +200,14 @@ describe('members that require a token or certificate', () => {
     const open = { scheme: 'http', port: '8500' };
     expect(await failure('consul', SELF, open)).toMatchObject({
       reason: 'untrusted',
-      message: expect.stringMatching(/Set port of .*; or, .*allowPlainHttp/),
+      message: expect.stringMatching(
+        /In .*, set port .*, or set allowPlainHttp/,
+      ),
     });
     // This port has no TLS.
     expect(await failure('moved', SELF, open)).toMatchObject({
       reason: 'untrusted',
-      message: expect.stringMatching(/Port 8509 .* does not speak TLS/),
+      message: expect.stringMatching(/Port 8509 .* does not use TLS/),
     });
     expect(plain.seen).toEqual([]);
 
@@ -281,7 +280,7 @@ describe('members that require a token or certificate', () => {
     ).toMatchObject({
       reason: 'untrusted',
       message: expect.stringMatching(
-        /wants a certificate.*set clientCertificate/,
+        /requires a client certificate.*Set clientCertificate/,
       ),
     });
     strict.close();

@@ -180,7 +180,7 @@ describe('a command in a container', () => {
   it.each([
     [{ uid: 'uid-0' }, 'conflict', /was replaced: .*uid-1, not uid-0/],
     [{ container: 'other' }, 'not-found', /no container other/],
-    [{ container: 'sidecar' }, 'unreachable', /does not run/],
+    [{ container: 'sidecar' }, 'unreachable', /is not running/],
   ])(
     'is not run in another pod or container (%j)',
     async (options, reason, message) => {
@@ -193,9 +193,9 @@ describe('a command in a container', () => {
   );
 
   it.each<[string, (socket: WebSocket) => void, string, RegExp]>([
-    ['breaks off', socket => socket.close(), 'unreachable', /broke off/],
+    ['breaks off', socket => socket.close(), 'unreachable', /was lost before/],
     [
-      'is not there',
+      'does not exist',
       socket => {
         socket.send(
           frame(3, '{"status":"Failure","message":"consul: not found"}'),
@@ -206,27 +206,27 @@ describe('a command in a container', () => {
       /could not be run: consul: not found/,
     ],
     [
-      'ends in riddles',
+      'has an invalid status',
       socket => {
         socket.send(frame(3, 'done'));
         socket.close();
       },
       'malformed',
-      /does not say how/,
+      /did not report .* exit status/,
     ],
     [
-      'says too much',
+      'writes too much',
       socket => socket.send(frame(1, 'x'.repeat(200_000))),
       'too-large',
-      /more than 1000 bytes/,
+      /exceeds 1000 bytes/,
     ],
     [
-      'says too much bit by bit',
+      'writes too much in small frames',
       socket => {
         for (let i = 0; i < 300; i += 1) socket.send(frame(1, 'x'.repeat(999)));
       },
       'too-large',
-      /more than 1000 bytes/,
+      /exceeds 1000 bytes/,
     ],
   ])('that %s is an error', async (_, behaviour, reason, message) => {
     onExec = behaviour;

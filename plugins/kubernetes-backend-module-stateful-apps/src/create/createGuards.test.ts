@@ -36,7 +36,9 @@ describe('the create routes refuse', () => {
   });
   afterEach(() => {
     if (rig.upstream.seen.length > 0) {
-      throw new Error('The API server heard of what has to be refused before.');
+      throw new Error(
+        'The API server received a request that should have been refused.',
+      );
     }
   });
   afterAll(() => rig.stop());
@@ -93,7 +95,7 @@ describe('the create routes refuse', () => {
     const refusal = {
       status: 403,
       reason: 'forbidden',
-      message: expect.stringMatching(/'kube-system'.*allows course, lab/),
+      message: expect.stringMatching(/'kube-system'.*allows: course, lab/),
     };
     expect(await apply(path, elsewhere)).toMatchObject(refusal);
     expect(await get(path)).toMatchObject(refusal);
@@ -137,7 +139,7 @@ describe('the create routes refuse', () => {
     for (const resource of ['jobs', 'clusterroles', 'nodes', 'toString']) {
       expect(await get(web.replace('services', resource))).toMatchObject({
         status: 400,
-        message: expect.stringContaining('not served'),
+        message: expect.stringContaining('not a supported resource'),
       });
     }
     const pod = web.replace('services', 'pods');
@@ -147,18 +149,18 @@ describe('the create routes refuse', () => {
       await remove(`${rig.objects}/namespaces/lab?uid=1&dryRun=false`),
     ).toMatchObject({
       status: 400,
-      message: 'There is no delete of namespaces here.',
+      message: 'The gateway cannot delete namespaces.',
     });
     expect(await remove(`${pod}&uid=1&dryRun=false`)).toMatchObject({
       status: 400,
-      message: 'There is no delete of pods here.',
+      message: 'The gateway cannot delete pods.',
     });
     expect(await get(pod)).toMatchObject({ status: 400 });
     expect(
       await apply(web.replace('services', 'persistentvolumeclaims'), service),
     ).toMatchObject({ status: 400 });
     expect(await get(`${rig.objects}/services/web?x=`)).toMatchObject({
-      message: 'services are in a namespace.',
+      message: 'services require a namespace.',
     });
     expect(
       await get(`${rig.objects}/namespaces/lab?namespace=course`),
@@ -171,8 +173,8 @@ describe('the create routes refuse', () => {
     ['namespace', { ...service, metadata: { name: 'web', namespace: 'lab' } }],
     ['kind', { ...service, kind: 'Pod' }],
     ['apiVersion', { ...service, apiVersion: 'v2' }],
-    ['no Kubernetes object', []],
-    ['no Kubernetes object', { kind: 'Service' }],
+    ['must be a Kubernetes object', []],
+    ['must be a Kubernetes object', { kind: 'Service' }],
   ])('an object whose %s does not match the path', async (what, object) => {
     expect(await apply(web, object)).toMatchObject({
       status: 400,
@@ -261,12 +263,12 @@ describe('the create config', () => {
 
   it('is disabled unless both it and the permission framework are enabled', () => {
     expect(read({ clusters: [cluster] }).off).toMatch(
-      /set statefulApps.create.enabled/,
+      /Set statefulApps.create.enabled/,
     );
     expect(readWriteSettings(new ConfigReader({}), 'create').off).toBeDefined();
     const clusters = [cluster];
     expect(read({ enabled: true, clusters }, false)).toEqual({
-      off: expect.stringMatching(/set permission.enabled/),
+      off: expect.stringMatching(/Set permission.enabled/),
       clusters: new Map(),
     });
     expect(read({ enabled: true, clusters }).off).toBeUndefined();
@@ -276,10 +278,10 @@ describe('the create config', () => {
     [/twice/, [cluster, cluster]],
     [/keep one/, [{ ...cluster, serviceAccountTokenFile: 'y' }]],
     [
-      /never created with plugin-kubernetes' own/,
+      /never created with the Kubernetes plugin's credential/,
       [{ ...cluster, serviceAccountToken: undefined }],
     ],
-    [/'a_\*' is not the name/, [{ ...cluster, namespaces: ['a_*'] }]],
+    [/'a_\*' is not a namespace name/, [{ ...cluster, namespaces: ['a_*'] }]],
     [/namespaces/, [{ ...cluster, namespaces: undefined }]],
   ])('is refused if it is invalid (%s)', (words, clusters) => {
     expect(() => read({ enabled: true, clusters })).toThrow(words);

@@ -122,7 +122,9 @@ describe('the objects of apps', () => {
     rig.fail(500, 'etcdserver: request timed out');
     expect(await failureOf(apply(web, service))).toMatchObject({
       reason: 'server-error',
-      message: expect.stringMatching(/timed out\. Whether .* is not known/),
+      message: expect.stringMatching(
+        /timed out\. The change may still have been applied/,
+      ),
     });
     rig.upstream.seen.length = 0;
     rig.upstream.answer = request => request.socket.destroy();
@@ -133,7 +135,9 @@ describe('the objects of apps', () => {
     ]) {
       expect(await failureOf(attempt())).toMatchObject({
         reason: 'unreachable',
-        message: expect.stringMatching(/Whether .* is not known; look before/),
+        message: expect.stringMatching(
+          /The change may still have been applied\. Check before/,
+        ),
       });
     }
     // Nothing is sent twice.
@@ -145,7 +149,7 @@ describe('the objects of apps', () => {
       apply(web.replace('one', 'nobody'), service),
     );
     expect(message).toMatch(/ECONNREFUSED/);
-    expect(message).not.toMatch(/not known/);
+    expect(message).not.toMatch(/may still have been applied/);
   });
 
   it("do not leak a Secret's values in errors", async () => {
@@ -169,7 +173,7 @@ describe('the objects of apps', () => {
       messages.push((await failureOf(apply(webSecret, secret))).message);
     }
     expect(messages.join()).not.toContain(CANARY);
-    expect(messages[1]).toMatch(/^Invalid data\[key\]; .* left out/);
+    expect(messages[1]).toMatch(/^Invalid data\[key\]; .* omitted/);
     const broken = JSON.stringify(secret).slice(0, -1);
     expect((await failureOf(apply(webSecret, broken))).message).toBe(
       'The body is not JSON, or it is compressed.',
@@ -246,7 +250,9 @@ describe('the objects of apps', () => {
     // A load balancer without an API server behind it.
     expect(await remove('404 page not found')).toMatchObject({
       reason: 'unreachable',
-      message: expect.stringMatching(/^404 page .* is not known/),
+      message: expect.stringMatching(
+        /^404 page .* may still have been applied/,
+      ),
     });
   });
 

@@ -47,7 +47,7 @@ describe('the repair API', () => {
 
     it.each([
       ['uid-1', 'uid-0', /was replaced/],
-      ['abc', 'abd', /was started again: it is containerd:\/\/abc/],
+      ['abc', 'abd', /was restarted: its ID is containerd:\/\/abc/],
     ])('in no other pod or container than %s', async (is, other, message) => {
       const query = rig.pins.replace(is, other);
       const error = await rig.errorOf(
@@ -65,7 +65,7 @@ describe('the repair API', () => {
       const error = await rig.errorOf(
         await rig.run({ command: 'delete-marker' }),
       );
-      expect(error.message).toMatch(/broke off.*not known/);
+      expect(error.message).toMatch(/was lost.*may still have been applied/);
     });
 
     it('only if it matches the schema', async () => {
@@ -101,7 +101,7 @@ describe('the repair API', () => {
     expect(await (await rig.run({ ...command, nodeId: 'new' })).json()).toEqual(
       {
         exitCode: 0,
-        stdout: 'There is none.',
+        stdout: 'The node is not in the catalog.',
         stderr: '',
       },
     );
@@ -219,7 +219,7 @@ describe('the repair API', () => {
       const error = await rig.errorOf(
         await load((await sent()).subarray(0, -5)),
       );
-      expect(error.message).toMatch(/broke off before all data had come/);
+      expect(error.message).toMatch(/closed before all data was received/);
       await eventually(() => input.isGone);
       expect(input.hasEnded).toBe(false);
     });

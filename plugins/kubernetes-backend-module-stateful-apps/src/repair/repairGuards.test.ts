@@ -33,7 +33,9 @@ describe('the repair routes refuse', () => {
 
   afterEach(() => {
     if (rig.upstream.seen.length > 0) {
-      throw new Error('The API server heard of what has to be refused before.');
+      throw new Error(
+        'The API server received a request that should have been refused.',
+      );
     }
   });
 
@@ -58,8 +60,8 @@ describe('the repair routes refuse', () => {
   it('namespaces and clusters that are not configured', async () => {
     for (const [method, path] of every()) {
       for (const [from, to, words] of [
-        ['/course', '/kube-system', /'kube-system'.*allows course/],
-        ['/one/', '/two/', /name it in statefulApps.repair.clusters/],
+        ['/course', '/kube-system', /'kube-system'.*allows: course/],
+        ['/one/', '/two/', /add the cluster to statefulApps.repair.clusters/],
       ] as const) {
         const namespace = to === '/kube-system' ? 'kube-system' : 'course';
         const object = { ...body, metadata: { ...body.metadata, namespace } };
@@ -175,7 +177,7 @@ describe('the repair routes refuse', () => {
     });
     const response = await off.get(`${rig.root}/objects/pods/consul-0`);
     expect((await rig.errorOf(response)).message).toMatch(
-      /set permission.enabled/,
+      /Set permission.enabled/,
     );
     await off.stop();
   });

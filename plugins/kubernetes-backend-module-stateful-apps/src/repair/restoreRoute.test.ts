@@ -126,7 +126,9 @@ describe('a server with ACLs and HTTPS only', () => {
 
   it('does not complete the request for a snapshot that was cut', async () => {
     const response = await load((await seal('state '.repeat(99))).subarray(9));
-    expect((await response.json()).error.message).toMatch(/broke off/);
+    expect((await response.json()).error.message).toMatch(
+      /closed before all data/,
+    );
     expect(consul.seen.filter(it => it.complete)).toEqual([]);
   });
 
