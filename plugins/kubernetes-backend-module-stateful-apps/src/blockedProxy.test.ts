@@ -26,7 +26,8 @@ describe('a pod that pods/proxy cannot reach', () => {
     upstream = await startUpstream();
     upstream.answer = ({ url = '' }, response) => {
       if (url.includes('/proxy/')) {
-        const message = 'error trying to reach service: connection reset';
+        const cause = url.includes('/loopback/') ? 'refused' : 'reset';
+        const message = `error trying to reach service: connection ${cause}`;
         GatewayHarness.sendStatus(response, 503, message);
         return;
       }
@@ -69,9 +70,13 @@ describe('a pod that pods/proxy cannot reach', () => {
   });
 
   const query = 'app=consul&scheme=http&port=8500';
-  const probe = async (namespace: string, ordinal = 0) => {
+  const probe = async (
+    namespace: string,
+    ordinal = 0,
+    operation = 'consul-agent-self',
+  ) => {
     const response = await stack.get(
-      `/clusters/one/namespaces/${namespace}/pods/consul-${ordinal}/member?${query}&uid=uid-${ordinal}&operations=consul-agent-self&timeoutMs=10000&maxBytes=100`,
+      `/clusters/one/namespaces/${namespace}/pods/consul-${ordinal}/member?${query}&uid=uid-${ordinal}&operations=${operation}&timeoutMs=10000&maxBytes=100`,
     );
     return (await outcomesOf(response))[0];
   };
@@ -101,6 +106,12 @@ describe('a pod that pods/proxy cannot reach', () => {
     expect(await probe('probed')).toMatchObject({ status: 200 });
     expect(await probe('probed', 1)).toMatchObject({ status: 200 });
     expect(seen('/proxy/v1/agent/self')).toEqual([]);
+  });
+
+  it('fails its page check if it refuses connections', async () => {
+    const { failure } = await probe('loopback', 0, 'web-page');
+    expect(failure?.message).toContain('connection refused');
+    expect(seen('/portforward')).toEqual([]);
   });
 
   it('is backed up through port-forward with the backup credential', async () => {

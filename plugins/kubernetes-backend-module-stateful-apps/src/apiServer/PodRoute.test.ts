@@ -20,7 +20,8 @@ describe('PodRoute', () => {
     return new Promise((resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason));
       if (behaviour === 'answers') resolve(transport);
-      if (behaviour === 'refuses') reject(new GatewayError('unreachable', ''));
+      if (behaviour === 'refuses')
+        reject(new GatewayError('unreachable', 'connection refused'));
       if (behaviour === 'forbidden') reject(new GatewayError('forbidden', ''));
     });
   }
@@ -31,7 +32,7 @@ describe('PodRoute', () => {
   };
 
   /** One probe with a deadline of 3 s: its outcome and how long it took. */
-  async function probe(): Promise<[string, number]> {
+  async function probe(isRefusalFinal = false): Promise<[string, number]> {
     const deadline = new AbortController();
     setTimeout(() => deadline.abort(new GatewayError('timeout', '')), 3_000);
     const start = Date.now();
@@ -44,6 +45,7 @@ describe('PodRoute', () => {
         ping,
         signal: deadline.signal,
         isProbe: true,
+        isRefusalFinal,
       })
       .catch(error => error.reason)
       .then((outcome): [string, number] => [outcome, Date.now() - start]);
@@ -92,6 +94,15 @@ describe('PodRoute', () => {
       expect(pinged).toEqual(['proxy', 'port-forward']);
     },
   );
+
+  it('leaves port-forward if the proxy reports a final refusal', async () => {
+    network.proxy = 'drops';
+    expect(await probe(true)).toEqual(['port-forward', 1_500]);
+    network.proxy = 'refuses';
+    await jest.advanceTimersByTimeAsync(5 * 60_000);
+    await probe(true);
+    expect(await probe(true)).toEqual(['unreachable', 0]);
+  });
 
   it('uses port-forward once RBAC allows it', async () => {
     network = { proxy: 'drops', 'port-forward': 'forbidden' };

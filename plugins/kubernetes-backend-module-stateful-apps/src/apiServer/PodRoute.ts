@@ -22,6 +22,12 @@ export interface RouteRead<T> {
   signal: AbortSignal;
   /** Probes repeat, and must report a member that stopped answering at once. */
   isProbe?: boolean;
+  /**
+   * Takes "connection refused" from the proxy as the pod's own response. A
+   * server that listens only on loopback refuses its clients too, and
+   * port-forward would hide that.
+   */
+  isRefusalFinal?: boolean;
 }
 
 /** A firewall that drops packets causes no error, so silence starts a check too. */
@@ -91,6 +97,7 @@ export class PodRoute {
       if (hasResponse || signal.aborted) throw error;
       if (!attempt.signal.aborted) {
         if (!mayBeBlocked(error, transport)) throw error;
+        if (transport === 'proxy' && isFinal(error, request)) throw error;
         await this.#awaitCheck(this.#startCheck(request), isProbe);
         if (this.#transport === transport || signal.aborted) throw error;
       }
@@ -117,9 +124,9 @@ export class PodRoute {
   }
 
   /** Concurrent requests share one check, which may outlive them. Never rejects. */
-  async #startCheck({ ping, isProbe }: RouteRead<unknown>): Promise<void> {
-    if (!isProbe || Date.now() - this.#checkedAt >= CHECK_INTERVAL_MS) {
-      this.#check ??= this.#runCheck(ping).finally(() => {
+  async #startCheck(request: RouteRead<unknown>): Promise<void> {
+    if (!request.isProbe || Date.now() - this.#checkedAt >= CHECK_INTERVAL_MS) {
+      this.#check ??= this.#runCheck(request).finally(() => {
         this.#check = undefined;
         this.#checkedAt = Date.now();
         this.#recheckAt = Date.now() + RECHECK_MS;
@@ -128,12 +135,15 @@ export class PodRoute {
     await this.#check;
   }
 
-  async #runCheck(ping: Ping): Promise<void> {
+  async #runCheck(request: RouteRead<unknown>): Promise<void> {
+    const { ping } = request;
     const done = new AbortController();
     const { signal } = done;
     const timer = setTimeout(() => done.abort(), CHECK_TIMEOUT_MS).unref();
     const proxy = async (): Promise<Transport> => {
-      await ping('proxy', signal);
+      await ping('proxy', signal).catch(error => {
+        if (!isFinal(error, request)) throw error;
+      });
       return 'proxy';
     };
     const forward = async (first: Promise<unknown>): Promise<Transport> => {
@@ -162,6 +172,17 @@ export class PodRoute {
       done.abort();
     }
   }
+}
+
+function isFinal(error: unknown, request: RouteRead<unknown>): boolean {
+  return request.isRefusalFinal === true && isConnectionRefused(error);
+}
+
+/** Whether the pod's port was closed. Go reports it in these words. */
+export function isConnectionRefused(error: unknown): boolean {
+  return (
+    error instanceof GatewayError && /connection refused/i.test(error.message)
+  );
 }
 
 /** Whether the other transport could succeed after this error. */

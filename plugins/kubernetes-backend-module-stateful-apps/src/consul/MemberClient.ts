@@ -7,7 +7,13 @@ import {
   requestMember,
   requestOf,
 } from '../apiServer/podProxy';
-import { mayBeBlocked, Ping, PodRoute, Transport } from '../apiServer/PodRoute';
+import {
+  isConnectionRefused,
+  mayBeBlocked,
+  Ping,
+  PodRoute,
+  Transport,
+} from '../apiServer/PodRoute';
 import { ConsulApi, proxiedConsul } from './api';
 import { MemberTunnels, TunnelTarget } from './tunnel/MemberTunnels';
 
@@ -47,6 +53,7 @@ export class MemberClient {
           this.#ask(transport, { ...question, operation, signal }),
         signal: question.signal,
         isProbe: true,
+        isRefusalFinal: operation === 'web-page',
       });
     } catch (error) {
       throw withHint(
@@ -155,7 +162,7 @@ export class MemberClient {
 function withHint(error: unknown, route: PodRoute, hint: string): unknown {
   if (!route.isForwardDenied || !mayBeBlocked(error, 'proxy')) return error;
   // A refused connection almost always means that the server is down.
-  if (/connection refused/i.test(error.message)) return error;
+  if (isConnectionRefused(error)) return error;
   const { reason, status, cause } = error;
   const message = `${error.message.replace(/[.]?$/, '.')} ${hint}`;
   return new GatewayError(reason, message, { status, cause });
