@@ -32,7 +32,8 @@ describe('a pod that pods/proxy cannot reach', () => {
         return;
       }
       const metadata = { uid: `uid-${url.slice(-1)}` };
-      const pod = { metadata, spec: { containers: [] }, status: {} };
+      const spec = { containers: [], hostNetwork: url.endsWith('consul-9') };
+      const pod = { metadata, spec, status: {} };
       response.end(JSON.stringify(pod));
     };
     upstream.upgrade = (request, socket, head) => {
@@ -112,6 +113,14 @@ describe('a pod that pods/proxy cannot reach', () => {
     const { failure } = await probe('loopback', 0, 'web-page');
     expect(failure?.message).toContain('connection refused');
     expect(seen('/portforward')).toEqual([]);
+  });
+
+  it('gets no request through port-forward if it uses the host network', async () => {
+    await probeUntil('host', /^answered$/);
+    received.length = 0;
+    const { failure } = await probe('host', 9, 'web-page');
+    expect(failure?.message).toContain('uses the host network');
+    expect(received).not.toContain('GET /');
   });
 
   it('is backed up through port-forward with the backup credential', async () => {

@@ -51,7 +51,10 @@ export async function listObjects(
 
 const podSchema = z.object({
   metadata: z.object({ uid: z.string() }),
-  spec: z.object({ containers: z.array(z.object({ name: z.string() })) }),
+  spec: z.object({
+    hostNetwork: z.boolean().optional(),
+    containers: z.array(z.object({ name: z.string() })),
+  }),
   status: z.object({
     containerStatuses: z
       .array(

@@ -245,7 +245,7 @@ export class MemberTunnels {
       try {
         // Check the UID after connecting: if the pod is replaced later, the
         // connection breaks with it.
-        await requirePod(
+        const { spec } = await requirePod(
           this.client,
           {
             ...target,
@@ -254,6 +254,14 @@ export class MemberTunnels {
           },
           question,
         );
+        // Such a port-forward ends on the node's loopback, where anything may
+        // listen. The reason lets a route return to the proxy.
+        if (route.isAnonymous && spec.hostNetwork) {
+          throw new GatewayError(
+            'unreachable',
+            `${pod} uses the host network, so port-forward cannot replace pods/proxy. Allow the API server to reach port ${route.port}.`,
+          );
+        }
         if (stream.errored) throw stream.errored;
         return route.identity
           ? await secureStream(stream, route.identity)
