@@ -20,6 +20,9 @@ const RETRY_MS = 5_000;
 const IDLE_MS = 10 * 60_000;
 const TIMEOUT_MS = 10_000;
 
+/** Failures that reveal nothing about the Secret or the permission to read it. */
+const TRANSIENT = ['timeout', 'unreachable', 'server-error', 'throttled'];
+
 /** The same in every created app that has TLS. */
 const HTTPS_PORT = 8501;
 const SERVER_NAME = 'server.dc1.consul';
@@ -65,7 +68,7 @@ interface Lookup {
 interface Entry {
   expiresAt: number;
   lookup: Promise<Lookup>;
-  /** The last result. It stays in use while the API server fails. */
+  /** The last result. It stays in use only during a transient failure. */
   access?: ConsulAccess;
 }
 
@@ -125,6 +128,9 @@ export class AppSecrets {
         },
         (error: Error) => {
           entry.expiresAt = this.now() + RETRY_MS;
+          const isTransient =
+            error instanceof GatewayError && TRANSIENT.includes(error.reason);
+          if (!isTransient) entry.access = undefined;
           const problem = new GatewayError(
             'unreadable',
             `The ACL token of ${namespace}/${app} cannot be read with the credential of statefulApps.create.clusters: ${error.message}`,

@@ -1,0 +1,79 @@
+import { GatewayHarness } from '../__testUtils__/GatewayHarness';
+import { startUpstream } from '../__testUtils__/startUpstream';
+import { ApiServerClient } from '../apiServer/ApiServerClient';
+import { CredentialSource } from '../config/CredentialSource';
+import { AppSecrets } from './AppSecrets';
+
+const labels = {
+  'app.kubernetes.io/managed-by': 'stateful-apps',
+  'app.kubernetes.io/instance': 'kv',
+};
+const pod = {
+  metadata: {
+    uid: 'uid-0',
+    labels,
+    ownerReferences: [{ kind: 'StatefulSet', name: 'kv' }],
+  },
+  spec: { volumes: [{ secret: { secretName: 'kv-acl' } }] },
+};
+
+describe('AppSecrets', () => {
+  let api, client, appSecrets, now, token, failures;
+
+  beforeEach(async () => {
+    [now, token, failures] = [0, 'management', {}];
+    api = await startUpstream();
+    api.answer = ({ url }, response) => {
+      const resource = url.split('/').at(-2);
+      const secret = { metadata: { labels }, data: { token: btoa(token) } };
+      if (failures[resource]) {
+        GatewayHarness.sendStatus(response, failures[resource], 'failed');
+      } else response.end(JSON.stringify(resource === 'pods' ? pod : secret));
+    };
+    client = new ApiServerClient(new CredentialSource({}));
+    appSecrets = new AppSecrets(client, () => now);
+  });
+  afterEach(async () => {
+    client.close();
+    await api.stop();
+  });
+
+  /** One lookup, after any cached result has expired. */
+  async function lookUp() {
+    now += 60_000;
+    const create = {
+      token: { at: 'create', text: 'creating' },
+      namespaces: new Set(['shop']),
+      useAppSecrets: true,
+    };
+    const { settings, problem } = await appSecrets.settingsFor(
+      {
+        cluster: { name: 'one', url: api.url, authMetadata: {} },
+        settings: { consul: [], create },
+      },
+      { namespace: 'shop', app: 'kv', pod: 'kv-0', uid: 'uid-0' },
+    );
+    return [settings.consul[0]?.repairToken.text, problem?.reason];
+  }
+
+  it.each([500, 429])(
+    'keeps the token while the API server returns %d',
+    async status => {
+      await lookUp();
+      failures.pods = status;
+      expect(await lookUp()).toEqual(['management', undefined]);
+    },
+  );
+
+  it.each([
+    ['the Secret is deleted', () => (failures.secrets = 404)],
+    ['the Secret is emptied', () => (token = '')],
+    ['the create role is revoked', () => (failures.pods = 403)],
+  ])('drops the token once %s', async (_, change) => {
+    expect(await lookUp()).toEqual(['management', undefined]);
+    change();
+    expect(await lookUp()).toEqual([undefined, 'unreadable']);
+    failures.pods = 500;
+    expect(await lookUp()).toEqual([undefined, 'unreadable']);
+  });
+});
