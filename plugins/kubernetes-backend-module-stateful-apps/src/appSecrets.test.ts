@@ -193,7 +193,7 @@ describe('Consul clusters that were created here', () => {
       reason: 'unreadable',
       message: expect.stringContaining('statefulApps.create.clusters'),
     };
-    expect((await ask()).failure).toMatchObject(failure);
+    expect((await ask()).failure).toMatchObject({ ...failure, status: 403 });
     expect((await (await snapshot()).json()).error).toMatchObject(failure);
   });
 

@@ -56,6 +56,13 @@ describe('AppSecrets', () => {
     return [settings.consul[0]?.repairToken.text, problem?.reason];
   }
 
+  it('reports no problem until the pod is known to be of a created app', async () => {
+    failures.pods = 403;
+    expect(await lookUp()).toEqual([undefined, undefined]);
+    failures = { secrets: 403 };
+    expect(await lookUp()).toEqual([undefined, 'unreadable']);
+  });
+
   it.each([500, 429])(
     'keeps the token while the API server returns %d',
     async status => {

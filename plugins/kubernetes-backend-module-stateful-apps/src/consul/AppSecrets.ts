@@ -61,7 +61,7 @@ interface Server {
 
 interface Lookup {
   access?: ConsulAccess;
-  /** Why the pod or its Secrets could not be read. */
+  /** Why the Secrets could not be read. Set only for apps that were created here. */
   problem?: GatewayError;
 }
 
@@ -70,6 +70,8 @@ interface Entry {
   lookup: Promise<Lookup>;
   /** The last result. It stays in use only during a transient failure. */
   access?: ConsulAccess;
+  /** Whether the pod was ever seen to be that of an app created here. */
+  isCreatedHere?: boolean;
 }
 
 /** Whether the gateway may read the Secrets of apps that were created in a namespace. */
@@ -121,7 +123,10 @@ export class AppSecrets {
     const entry: Entry = {
       expiresAt: this.now() + TTL_MS,
       access: previous?.access,
-      lookup: this.#read(target, server).then(
+      isCreatedHere: previous?.isCreatedHere,
+      lookup: this.#read(target, server, () => {
+        entry.isCreatedHere = true;
+      }).then(
         access => {
           entry.access = access;
           return { access };
@@ -131,6 +136,8 @@ export class AppSecrets {
           const isTransient =
             error instanceof GatewayError && TRANSIENT.includes(error.reason);
           if (!isTransient) entry.access = undefined;
+          // The Secrets are irrelevant to other apps, such as a Helm release.
+          if (!entry.isCreatedHere) return {};
           const problem = new GatewayError(
             'unreadable',
             `The ACL token of ${namespace}/${app} cannot be read with the credential of statefulApps.create.clusters: ${error.message}`,
@@ -153,6 +160,7 @@ export class AppSecrets {
   async #read(
     { cluster, settings }: Target,
     server: Required<Server>,
+    onCreatedHere: () => void,
   ): Promise<ConsulAccess | undefined> {
     const { namespace, app } = server;
     const target = { cluster, settings, use: 'create' as const };
@@ -181,6 +189,7 @@ export class AppSecrets {
       [`${app}-tls`, 'ca.crt'],
     ] as const) {
       if (!mounted.includes(name)) continue;
+      onCreatedHere();
       const secret = await get('secrets', name);
       if (secret === undefined) throw new Error(`Secret ${name} is missing.`);
       if (!isOurs(secret, app)) return undefined;

@@ -1,4 +1,5 @@
 import {
+  GatewayError,
   MemberOutcome,
   packOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
@@ -73,7 +74,9 @@ async function runOperation(
     if (access && usesTunnel) return await tunnels.ask(question, access);
     const answer = await members.ask(question);
     // An unreadable Secret matters only to servers that require its token.
-    return problem && answer.status === 403 ? problem : answer;
+    if (!problem || answer.status !== 403) return answer;
+    // The status is the backend's evidence that ACLs are enforced.
+    return new GatewayError(problem.reason, problem.message, { status: 403 });
   } catch (error) {
     return toGatewayError(error);
   }
