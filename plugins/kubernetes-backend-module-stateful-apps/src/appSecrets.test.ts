@@ -46,14 +46,26 @@ describe('Consul clusters that were created here', () => {
       clusters: [
         { name: 'one', namespaces: ['shop'], serviceAccountToken, ...more },
         { name: 'off', namespaces: ['shop'], serviceAccountToken },
+        ...['unverified', 'kubectl'].map(name => ({
+          name,
+          namespaces: ['shop'],
+          serviceAccountToken,
+          ...more,
+        })),
       ],
     });
     stack = await startStack({
-      clusters: ['one', 'off'].map(name => ({
-        name,
-        url: api.url,
-        authProvider: 'test',
-      })),
+      clusters: [
+        { name: 'one' },
+        { name: 'off' },
+        // The same server, at an address that does not count as loopback.
+        {
+          name: 'unverified',
+          url: api.url.replace('127.0.0.1', '0.0.0.0'),
+          skipTLSVerify: true,
+        },
+        { name: 'kubectl', authProvider: 'localKubectlProxy' },
+      ].map(cluster => ({ url: api.url, authProvider: 'test', ...cluster })),
       config: {
         permission: { enabled: true },
         statefulApps: {
@@ -203,6 +215,8 @@ describe('Consul clusters that were created here', () => {
     ['one', 'other', 'kv', false, 'statefulApps.backups.clusters'],
     ['one', 'shop', 'listed', false, 'snapshotToken'],
     ['off', 'shop', 'kv', false, 'useAppSecrets'],
+    ['unverified', 'shop', 'kv', false, 'skipTLSVerify'],
+    ['kubectl', 'shop', 'kv', false, 'kubectl proxy'],
   ])(
     'have their backups checked beforehand: %s/%s/%s, denied: %s',
     async (cluster, namespace, app, isDenied, fix) => {
