@@ -231,13 +231,17 @@ export class ClusterController {
 
   #goneReason(uid: string): string {
     const ref = this.#tracked.get(uid)?.ref;
-    const unreadable = this.#watcher
-      .freshness()
-      .find(({ resource }) => resource === 'statefulsets')
-      ?.unreadable?.find(
-        ({ namespace, name }) =>
-          namespace === ref?.namespace && name === ref?.name,
-      );
+    const sets = this.#watcher
+      .freshness({ namespace: ref?.namespace })
+      .find(({ resource }) => resource === 'statefulsets');
+    const isListed = ref && this.#watcher.namespaces().includes(ref.namespace);
+    if (sets?.state === 'forbidden' && !isListed) {
+      return `The StatefulSet is no longer watched. ${sets.message}`;
+    }
+    const unreadable = sets?.unreadable?.find(
+      ({ namespace, name }) =>
+        namespace === ref?.namespace && name === ref?.name,
+    );
     return unreadable
       ? `The StatefulSet can no longer be read: ${unreadable.why}.`
       : 'The StatefulSet was deleted.';

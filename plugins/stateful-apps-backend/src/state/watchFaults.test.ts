@@ -61,6 +61,7 @@ let gateway: FaultyGateway;
 let fleet: DefaultFleetWatcher;
 let clusters: FleetController;
 let lookup: AppLookup;
+let store: AppStore;
 
 async function pass(ms: number) {
   for (let passed = 0; passed < ms; passed += 250) {
@@ -89,7 +90,7 @@ async function start(fault: FaultyGateway['fault'] = () => undefined) {
   const config = new ConfigReader({
     statefulApps: { clusters: [{ name: 'one', namespaces: ['a', 'b'] }] },
   });
-  const store = new AppStore(clock);
+  store = new AppStore(clock);
   fleet = DefaultFleetWatcher.create({ gateway, clock, logger, config });
   clusters = new FleetController({
     ...{ fleet, gateway, clock, logger, apps: store },
@@ -172,6 +173,31 @@ describe('with namespace-scoped credentials', () => {
     await pass(5_000);
     expect(verdictIn('a').state).toBe('healthy');
     expect(verdictIn('unlisted').reason).toBe('Unreadable');
+  });
+
+  it('drops the apps of unlisted namespaces if cluster-wide access stays revoked', async () => {
+    await start();
+    const removals: string[] = [];
+    store.subscribe(change => {
+      if (change.type === 'removed') removals.push(change.reason);
+    });
+    const namespaces = () =>
+      [...store.records()].map(({ view }) => view.ref.namespace).sort();
+    gateway.fault = only('a', 'b');
+    gateway.cutWatches();
+    await pass(9 * 60_000);
+    expect(namespaces()).toEqual(['a', 'b', 'unlisted']);
+
+    await pass(2 * 60_000);
+    expect(namespaces()).toEqual(['a', 'b']);
+    expect(removals).toEqual([
+      expect.stringMatching(/no longer watched\. .*Add unlisted to/),
+    ]);
+    expect(verdictIn('a').state).toBe('healthy');
+
+    gateway.fault = () => undefined;
+    await pass(10 * 60_000);
+    expect(verdictIn('unlisted').state).toBe('healthy');
   });
 
   it('does not age the data of one namespace because another is stale', async () => {

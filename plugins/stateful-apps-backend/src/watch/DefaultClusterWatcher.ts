@@ -168,6 +168,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       ...this.#options,
       resource,
       counters,
+      store: this.#store,
       apply: event => {
         for (const uid of applyEvent(this.#store, event)) {
           this.#touched.add(uid);

@@ -2,7 +2,7 @@ import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
 import { sleep } from '../lib/clock';
 import { Reflector, ReflectorOptions } from './Reflector';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
-import { ReflectorState } from './types';
+import { ClusterStore, ReflectorState } from './types';
 
 /** How often cluster-wide access is retried. */
 const WIDER_MS = 10 * 60_000;
@@ -11,6 +11,7 @@ type Options = Omit<
   ReflectorOptions,
   'namespace' | 'endsWhenForbidden' | 'onState'
 > & {
+  store: ClusterStore;
   /** Watched one by one if cluster-wide access is forbidden. */
   namespaces: readonly string[];
   onStates: (states: ReflectorStates) => void;
@@ -52,9 +53,11 @@ export class ResourceWatcher {
     const reflectors = namespaces.map(namespace =>
       this.#reflector(namespace, false).run(narrow.signal),
     );
-    do {
+    for (;;) {
       await sleep(clock, WIDER_MS, signal);
-    } while (!signal.aborted && !(await this.#mayListAll(signal)));
+      if (signal.aborted || (await this.#mayListAll(signal))) break;
+      if (!signal.aborted) this.#dropUnlisted();
+    }
     end();
     await Promise.all(reflectors);
     signal.removeEventListener('abort', end);
@@ -67,6 +70,19 @@ export class ResourceWatcher {
       () => true,
       () => false,
     );
+  }
+
+  /**
+   * Objects outside the listed namespaces can no longer be updated. They are
+   * kept until the first failed retry, so a brief RBAC mistake removes no app.
+   */
+  #dropUnlisted(): void {
+    const { apply, resource, namespaces, store } = this.#options;
+    const uids = new Set<string>();
+    for (const { uid, namespace } of store.all(resource)) {
+      if (namespace && namespaces.includes(namespace)) uids.add(uid);
+    }
+    apply({ type: 'retain', resource, uids });
   }
 
   #reflector(
