@@ -57,7 +57,7 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     await picture('repair-template-form');
     await form.next('Review');
     await form.start();
-    await expect(form.logLine(/Not certain yet/)).toBeVisible();
+    await expect(form.logLine(/Waiting for a precheck/)).toBeVisible();
     task = page.url();
     const plan = page.getByRole('link', { name: /repair=quorum/ });
     await expect(plan).toBeVisible(READY);
@@ -107,7 +107,9 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
 
   await test.step('and there is a report', async () => {
     await repair.getByRole('button', { name: 'Read the report' }).click();
-    await expect(repair).toContainText('Lost or not');
+    await expect(
+      repair.getByRole('heading', { name: 'Data loss' }),
+    ).toBeVisible();
     await expectAccessible();
     const report = repair.getByRole('heading', { name: /^Repair of / });
     await report.evaluate(heading => heading.scrollIntoView());
@@ -130,7 +132,9 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     // The page has only those lines of the log that are in sight.
     const stream = page.waitForRequest(/\/tasks\/[^/]+\/eventstream/);
     await page.goto(task);
-    await expect(page.getByText('Lost or not')).toBeVisible(REPAIRED);
+    await expect(page.getByRole('heading', { name: 'Data loss' })).toBeVisible(
+      REPAIRED,
+    );
     expect(await page.content()).not.toContain(SECRET);
     const asked = await stream;
     const events = await page.request.get(
@@ -140,7 +144,7 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
       },
     );
     const log = await events.text();
-    expect(log).toContain('Not certain yet');
+    expect(log).toContain('Waiting for a precheck');
     for (const form of [SECRET, btoa(SECRET)]) expect(log).not.toContain(form);
     await picture('repair-template');
   });

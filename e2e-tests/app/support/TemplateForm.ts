@@ -42,7 +42,7 @@ export class TemplateForm {
 
   /** What the task ends with. */
   liveTab(): Locator {
-    return this.page.getByRole('link', { name: 'Its live tab' });
+    return this.page.getByRole('link', { name: 'Open the Stateful tab' });
   }
 
   /** A line of the task's log; of a long log the end is in sight. */
