@@ -1,3 +1,4 @@
+import { NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { forwardPorts } from './__testUtils__/forwardPorts';
 import { GatewayHarness } from './__testUtils__/GatewayHarness';
 import { makeCertificates } from './__testUtils__/makeCertificates';
@@ -207,6 +208,22 @@ describe('Consul clusters that were created here', () => {
     };
     expect((await ask()).failure).toMatchObject({ ...failure, status: 403 });
     expect((await (await snapshot()).json()).error).toMatchObject(failure);
+  });
+
+  it.each([
+    [{ command: 'check-rights', rights: ['key:write'] }, NO_TOKEN],
+    [{ command: 'count-keys' }, 1],
+  ])('name the unreadable Secret in a repair: %j', async (body, exitCode) => {
+    denied = true;
+    const response = await stack.send(
+      'PUT',
+      `/clusters/one/repair/namespaces/shop/pods/kv-0/containers/consul/command?app=kv&podUid=uid-${uids}&dataPath=/data`,
+      { body },
+    );
+    expect(await response.json()).toMatchObject({
+      exitCode,
+      stderr: expect.stringContaining('statefulApps.create.clusters'),
+    });
   });
 
   it.each([

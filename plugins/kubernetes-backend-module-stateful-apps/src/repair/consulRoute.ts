@@ -1,3 +1,4 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { UpstreamRequest } from '../apiServer/ApiServerClient';
@@ -14,7 +15,10 @@ import { repairSchemas } from './schemas';
 export type Target = z.infer<typeof repairSchemas.target>;
 
 /** The cluster, credential and deadlines of a repair request. */
-export type Upstream = Omit<UpstreamRequest, 'segments' | 'headers'>;
+export type Upstream = Omit<UpstreamRequest, 'segments' | 'headers'> & {
+  /** Why the app's own token could not be read. The request goes without it. */
+  secretProblem?: GatewayError;
+};
 
 /** A port-forward to Consul's API, and the token to send through it. */
 export interface Tunnel {
@@ -27,11 +31,27 @@ export interface Tunnel {
 export async function repairTarget(
   context: GatewayContext,
   target: Target,
-): Promise<WriteTarget> {
+): Promise<WriteTarget & Pick<Upstream, 'secretProblem'>> {
   const found = await writeTarget(context, { ...target, use: 'repair' });
   const server = { ...target, uid: target.podUid };
-  const { settings } = await context.appSecrets.settingsFor(found, server);
-  return { ...found, settings };
+  const { settings, problem } = await context.appSecrets.settingsFor(
+    found,
+    server,
+  );
+  return { ...found, settings, secretProblem: problem };
+}
+
+/** A 403, as Consul's API and its CLI report it. */
+const DENIED = /Permission denied|ACL not found|response code: 403/;
+
+/** Adds the cause to a failure's text if Consul denied a request whose token could not be read. */
+export function explainDenial(
+  text: string,
+  { secretProblem }: Upstream,
+): string {
+  return secretProblem && DENIED.test(text)
+    ? `${secretProblem.message} Without it: ${text}`
+    : text;
 }
 
 /**
@@ -114,11 +134,21 @@ export function contentRequest<T extends string>(
     target,
     meta: { ...target, content },
     container: { ...target, uid: target.podUid, maxBytes: MAX_BYTES },
-    upstream: async () => ({
-      ...(await repairTarget(context, target)),
-      headTimeoutMs: TIMEOUT_MS,
-      signal,
-    }),
+    async withUpstream(transfer: (upstream: Upstream) => Promise<void>) {
+      const upstream = {
+        ...(await repairTarget(context, target)),
+        headTimeoutMs: TIMEOUT_MS,
+        signal,
+      };
+      try {
+        await transfer(upstream);
+      } catch (error) {
+        if (error instanceof GatewayError) {
+          error.message = explainDenial(error.message, upstream);
+        }
+        throw error;
+      }
+    },
     signal,
   };
 }

@@ -80,7 +80,8 @@ export async function readRestoreFacts(
     if (!snapshotToken) {
       return {
         ...failed(
-          `ACLs are enabled. Set snapshotToken of ${setting} to the servers' acl.tokens.initial_management token.`,
+          upstream.secretProblem?.message ??
+            `ACLs are enabled. Set snapshotToken of ${setting} to the servers' acl.tokens.initial_management token.`,
         ),
         exitCode: NO_TOKEN,
       };

@@ -17,6 +17,7 @@ import { serveAccessReview } from '../http/serveAccessReview';
 import {
   accessConfigKey,
   commandTunnel,
+  explainDenial,
   repairTarget,
   Target,
   Upstream,
@@ -64,7 +65,8 @@ async function serveCommand(
       headTimeoutMs: TIMEOUT_MS,
       signal,
     };
-    return run(context, upstream, target, command);
+    const ran = await run(context, upstream, target, command);
+    return { ...ran, stderr: explainDenial(ran.stderr, upstream) };
   });
   response.json(result);
 }
@@ -139,13 +141,11 @@ function noToken(
   rights: readonly string[],
 ): ContainerResult {
   const at = accessConfigKey(upstream, target);
-  return {
-    exitCode: NO_TOKEN,
-    stdout: '',
-    stderr: `is missing: set repairToken of ${at} to a token with ${rights.join(
-      ', ',
-    )}`,
-  };
+  const detail =
+    upstream.secretProblem?.message ??
+    `set repairToken of ${at} to a token with ${rights.join(', ')}`;
+  // The backend recognizes the prefix, so never reword it.
+  return { exitCode: NO_TOKEN, stdout: '', stderr: `is missing: ${detail}` };
 }
 
 const object = '/objects/:resource/:name';

@@ -19,7 +19,7 @@ export async function serveLoad(
   request: Request,
   response: Response,
 ): Promise<void> {
-  const { content, target, container, meta, upstream } = contentRequest(
+  const { content, target, container, meta, withUpstream } = contentRequest(
     context,
     request,
     response,
@@ -31,36 +31,37 @@ export async function serveLoad(
     meta,
   };
   try {
-    await withAudit(context, request, event, async () => {
-      const { client, tunnels } = context;
-      const route = await upstream();
-      const body = unsealed(request.iterator({ destroyOnReturn: false }));
-      const isSnapshot = content === 'snapshot';
-      const tunnel = isSnapshot && snapshotTunnel(route, target);
-      if (tunnel) {
-        const { end, access, token } = tunnel;
-        const restored = await tunnels.run(end, access, token, api =>
-          changeOnce(() =>
-            api({ method: 'PUT', path: ['snapshot'], body }, async answer =>
-              answer.statusCode === 200
-                ? { exitCode: 0, stdout: '', stderr: '' }
-                : toFailedResult(answer),
+    await withAudit(context, request, event, () =>
+      withUpstream(async route => {
+        const { client, tunnels } = context;
+        const body = unsealed(request.iterator({ destroyOnReturn: false }));
+        const isSnapshot = content === 'snapshot';
+        const tunnel = isSnapshot && snapshotTunnel(route, target);
+        if (tunnel) {
+          const { end, access, token } = tunnel;
+          const restored = await tunnels.run(end, access, token, api =>
+            changeOnce(() =>
+              api({ method: 'PUT', path: ['snapshot'], body }, async answer =>
+                answer.statusCode === 200
+                  ? { exitCode: 0, stdout: '', stderr: '' }
+                  : toFailedResult(answer),
+              ),
             ),
-          ),
+          );
+          requireSuccess(restored);
+          return;
+        }
+        const argv = serverCommands.load[content](target.dataPath);
+        requireSuccess(
+          await runInContainer(client, route, {
+            ...container,
+            command: isSnapshot ? serverCommands.atAddress(argv, target) : argv,
+            stdin: body,
+            isWrite: true,
+          }),
         );
-        requireSuccess(restored);
-        return;
-      }
-      const argv = serverCommands.load[content](target.dataPath);
-      requireSuccess(
-        await runInContainer(client, route, {
-          ...container,
-          command: isSnapshot ? serverCommands.atAddress(argv, target) : argv,
-          stdin: body,
-          isWrite: true,
-        }),
-      );
-    });
+      }),
+    );
   } finally {
     // Discard unread input: the caller gets no response until its whole body is
     // consumed.
@@ -78,12 +79,13 @@ export async function serveSave(
   request: Request,
   response: Response,
 ): Promise<void> {
-  const { content, target, container, meta, upstream, signal } = contentRequest(
-    context,
-    request,
-    response,
-    ['data', 'snapshot', 'stale-snapshot', 'license'],
-  );
+  const { content, target, container, meta, withUpstream, signal } =
+    contentRequest(context, request, response, [
+      'data',
+      'snapshot',
+      'stale-snapshot',
+      'license',
+    ]);
   response.set({
     'Content-Type': 'application/octet-stream',
     'Cache-Control': 'no-store, no-transform',
@@ -98,31 +100,32 @@ export async function serveSave(
       if (!response.write(chunk)) await once(response, 'drain', { signal });
     }
   };
-  await withAudit(context, request, event, async () => {
-    const { client, tunnels } = context;
-    const route = await upstream();
-    const sendOutput = (command: readonly string[]) =>
-      send(readFromContainer(client, route, { ...container, command }));
-    const { save, atAddress } = serverCommands;
-    if (content === 'data') {
-      return sendOutput(save.data(target.dataPath, target.nodeId));
-    }
-    if (content === 'license') {
-      const config = await readAgentConfig(command =>
-        runInContainer(client, route, { ...container, command }),
+  await withAudit(context, request, event, () =>
+    withUpstream(async route => {
+      const { client, tunnels } = context;
+      const sendOutput = (command: readonly string[]) =>
+        send(readFromContainer(client, route, { ...container, command }));
+      const { save, atAddress } = serverCommands;
+      if (content === 'data') {
+        return sendOutput(save.data(target.dataPath, target.nodeId));
+      }
+      if (content === 'license') {
+        const config = await readAgentConfig(command =>
+          runInContainer(client, route, { ...container, command }),
+        );
+        return sendOutput(save.license(config && licensePathIn(config)));
+      }
+      const tunnel = snapshotTunnel(route, target);
+      if (!tunnel) return sendOutput(atAddress(save[content](), target));
+      const query = content === 'stale-snapshot' ? { stale: '' } : undefined;
+      return tunnels.use(tunnel.end, tunnel.access, tunnel.token, api =>
+        api({ path: ['snapshot'], query }, async answer => {
+          if (answer.statusCode !== 200)
+            requireSuccess(await toFailedResult(answer));
+          await send(answer);
+        }),
       );
-      return sendOutput(save.license(config && licensePathIn(config)));
-    }
-    const tunnel = snapshotTunnel(route, target);
-    if (!tunnel) return sendOutput(atAddress(save[content](), target));
-    const query = content === 'stale-snapshot' ? { stale: '' } : undefined;
-    return tunnels.use(tunnel.end, tunnel.access, tunnel.token, api =>
-      api({ path: ['snapshot'], query }, async answer => {
-        if (answer.statusCode !== 200)
-          requireSuccess(await toFailedResult(answer));
-        await send(answer);
-      }),
-    );
-  });
+    }),
+  );
   response.end();
 }
