@@ -4,7 +4,7 @@ import { advise } from './advise';
 
 const OPEN = { acl: false, minQuorum: 0, leavesOnTerminate: false };
 
-describe('servers that tell what they run with', () => {
+describe('servers that report their configuration', () => {
   it.each<[string, ConsulConfigFacts, AdviceReason[]]>([
     [
       'consul-k8s',
@@ -34,7 +34,7 @@ describe('servers that tell what they run with', () => {
         'MinQuorumZero',
       ],
     ],
-  ])('leave nothing of %s unchecked: %j', (manifest, config, expected) => {
+  ])('leave no check of %s skipped: %j', (manifest, config, expected) => {
     const { items, notChecked } = advise(askedInputs(manifest, config));
     expect(notChecked).toEqual([]);
     expect(items.map(({ reason }) => reason).sort()).toEqual(expected.sort());

@@ -6,7 +6,7 @@ import { ADVICE_CHECKS } from './advise';
 const PAGE = join(__dirname, '../../../../docs/advice.md');
 
 describe('the documentation of advice', () => {
-  it('tells of every reason, in the order of the checks, with its risk and source', () => {
+  it('lists every reason in check order, with its risk and source', () => {
     const sections = readFileSync(PAGE, 'utf8').split(/^##+ /m);
     const documented = sections.filter(text => /\*\*Source\*\*/.test(text));
     expect(documented.map(text => text.split('\n')[0])).toEqual(ADVICE_REASONS);

@@ -29,7 +29,7 @@ const {
   all,
 } = change;
 
-/** What else is the case, and what the advice on it must say. */
+/** Manifest changes, with the reason and text that each must produce. */
 const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
   [
     'ManagedBySource',
@@ -69,7 +69,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     meta('annotations', { 'meta.helm.sh/release-name': 'consul' }),
     /Helm’s release consul/,
   ],
-  ['NoPersistence', 'an emptyDir', emptyDir, /source emptyDir/],
+  ['NoPersistence', 'an emptyDir', emptyDir, /ephemeral volume \(emptyDir\)/],
   [
     'NoPersistence',
     'a mount beside the data',
@@ -78,20 +78,25 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
       delete set.spec.volumeClaimTemplates;
       podOf(set).volumes = [{ name: 'data', configMap: { name: 'data' } }];
     },
-    /\/consul\/data lies on no volume/,
+    /\/consul\/data is not on a volume/,
   ],
-  ['NoPersistence', 'one server', all(emptyDir, servers(1)), /each lose all/],
+  [
+    'NoPersistence',
+    'one server',
+    all(emptyDir, servers(1)),
+    /its node loses all data/,
+  ],
   [
     'LeaderProbeKillsSurvivors',
     'liveness by a command',
     probe('livenessProbe', exec('consul', 'operator', 'raft', 'list-peers')),
-    /livenessProbe asks consul operator raft list-peers/,
+    /livenessProbe uses consul operator raft list-peers/,
   ],
   [
     'LeaderProbeKillsSurvivors',
     'liveness by a script',
     probe('livenessProbe', exec('sh', '-c', '/bin/consul kv get up || exit 1')),
-    /asks consul kv get,/,
+    /uses consul kv get,/,
   ],
   [
     'LeaderProbeKillsSurvivors',
@@ -100,13 +105,13 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
       'livenessProbe',
       exec('sh', '-c', 'curl -s localhost:8500/v1/status/leader | grep 8300'),
     ),
-    /status\/leader, and looks for a name/,
+    /status\/leader with grep/,
   ],
   [
     'LeaderProbeKillsSurvivors',
     'start-up over HTTP',
     probe('startupProbe', { httpGet: { path: '/v1/health/node/a', port: 1 } }),
-    /startupProbe asks GET \/v1\/health/,
+    /startupProbe uses GET \/v1\/health/,
   ],
   [
     'BootstrapExpectUnlikeReplicas',
@@ -118,7 +123,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
   ],
   [
     'BootstrapExpectUnlikeReplicas',
-    'more servers, and the number a word of its own',
+    'more servers, and the number as a separate argument',
     set => {
       set.spec.replicas = 5;
       consulOf(set).args.splice(1, 1, '--bootstrap-expect', '3');
@@ -129,22 +134,22 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     'JoinsOtherNamespace',
     'no namespace',
     join('provider=k8s label_selector="app=consul"'),
-    /in namespace default, and run in course/,
+    /in namespace course, but retry-join searches default/,
   ],
   [
     'JoinsOtherNamespace',
     'another namespace',
     join('provider=k8s namespace=staging label_selector="app=consul"'),
-    /in namespace staging/,
+    /retry-join searches staging/,
   ],
   [
     'EvenServers',
     'two',
-    // Of three, autopilot could remove one.
+    // With three servers, autopilot could remove one.
     all(servers(2), args('-hcl=autopilot { min_quorum = 2 }')),
-    /bear the loss of 0 servers/,
+    /tolerate the failure of 0 servers/,
   ],
-  ['EvenServers', 'four', servers(4), /bear the loss of 1 server,/],
+  ['EvenServers', 'four', servers(4), /tolerate the failure of 1 server,/],
   ['NotKeptApart', 'nothing', set => delete podOf(set).affinity, /Nothing/],
   [
     'NotKeptApart',
@@ -157,7 +162,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
         },
       ],
     }),
-    /only where that is possible/,
+    /only if possible/,
   ],
   [
     'NotKeptApart',
@@ -187,7 +192,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     /topologySpreadConstraints, not required/,
   ],
   ['LeaveCannotWork', 'no token', args(ACL), /no token\./],
-  ['LeaveCannotWork', 'no address', args(HTTPS), /https only/],
+  ['LeaveCannotWork', 'no address', args(HTTPS), /HTTPS only/],
   [
     'LeaveCannotWork',
     'an address that is not https, and no token',
@@ -195,23 +200,23 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
       args(ACL, HTTPS),
       env({ name: 'CONSUL_HTTP_ADDR', value: 'http://127.0.0.1:8501' }),
     ),
-    /no token, and Consul listens for https only/,
+    /no token, and Consul listens on HTTPS only/,
   ],
   [
     'DoesNotLeave',
     'no hook',
     set => delete consulOf(set).lifecycle,
-    /end without leaving/,
+    /shut down without leaving/,
   ],
-  ['LeaveCutShort', 'the course’s 10 s', () => {}, /10 s to end/],
+  ['LeaveCutShort', 'the course’s 10 s', () => {}, /grace period is 10 s/],
   [
     'LeaveCutShort',
-    'leaving by itself',
+    'leave_on_terminate',
     set => {
       delete consulOf(set).lifecycle;
       consulOf(set).args.push('-hcl=leave_on_terminate = true');
     },
-    /10 s to end/,
+    /grace period is 10 s/,
   ],
   [
     'NoDisruptionBudget',
@@ -232,7 +237,12 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     args('-hcl=autopilot { min_quorum = 0 }'),
     /min_quorum 0\./,
   ],
-  ['NoBackup', 'no container that takes snapshots', () => {}, /not known here/],
+  [
+    'NoBackup',
+    'no container that takes snapshots',
+    () => {},
+    /External tools are not detected/,
+  ],
   ['ServiceNotHeadless', 'an address', () => {}, /consul is not headless/],
   [
     'ServiceNotHeadless',
@@ -243,7 +253,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
 ];
 
 describe('advice', () => {
-  it.each(FOUND)('%s is given on %s', (reason, _, what, text) => {
+  it.each(FOUND)('%s is reported for %s', (reason, _, what, text) => {
     const app = COURSE.with(what);
     const item = adviceOn(app, reason)!;
     expect(`${item?.sentence} ${item?.risk}`).toMatch(text);

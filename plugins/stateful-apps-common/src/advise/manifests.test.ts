@@ -3,8 +3,8 @@ import { adviceOn } from './__testUtils__/adviceOn';
 import { AppObjects } from './__testUtils__/AppObjects';
 import { advise } from './advise';
 
-/** All that is advised on manifests that people use, the gravest first. */
-const EXPECTED_DURATIONS: Record<string, AdviceReason[]> = {
+/** The recommendations for common manifests, most severe first. */
+const EXPECTED: Record<string, AdviceReason[]> = {
   'course-1': [
     'NoPersistence',
     'NotKeptApart',
@@ -58,7 +58,7 @@ const EXPECTED_DURATIONS: Record<string, AdviceReason[]> = {
   nginx: ['NotKeptApart', 'NoDisruptionBudget'],
 };
 
-/** What cannot be known of them. */
+/** The checks that are skipped for each manifest. */
 const NOT_CHECKED: Record<string, AdviceReason[]> = {
   kelseyhightower: ['LeaveCannotWork', 'MinQuorumZero'],
   'consul-k8s': ['DoesNotLeave', 'MinQuorumZero'],
@@ -74,21 +74,21 @@ function reasons(app: AppObjects): AdviceReason[] {
   return advise(app.inputs()).items.map(({ reason }) => reason);
 }
 
-describe.each(Object.keys(EXPECTED_DURATIONS))('the manifest %s', name => {
+describe.each(Object.keys(EXPECTED))('the manifest %s', name => {
   const app = AppObjects.load(name);
   const { items, notChecked } = advise(app.inputs());
 
-  it('gets this advice, and no other', () => {
-    expect(items.map(({ reason }) => reason)).toEqual(EXPECTED_DURATIONS[name]);
+  it('gets exactly these recommendations', () => {
+    expect(items.map(({ reason }) => reason)).toEqual(EXPECTED[name]);
   });
 
-  it('says what could not be looked at', () => {
+  it('lists the skipped checks', () => {
     expect(notChecked.map(({ reason }) => reason)).toEqual(
       NOT_CHECKED[name] ?? [],
     );
   });
 
-  it('says of each what it rests on, what it may cost and what to do', () => {
+  it('has evidence, a risk and a remedy for each recommendation', () => {
     for (const { evidence, sentence, risk, remedy, where } of items) {
       expect(evidence.length).toBeGreaterThan(0);
       for (const text of [sentence, risk, remedy, where]) {
@@ -98,7 +98,7 @@ describe.each(Object.keys(EXPECTED_DURATIONS))('the manifest %s', name => {
     }
   });
 
-  it('is rid of each when its patch is applied, and gets no other for it', () => {
+  it('loses each recommendation when its patch is applied, and gains none', () => {
     const before = reasons(app);
     for (const { reason, patch } of items) {
       if (!patch) continue;
@@ -107,7 +107,7 @@ describe.each(Object.keys(EXPECTED_DURATIONS))('the manifest %s', name => {
     }
   });
 
-  it('is rid of all that has a patch when they are applied one after another', () => {
+  it('loses all patchable recommendations when the patches are applied in sequence', () => {
     let patched = app;
     for (const { reason } of items) {
       const { patch } = adviceOn(patched, reason)!;

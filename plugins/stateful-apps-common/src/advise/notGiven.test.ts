@@ -35,7 +35,7 @@ const NOT_FOUND: Array<[AdviceReason, string, Change]> = [
       'app.kubernetes.io/instance': 'consul',
     }),
   ],
-  ['NoPersistence', 'a claim for each', () => {}],
+  ['NoPersistence', 'a PVC per replica', () => {}],
   [
     'NoPersistence',
     'a directory of the node',
@@ -137,13 +137,13 @@ const NOT_FOUND: Array<[AdviceReason, string, Change]> = [
   ],
   [
     'LeaveCannotWork',
-    'leaving by itself besides',
+    'leave_on_terminate in addition',
     args(ACL, '-hcl=leave_on_terminate = true'),
   ],
   ['DoesNotLeave', 'a hook', () => {}],
   [
     'DoesNotLeave',
-    'leaving by itself',
+    'leave_on_terminate',
     set => {
       delete consulOf(set).lifecycle;
       consulOf(set).args.push('-hcl=leave_on_terminate = true');
@@ -189,10 +189,10 @@ const NOT_FOUND: Array<[AdviceReason, string, Change]> = [
 ];
 
 describe('advice', () => {
-  it.each(NOT_FOUND)('%s is not given on %s', (reason, _, what) => {
+  it.each(NOT_FOUND)('%s is not reported for %s', (reason, _, what) => {
     const { items, notChecked } = advise(COURSE.with(what).inputs());
-    const told = [...items, ...notChecked].map(each => each.reason);
-    expect(told).not.toContain(reason);
+    const reasons = [...items, ...notChecked].map(each => each.reason);
+    expect(reasons).not.toContain(reason);
   });
 
   it.each<[AdviceReason, string, Change]>([
@@ -217,7 +217,7 @@ describe('advice', () => {
       'nothing that is read',
       set => consulOf(set).args.splice(1, 1),
     ],
-  ])('%s is not known with %s', (reason, _, what) => {
+  ])('%s is skipped with %s', (reason, _, what) => {
     const { items, notChecked } = advise(COURSE.with(what).inputs());
     expect(items.map(each => each.reason)).not.toContain(reason);
     expect(notChecked.map(each => each.reason)).toContain(reason);
@@ -226,7 +226,7 @@ describe('advice', () => {
   it.each<[AdviceReason, string]>([
     ['NoDisruptionBudget', 'poddisruptionbudgets'],
     ['ServiceNotHeadless', 'services'],
-  ])('%s is not known where %s may not be read', (reason, resource) => {
+  ])('%s is skipped if listing %s is forbidden', (reason, resource) => {
     const inputs = COURSE.inputs();
     inputs.freshness = inputs.freshness.map(each =>
       each.resource === resource
@@ -237,7 +237,7 @@ describe('advice', () => {
     expect(items.map(each => each.reason)).not.toContain(reason);
     expect(notChecked).toContainEqual({
       reason,
-      why: expect.stringMatching(`${resource} may not be read`),
+      why: expect.stringMatching(`cannot list ${resource}`),
     });
   });
 });

@@ -27,7 +27,7 @@ const {
 const PATCH = 'kubectl -n course patch statefulset consul';
 const BY_ROLL_OUT = `${PATCH} --type=strategic --patch-file=advice.yaml`;
 
-describe('what is advised', () => {
+describe('a recommendation', () => {
   it('leaves rules about other pods in place', () => {
     const other = { matchLabels: { app: 'other' } };
     const app = COURSE.with(
@@ -43,7 +43,7 @@ describe('what is advised', () => {
     ).toEqual([other, OWN]);
   });
 
-  it('changes no argument that has become another by then', () => {
+  it('does not patch an argument that has changed meanwhile', () => {
     const app = COURSE.with(set => {
       set.spec.replicas = 5;
     });
@@ -52,7 +52,7 @@ describe('what is advised', () => {
     expect(() => moved.patched(patch!)).toThrow();
   });
 
-  it('tells how to make a change that a script hides, without a patch', () => {
+  it('has instructions but no patch if a script starts the agent', () => {
     const app = AppObjects.load('consul-k8s').with(set => {
       set.spec.replicas = 5;
     });
@@ -62,14 +62,14 @@ describe('what is advised', () => {
     expect(item.commands).toBeUndefined();
   });
 
-  it('finds another name for the volume where its own is taken', () => {
+  it('picks another volume name if the default is in use', () => {
     const app = AppObjects.load('course-1').with(set => {
       podOf(set).volumes = [{ name: 'data', configMap: { name: 'a' } }];
     });
     expect(adviceOn(app, 'NoPersistence')!.patch!.yaml).toMatch(/name: data-1/);
   });
 
-  it('puts a claim in the place of the volume that goes with the pod', () => {
+  it('replaces an ephemeral volume with a PVC', () => {
     const app = COURSE.with(emptyDir);
     const { patch } = adviceOn(app, 'NoPersistence')!;
     const [, set] = app.patched(patch!).objects;
@@ -80,14 +80,14 @@ describe('what is advised', () => {
     expect(set.spec.volumeClaimTemplates[0].metadata.name).toBe('data');
   });
 
-  it('makes no Service headless that serves clients from outside', () => {
+  it('does not patch a Service for external clients', () => {
     const app = COURSE.with(service({ type: 'LoadBalancer' }));
     const item = adviceOn(app, 'ServiceNotHeadless')!;
     expect(item.patch).toBeUndefined();
     expect(item.remedy).toMatch(/LoadBalancer/);
   });
 
-  it('sets min_quorum in the cluster that has formed as well, which keeps its own', () => {
+  it('also sets min_quorum in the running cluster', () => {
     const set = /exec consul-0 .* set-config -min-quorum=2$/;
     expect(adviceOn(COURSE, 'MinQuorumZero')!.commands!.at(-1)).toMatch(set);
     const isZero = COURSE.with(args('-hcl=autopilot { min_quorum = 0 }'));
@@ -96,7 +96,7 @@ describe('what is advised', () => {
     ]);
   });
 
-  it('has servers of Consul replaced each once the one before votes', () => {
+  it('replaces each Consul server only after the previous one is a voter', () => {
     const { commands } = adviceOn(COURSE, 'LeaveCutShort')!;
     expect(commands).toEqual([
       expect.stringMatching(/^votes\(\) .* list-peers/),
@@ -115,7 +115,7 @@ describe('what is advised', () => {
   });
 
   it.each([2, 4])(
-    'waits for no votes where there is to be one server more than %i',
+    'does not wait for voters when it adds a server to %i',
     replicas => {
       const app = COURSE.with(servers(replicas));
       const { patch, commands } = adviceOn(app, 'EvenServers')!;
@@ -142,12 +142,12 @@ describe('what is advised', () => {
       }),
     ],
     ['an https address', args(HTTPS)],
-  ])('waits for no votes where env lacks %s', (_, what) => {
+  ])('does not wait for voters if env lacks %s', (_, what) => {
     const { commands } = adviceOn(COURSE.with(what), 'LeaveCutShort')!;
     expect(commands).toEqual([BY_ROLL_OUT]);
   });
 
-  it('waits for no votes where every server says that no cluster has formed', () => {
+  it('does not wait for voters if every server reports that no cluster has formed', () => {
     const inputs = loadFixture('consul-bootstrap-expect-unmet');
     const commandsBy = (probes: typeof inputs.probes) =>
       advise({ ...inputs, probes }).items.find(
@@ -160,7 +160,7 @@ describe('what is advised', () => {
     expect(commandsBy(new Map([one]))).toContain('all_vote');
   });
 
-  it('waits for votes where env has what Consul asks for', () => {
+  it('waits for voters if env has the required token and address', () => {
     const app = COURSE.with(
       all(
         args(ACL, HTTPS),
@@ -174,14 +174,14 @@ describe('what is advised', () => {
     expect(commands).toContainEqual(expect.stringMatching(/until votes /));
   });
 
-  it('says that pods wait for their deletion under OnDelete', () => {
+  it('explains that OnDelete requires deleting the pods', () => {
     const app = COURSE.with(set => {
       set.spec.updateStrategy = { type: 'OnDelete' };
     });
     expect(adviceOn(app, 'LeaveCutShort')!.remedy).toMatch(/OnDelete/);
   });
 
-  it('holds no key, no token and no value of env', () => {
+  it('contains no key, token or env value', () => {
     const canary = 'c4n4ry';
     const app = COURSE.with(
       all(

@@ -11,19 +11,19 @@ type Trap =
   | 'CannotRejoin'
   | 'RetentionDeletesData';
 
-/** A recorded cluster for each reason, and what is said of it. */
+/** A recorded cluster and the expected sentence for each reason. */
 const RECORDED: Record<Exclude<AdviceReason, Trap>, [FixtureName, string]> = {
   ManagedBySource: [
     'consul-two-leaders',
-    'The StatefulSet is made from Argo CD’s Application course.',
+    'The StatefulSet is managed by Argo CD’s Application course.',
   ],
   NoPersistence: [
     'consul-quorum-lost',
-    '/consul/data lies on no volume: it is part of the container and goes with it.',
+    '/consul/data is not on a volume, so it is lost with the container.',
   ],
   LeaderProbeKillsSurvivors: [
     'consul-leader-probe',
-    'The livenessProbe asks consul operator raft list-peers, which fails when there is no leader.',
+    'The livenessProbe uses consul operator raft list-peers, which fails without a leader.',
   ],
   BootstrapExpectUnlikeReplicas: [
     'consul-bootstrap-expect-unmet',
@@ -31,24 +31,27 @@ const RECORDED: Record<Exclude<AdviceReason, Trap>, [FixtureName, string]> = {
   ],
   JoinsOtherNamespace: [
     'consul-bootstrap-expect-unmet',
-    'The servers look for each other in namespace default, and run in common-fixtures. Without namespace= Consul looks in default.',
+    'The servers run in namespace common-fixtures, but retry-join searches default. Without namespace=, Consul searches default.',
   ],
-  EvenServers: ['consul-two-leaders', '2 servers are an even number.'],
+  EvenServers: [
+    'consul-two-leaders',
+    'The cluster has 2 servers, an even number.',
+  ],
   NotKeptApart: [
     'consul-ghost-peer',
     'Nothing keeps the pods on different nodes.',
   ],
   LeaveCannotWork: [
     'consul-client-certificate',
-    'The preStop hook runs consul leave, which fails: Consul listens for https only and the hook is not told so.',
+    'The preStop hook runs consul leave, which fails: Consul listens on HTTPS only and the hook has no HTTPS address.',
   ],
   DoesNotLeave: [
     'consul-ghost-peer',
-    'Servers end without leaving: no preStop hook runs consul leave, and leave_on_terminate is off.',
+    'Servers shut down without leaving the cluster: no preStop hook runs consul leave, and leave_on_terminate is off.',
   ],
   LeaveCutShort: [
     'consul-leave-cut-short',
-    'A pod has 1 s to end, and leaving takes Consul up to 12 s.',
+    'The termination grace period is 1 s, but Consul takes up to 12 s to leave.',
   ],
   NoDisruptionBudget: [
     'consul-ghost-peer',
@@ -60,7 +63,7 @@ const RECORDED: Record<Exclude<AdviceReason, Trap>, [FixtureName, string]> = {
   ],
   NoBackup: [
     'consul-quorum-lost',
-    'No snapshots are known: no container of the pods takes any. What else may take them is not known here.',
+    'No backup tool was found: no container in the pods takes snapshots. External tools are not detected.',
   ],
   ServiceNotHeadless: [
     'consul-quorum-lost',
@@ -68,11 +71,11 @@ const RECORDED: Record<Exclude<AdviceReason, Trap>, [FixtureName, string]> = {
   ],
   NoIndexPage: [
     'web-missing-index',
-    'noindex-0 answers / with 403: the server finds no page there.',
+    'noindex-0 returns 403 for /: there is no index page.',
   ],
   SamePage: [
     'web-same-page',
-    'web-same-0, web-same-1 serve the same page as another, though each has a volume of its own.',
+    'web-same-0, web-same-1 serve the same page as another replica, although each has its own volume.',
   ],
 };
 

@@ -13,7 +13,7 @@ describe('advice on web servers', () => {
   ) => advise(app.inputs(pages)).items.map(({ reason }) => reason);
   const page = (sha256: string) => ({ status: 200, sha256 });
 
-  it('tells of identities that serve the same page from volumes of their own', () => {
+  it('reports replicas that serve the same page from separate volumes', () => {
     const pages = [page('a'), page('a')];
     expect(reasons({ pages })).toContain('SamePage');
     expect(reasons({ pages: [page('a'), page('b')] })).not.toContain(
@@ -26,25 +26,25 @@ describe('advice on web servers', () => {
     expect(reasons({ pages }, shared)).not.toContain('SamePage');
   });
 
-  it.each([403, 404])('tells of an identity that answers %s', status => {
+  it.each([403, 404])('reports a replica that returns %s', status => {
     const pages = [page('a'), { status }];
     const item = advise(NGINX.inputs({ pages })).items[0];
     expect(item).toMatchObject({
       reason: 'NoIndexPage',
       severity: 'high',
-      sentence: `nginx-1 answers / with ${status}: the server finds no page there.`,
+      sentence: `nginx-1 returns ${status} for /: there is no index page.`,
       commands: [
         'kubectl -n course exec nginx-1 -c nginx -- ls -l /usr/share/nginx/html',
       ],
     });
   });
 
-  it('takes neither an error of the server nor silence for a missing page', () => {
+  it('does not treat a server error or no response as a missing page', () => {
     const pages = [{ status: 500 }, {}];
     expect(reasons({ pages })).not.toContain('NoIndexPage');
   });
 
-  it('tells of pages that go with the pod, unless an init container makes them again', () => {
+  it('reports pages on an ephemeral volume, unless an init container recreates them', () => {
     const filled = NGINX.with(set => {
       delete set.spec.volumeClaimTemplates;
       podOf(set).volumes = [{ name: 'www', emptyDir: {} }];

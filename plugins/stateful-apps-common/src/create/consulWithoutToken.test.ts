@@ -3,7 +3,10 @@ import { assessApp } from '../assess/assessApp';
 import { AppView, ConsulProbe } from '../model';
 import { describeProgress } from './progress';
 
-/** What servers with access control tell those who have no token: who leads and who is in raft. */
+/**
+ * Servers with ACLs that reveal only the leader and the Raft peers without a
+ * token.
+ */
 function assessed(change: (probe: ConsulProbe) => void = () => {}): AppView {
   const inputs = loadFixture('consul-persistent-healthy');
   inputs.statefulSet.app.settings.push({
@@ -18,7 +21,7 @@ function assessed(change: (probe: ConsulProbe) => void = () => {}): AppView {
       const errors = refused.map(path => ({
         kind: 'acl' as const,
         endpoint: `GET /v1/${path}`,
-        message: 'Consul wants a token with operator:read.',
+        message: 'Consul requires a token with operator:read.',
       }));
       const told = { kind, podUid, at, leader, peers, members: [], errors };
       change(told as ConsulProbe);
@@ -36,16 +39,15 @@ function stepsOf(view: AppView, voters?: string[]) {
   );
 }
 
-const HIDDEN =
-  'Access control hides members from those who ask without a token.';
+const HIDDEN = 'ACLs hide the members from requests without a token.';
 
-describe('Consul with access control, asked without a token', () => {
-  it('tells who leads and how many are in raft, and is not called healthy for it', () => {
+describe('Consul with ACLs, queried without a token', () => {
+  it('shows the leader and the number of peers, but is not reported healthy', () => {
     const view = assessed();
     expect(view.quorum).toEqual({
       leader: 'consul-persistent-0',
       sentence:
-        'Quorum unknown: Consul wants a token with operator:read. consul-persistent-0 leads; 3 servers are in raft.',
+        'Quorum unknown: Consul requires a token with operator:read. consul-persistent-0 is the leader; 3 servers are in Raft.',
     });
     expect(view.verdict).toMatchObject({
       state: 'unknown',
@@ -69,20 +71,20 @@ describe('Consul with access control, asked without a token', () => {
     ]);
   });
 
-  it('waits for each server until it is known to vote, where that can be known', () => {
+  it('waits for each server to be a voter, if voters can be determined', () => {
     const view = assessed();
     const all = view.identities.map(({ name }) => name);
     const some = stepsOf(view, all.slice(0, 2)).map(([, voter]) => voter);
     expect(some).toEqual([
       ['voter', 'passed', undefined],
       ['voter', 'passed', undefined],
-      ['voter', 'waiting', 'None of its servers has said yet that it votes.'],
+      ['voter', 'waiting', 'No server has reported it as a voter yet.'],
     ]);
     expect(describeProgress(view, all.slice(0, 2)).done).toBe(false);
     expect(describeProgress(view, all).done).toBe(true);
   });
 
-  it('counts who votes as joined, where gossip is hidden and raft does not tell', () => {
+  it('counts a voter as joined if gossip is hidden and Raft does not list it', () => {
     const view = assessed();
     for (const { member } of view.identities) member!.raft = 'unknown';
     expect(stepsOf(view)[1][0]).toEqual(['joined', 'unknown', HIDDEN]);
@@ -95,20 +97,20 @@ describe('Consul with access control, asked without a token', () => {
     expect(stepsOf(view, all)[1][0]).toEqual(['joined', 'passed', undefined]);
   });
 
-  it('is not said to form by what is hidden, and waits for its leader', () => {
+  it('does not infer from hidden data that a cluster forms, and waits for a leader', () => {
     const view = assessed(probe => {
       probe.leader = '';
       probe.peers = [];
     });
     expect(view.verdict).toMatchObject({
       state: 'unknown',
-      sentence: 'Quorum unknown: Consul wants a token with operator:read.',
+      sentence: 'Quorum unknown: Consul requires a token with operator:read.',
     });
     expect(describeProgress(view).done).toBe(false);
     expect(stepsOf(view)).toEqual(
       view.identities.map(() => [
-        ['joined', 'waiting', 'Its servers know no leader yet.'],
-        ['voter', 'waiting', 'Its servers know no leader yet.'],
+        ['joined', 'waiting', 'The servers have no leader yet.'],
+        ['voter', 'waiting', 'The servers have no leader yet.'],
       ]),
     );
   });
@@ -120,6 +122,6 @@ describe('Consul with access control, asked without a token', () => {
     const joined = stepsOf(view).map(([[, state]]) => state);
     expect(joined.filter(state => state === 'passed')).toHaveLength(2);
     expect(joined.filter(state => state === 'unknown')).toHaveLength(1);
-    expect(view.quorum?.sentence).toMatch(/2 servers are in raft\.$/);
+    expect(view.quorum?.sentence).toMatch(/2 servers are in Raft\.$/);
   });
 });

@@ -23,7 +23,7 @@ function marksOf(input: object) {
 }
 
 describe('describedEntity', () => {
-  it('reads what was asked for when the app was created', () => {
+  it('reads the description from the create request', () => {
     const marks = marksOf({ entityRef: 'component:default/Pages', entity });
     expect(describedEntity(marks)).toEqual({
       entityRef: 'component:default/pages',
@@ -31,21 +31,21 @@ describe('describedEntity', () => {
     });
   });
 
-  it('reads nothing where no description was given', () => {
+  it('returns nothing without a description', () => {
     expect(describedEntity(marksOf({}))).toBeUndefined();
     expect(
       describedEntity(marksOf({ entityRef: 'component:default/pages' })),
     ).toBeUndefined();
   });
 
-  it('reads nothing of a set that was not created here', () => {
+  it('returns nothing for a StatefulSet that the plugin did not create', () => {
     const marks = marksOf({ entityRef: 'component:default/pages', entity });
     const labels = { ...marks.labels, 'app.kubernetes.io/managed-by': 'Helm' };
     expect(describedEntity({ ...marks, labels })).toBeUndefined();
   });
 
   it.each(['', '{', 'null', '{"owner":"nobody"}', '{"owner":1}', '{"x":2}'])(
-    'reads nothing of the description %j',
+    'returns nothing for the description %j',
     text => {
       const marks = marksOf({ entityRef: 'component:default/pages', entity });
       const annotations = {

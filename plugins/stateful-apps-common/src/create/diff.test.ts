@@ -21,7 +21,7 @@ const bookkeeping = {
 };
 
 describe('diffObject', () => {
-  it('has no line where nothing changes but what the API server keeps', () => {
+  it('is empty if only server-maintained fields change', () => {
     const before = setOf({});
     const after = setOf({});
     Object.assign(after.metadata, bookkeeping);
@@ -30,7 +30,7 @@ describe('diffObject', () => {
     expect(diffObject(undefined, undefined)).toEqual([]);
   });
 
-  it('shows a change under the keys where it stands', () => {
+  it('shows a change under its parent keys', () => {
     const before = setOf({ servers: 3, persistence: { type: 'emptyDir' } });
     const after = setOf({
       servers: 5,
@@ -54,7 +54,7 @@ describe('diffObject', () => {
     ]);
   });
 
-  it('does not take what went for the place of what came', () => {
+  it('does not use a removed line as the parent of an added line', () => {
     const before = { spec: { hosts: ['a'] }, type: 'x' };
     const after = { spec: { hosts: ['a', 'b'] } };
     expect(diffObject(before, after)).toEqual([
@@ -65,7 +65,7 @@ describe('diffObject', () => {
     ]);
   });
 
-  it('shows all of an object that comes or goes, beginning with what it is', () => {
+  it('shows a created or deleted object in full, starting with its kind', () => {
     const set = setOf({});
     const came = diffObject(undefined, set);
     expect(came.slice(0, 2)).toEqual([
@@ -77,7 +77,7 @@ describe('diffObject', () => {
     expect(went.map(line => line[0])).toEqual(came.map(() => '-'));
   });
 
-  it('never shows a value of a Secret, nor what `kubectl apply` kept of it', () => {
+  it('never shows Secret values, even from the last-applied annotation', () => {
     const [need] = buildApp(parseConsulInput(place)).secrets;
     const before: any = buildSecret(need, { key: 'hunter1', same: 'hunter2' });
     const after: any = buildSecret(need, {
@@ -93,7 +93,7 @@ describe('diffObject', () => {
     expect(diff).toEqual([
       ' data:',
       '-  key: <set>',
-      '+  key: <set anew>',
+      '+  key: <changed>',
       '+  more: <set>',
       '+stringData:',
       '+  text: <set>',
@@ -109,7 +109,7 @@ describe('diffObject', () => {
     }
   });
 
-  it('keeps its head with huge and with odd objects', () => {
+  it('handles huge and malformed objects', () => {
     const pages = (text: string) => ({
       kind: 'ConfigMap',
       data: {

@@ -4,7 +4,7 @@ import { ConsulInput, CreateInput, NginxInput } from './input/types';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 
-/** One choice for each input beyond the place, other than the one that is made where it is left out. */
+/** A non-default value for every option except cluster, namespace and name. */
 type Choices<T> = Required<
   Omit<T, Exclude<keyof CreateInput, 'resources' | 'entityRef'>>
 >;
@@ -36,7 +36,7 @@ const NGINX: Choices<NginxInput> = {
   resources: { limits: { memory: '256Mi' } },
 };
 
-describe('every choice makes another app', () => {
+describe('every option changes the manifests', () => {
   it.each(Object.entries(CONSUL))('of Consul: %s', (name, value) => {
     const usual = buildApp(parseConsulInput(place));
     expect(buildApp(parseConsulInput({ ...place, [name]: value }))).not.toEqual(

@@ -13,7 +13,7 @@ function build(choices: object) {
 }
 
 describe('ownership', () => {
-  it('stands on every object, Secret and claim that is made', () => {
+  it('is recorded on every object, Secret and PVC', () => {
     const { objects, secrets } = build({
       entityRef: 'Component:default/Web',
       entity: { owner: 'group:default/Team' },
@@ -33,7 +33,7 @@ describe('ownership', () => {
     expect(commonOwnership(all)).toEqual({ entityRef, owner });
   });
 
-  it('is nobody’s unless all that is left agrees', () => {
+  it('is undefined unless all remaining objects agree', () => {
     const mark = (annotations?: object) => ({ metadata: { annotations } });
     const ours = mark({
       'stateful-apps.io/entity': entityRef,
@@ -58,7 +58,7 @@ describe('ownership', () => {
 });
 
 describe('keepClaimTemplates', () => {
-  it('leaves the marks of claims as they stand, which never change', () => {
+  it('keeps the immutable metadata of existing PVC templates', () => {
     const before: any = build({}).objects.at(-1);
     const wanted: any = build({ entityRef, servers: 5 }).objects.at(-1);
     const { spec }: any = keepClaimTemplates(wanted, before);

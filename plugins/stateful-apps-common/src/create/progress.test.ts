@@ -18,7 +18,7 @@ function stepsOf(view: AppView): string[] {
 }
 
 describe('describeProgress', () => {
-  it('is done where every server is a voter and ready', () => {
+  it('is done when every server is a voter and ready', () => {
     const view = viewOf('consul-persistent-healthy');
     expect(describeProgress(view).done).toBe(true);
     expect(stepsOf(view)[0]).toBe(
@@ -27,7 +27,7 @@ describe('describeProgress', () => {
     expect(stepsOf(view)).toHaveLength(3);
   });
 
-  it('has no volume to wait for where there is none', () => {
+  it('skips the volume step without a PVC', () => {
     expect(stepsOf(viewOf('consul-no-volume'))[0]).not.toMatch(/volume/);
   });
 
@@ -37,7 +37,7 @@ describe('describeProgress', () => {
     expect(describeProgress(view).done).toBe(true);
   });
 
-  it('says why a claim is not bound, and who waits for whom', () => {
+  it('explains why a PVC is not bound, and which pod waits for which', () => {
     const { identities, done } = describeProgress(viewOf('pending-no-storage'));
     expect(done).toBe(false);
     const waiting = identities.flatMap(({ steps }) =>
@@ -46,11 +46,11 @@ describe('describeProgress', () => {
     expect(waiting.length).toBeGreaterThan(0);
     for (const { why } of waiting) expect(why).toBeTruthy();
     expect(waiting.find(({ step }) => step === 'volume bound')!.why).toMatch(
-      /^Claim .* is Pending: /,
+      /^PVC .* is Pending: /,
     );
   });
 
-  it('is not done while a server that is ready is no voter, whoever says that it votes', () => {
+  it('is not done while a ready server is not a voter, even if the voter list names it', () => {
     const view = viewOf('consul-quorum-lost-survivor-has-data');
     const names = view.identities.map(({ name }) => name);
     const { identities, done } = describeProgress(view, names);
@@ -63,7 +63,7 @@ describe('describeProgress', () => {
     expect(waits.length).toBeGreaterThan(0);
   });
 
-  it('does not wait for what can never be known, and does not call it passed', () => {
+  it('neither waits for nor passes a step that cannot be observed', () => {
     const off = viewOf('probing-off');
     expect(stepsOf(off)[0]).toMatch(
       /joined unknown, voter unknown, ready passed/,
@@ -81,7 +81,7 @@ describe('describeProgress', () => {
     expect(stepsOf(closed)[0]).toMatch(/joined waiting, voter waiting/);
   });
 
-  it('waits for servers that were not asked yet, also where they may tell nothing', () => {
+  it('waits for servers that were not queried yet, even with ACLs', () => {
     const fresh = viewOf('consul-persistent-healthy');
     fresh.settings.push({ name: 'acl', value: 'enabled', source: 'args' });
     for (const identity of fresh.identities) delete identity.member;
@@ -89,7 +89,7 @@ describe('describeProgress', () => {
     expect(describeProgress(fresh).done).toBe(false);
   });
 
-  it('is not done before every identity is there, nor while a pod goes', () => {
+  it('is not done while a replica is missing or terminating', () => {
     const view = viewOf('consul-persistent-healthy');
     view.set.replicas = 5;
     expect(describeProgress(view).done).toBe(false);
@@ -98,7 +98,7 @@ describe('describeProgress', () => {
     expect(describeProgress(going).done).toBe(false);
   });
 
-  it('does not wait for identities that are to be removed', () => {
+  it('does not wait for replicas that are being removed', () => {
     const view = viewOf('condemned-and-leftover');
     const condemned = view.identities.filter(
       ({ role }) => role === 'condemned',
@@ -122,7 +122,7 @@ describe('formatMembers', () => {
     );
   });
 
-  it('has a hyphen for what is not known, and never a guess', () => {
+  it('shows a hyphen for unknown values', () => {
     const lines = formatMembers(viewOf('probing-off')).split('\n');
     expect(lines[1]).toMatch(
       /^consul-persistent-0 +\S+ +unknown {2}server {2}- +-$/,

@@ -14,7 +14,7 @@ function render(choices: object) {
 }
 
 describe('renderYaml', () => {
-  it('says the same as the objects, whatever the options', () => {
+  it('round-trips the objects for all options', () => {
     for (const request of createCases(place)) {
       const manifests = buildApp(request);
       const [{ path, content }] = renderYaml(manifests);
@@ -27,7 +27,7 @@ describe('renderYaml', () => {
     }
   });
 
-  it('is always the same text, as a person would write it', () => {
+  it('is deterministic, conventional YAML', () => {
     const { yaml } = render({ tls: true });
     expect(render({ tls: true }).yaml).toEqual(yaml);
     expect(yaml.content).toMatch(
@@ -41,7 +41,7 @@ describe('renderYaml', () => {
     );
   });
 
-  it('quotes what kubectl would read as something else than text', () => {
+  it('quotes strings that kubectl would parse as another type', () => {
     const [{ content }] = renderYaml(
       buildApp(parseConsulInput({ ...place, name: 'no' })),
     );
@@ -67,22 +67,22 @@ describe('renderYaml', () => {
     );
   });
 
-  it('tells when the certificate ends, and how servers get another one', () => {
+  it('explains when the certificate expires and how to renew it', () => {
     const { content } = render({ tls: true }).readme;
-    expect(content).toMatch(/ends 365 days after it was made/);
+    expect(content).toMatch(/expires after 365 days/);
     expect(content).toContain('kubectl -n course delete secret web-tls');
     expect(content).toContain('kill -HUP $(pidof consul)');
-    // All blocks together are a script that makes the app.
+    // Together, the code blocks form a script that creates the app.
     expect(content.match(/```sh/g)).toHaveLength(4);
     expect(render({}).readme.content).not.toMatch(/certificate/);
   });
 
-  it('says what to leave out where the StatefulSet stands without it', () => {
+  it('explains which label to remove if the existing StatefulSet lacks it', () => {
     const label = 'stateful-apps.io/gossip-key';
     const { yaml, readme } = render({});
     expect(yaml.content).toContain(`${label}: web-gossip`);
     expect(readme.content).toContain(
-      `lack the label \`${label}\`, take it out of \`web.yaml\``,
+      `lack the label \`${label}\`, remove that label from \`web.yaml\``,
     );
     for (const choices of [
       { gossipEncryption: false },
@@ -92,7 +92,7 @@ describe('renderYaml', () => {
     }
   });
 
-  it('speaks of no Secrets where there are none', () => {
+  it('does not mention Secrets if there are none', () => {
     const { readme } = render({ preset: 'course' });
     expect(readme.content).not.toMatch(/secret/i);
   });

@@ -23,7 +23,7 @@ describe('pointsBackAt', () => {
     },
   );
 
-  it('takes several references in one annotation', () => {
+  it('accepts several references in one annotation', () => {
     const set = {
       labels: {},
       annotations: { [KEY]: 'web, resource:shop/consul,' },
@@ -33,7 +33,7 @@ describe('pointsBackAt', () => {
     expect(pointsBackAt(set, 'component:default/other')).toBe(false);
   });
 
-  it('takes the label', () => {
+  it('accepts the label', () => {
     const set = {
       labels: { [KEY]: 'component.default.my.app' },
       annotations: {},
@@ -42,7 +42,7 @@ describe('pointsBackAt', () => {
     expect(pointsBackAt(set, 'component:default/app')).toBe(false);
   });
 
-  it('gives no rights where nothing points back', () => {
+  it('is false without an annotation or label', () => {
     expect(
       pointsBackAt({ labels: {}, annotations: {} }, 'component:default/consul'),
     ).toBe(false);

@@ -25,13 +25,13 @@ describe('parseStatefulSetAnnotation', () => {
     ['consul', '"consul" has no namespace'],
     [' ,\n', '"" names no StatefulSet'],
     ['course/web, consul', '"consul" has no namespace'],
-    ['course/web consul', '"web consul" is no name of a StatefulSet'],
-    ['my course/consul', '"my course" is no name of a namespace'],
-    ['course/con_sul', '"con_sul" is no name of a StatefulSet'],
-    ['course/../x', '".." is no name of a namespace'],
-    ['course/', '"" is no name of a StatefulSet'],
-    [' /course/consul', '"" is no name of a cluster'],
-    [`course/${'x'.repeat(254)}`, 'is no name of a StatefulSet'],
+    ['course/web consul', '"web consul" is not a valid StatefulSet name'],
+    ['my course/consul', '"my course" is not a valid namespace name'],
+    ['course/con_sul', '"con_sul" is not a valid StatefulSet name'],
+    ['course/../x', '".." is not a valid namespace name'],
+    ['course/', '"" is not a valid StatefulSet name'],
+    [' /course/consul', '"" is not a valid cluster name'],
+    [`course/${'x'.repeat(254)}`, 'is not a valid StatefulSet name'],
     ['x'.repeat(5000), 'longer than 4096'],
     [Array(51).fill('a/b').join(','), 'more than 50'],
   ])('says what is wrong with %j, and how to write it', (text, problem) => {
@@ -72,7 +72,7 @@ describe('parseStatefulSetAnnotation', () => {
     ]);
   });
 
-  it('takes anything', () => {
+  it('handles arbitrary input', () => {
     fc.assert(
       fc.property(fc.string(), text => {
         const { refs, error } = parseStatefulSetAnnotation(text);

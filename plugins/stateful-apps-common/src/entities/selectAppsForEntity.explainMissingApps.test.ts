@@ -18,7 +18,7 @@ function explain(
 }
 
 describe('explainMissingApps', () => {
-  it('has nothing to say of a cluster in which nothing is looked for', () => {
+  it('ignores a cluster that is not searched', () => {
     expect(
       explain({
         [OURS]: 'prod/course/consul',
@@ -34,7 +34,7 @@ describe('explainMissingApps', () => {
     ['course/consul', 'Cluster "test" cannot be read'],
     ['pord/course/consul,pord/course/web', 'There is no cluster "pord"'],
   ])(
-    'tells once what %s lacks beside an app that was found',
+    'reports once what %s lacks, next to an app that was found',
     (named, words) => {
       expect(explain({ [OURS]: `prod/course/consul,${named}` })).toEqual([
         expect.stringContaining(words),
@@ -42,20 +42,20 @@ describe('explainMissingApps', () => {
     },
   );
 
-  it('tells of a cluster that cannot be read, where labels may select apps', () => {
+  it('reports an unreadable cluster in which labels may select apps', () => {
     expect(explain({ 'backstage.io/kubernetes-id': 'consul' })).toEqual([
       expect.stringContaining('Cluster "test" cannot be read'),
     ]);
   });
 
-  it('names what is missing in a cluster that has failed after it gave an app', () => {
+  it('names a missing app in a cluster that failed after returning another', () => {
     const found = [{ cluster: 'test', namespace: 'course', name: 'a' }];
     expect(explain({ [OURS]: 'test/course/a,test/course/b' }, found)).toEqual([
       expect.stringContaining('test/course/b was not found'),
     ]);
   });
 
-  it('leaves a cluster that has failed to tell for itself where nothing was found', () => {
+  it('leaves a failed cluster to the page if no app was found', () => {
     expect(explain({ [OURS]: 'test/course/a' }, [])).toEqual([]);
   });
 
@@ -72,7 +72,7 @@ describe('explainMissingApps', () => {
     ).toEqual([expect.stringContaining('only partly readable. No RBAC.')]);
   });
 
-  it('blames no name that could be looked for nowhere', () => {
+  it('does not report a name as missing if no cluster could be searched', () => {
     const named = { [OURS]: 'course/a' };
     expect(explain(named, [], CLUSTERS.slice(1))).toEqual([]);
     expect(explain(named, [])).toEqual([
@@ -80,7 +80,7 @@ describe('explainMissingApps', () => {
     ]);
   });
 
-  it('tells of the cluster in the annotation of plugin-kubernetes, in few words', () => {
+  it('reports an unknown cluster in the Kubernetes plugin’s annotation, truncated', () => {
     const [sentence] = explain({
       'backstage.io/kubernetes-id': 'consul',
       'backstage.io/kubernetes-cluster': 'x'.repeat(10_000),

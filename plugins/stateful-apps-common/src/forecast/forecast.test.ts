@@ -23,7 +23,7 @@ const simulateNodeLoss = (node: string) =>
   ({ type: 'lose-node', node } as const);
 const ROLL_OUT = { type: 'roll-out' } as const;
 
-/** Alive and all voters after each step, for example `2/3`. */
+/** Live and total voters after each step, for example `2/3`. */
 function voters({ steps }: Forecast): string[] {
   return steps.flatMap(({ quorum }) =>
     quorum ? [`${quorum.aliveVoters}/${quorum.voters}`] : [],
@@ -42,30 +42,40 @@ function given(
 }
 
 describe('forecast', () => {
-  describe('three servers without volumes, one a node, that leave', () => {
+  describe('three servers without volumes, one per node, that leave gracefully', () => {
     const inputs = given('consul-no-volume', 'course-2');
     it.each<Row>([
-      [lose(1), 'continues', '2/3 2/3 3/3', /^Writes go on all the time/],
-      [lose(0), 'interrupted', '2/3 2/3 3/3', /^Writes stop for a while/],
+      [
+        lose(1),
+        'continues',
+        '2/3 2/3 3/3',
+        /^Writes continue without interruption/,
+      ],
+      [lose(0), 'interrupted', '2/3 2/3 3/3', /^Writes stop briefly/],
       [lose(1, 2), 'quorum-lost', '1/3 1/3', /not delete or restart consul-0/],
-      [lose(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /an empty cluster takes/],
-      [remove(1), 'continues', '2/2 2/2 3/3', /Can lose 1 more server/],
-      [remove(1, 2), 'at-risk', '1/1 1/1 3/3', /may go either way/],
-      [remove(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /All data are lost/],
+      [lose(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /an empty cluster replaces/],
+      [
+        remove(1),
+        'continues',
+        '2/2 2/2 3/3',
+        /Can tolerate 1 more server failure/,
+      ],
+      [remove(1, 2), 'at-risk', '1/1 1/1 3/3', /depends on timing/],
+      [remove(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /All data is lost/],
       [
         simulateScale(1),
         'at-risk',
         '2/2 1/1',
-        /has 10 s to leave .* up to 12 s/,
+        /grace period is 10 s, .* up to 12 s to leave/,
       ],
-      [simulateScale(0), 'data-lost', '2/2 1/1 0/1 0/1', /All data are lost/],
-      [simulateScale(4), 'reduced', '3/3', /consul-3 stays away/],
-      [drain('node-2'), 'reduced', '2/2 2/2', /consul-1 stays away/],
+      [simulateScale(0), 'data-lost', '2/2 1/1 0/1 0/1', /All data is lost/],
+      [simulateScale(4), 'reduced', '3/3', /consul-3 stays down/],
+      [drain('node-2'), 'reduced', '2/2 2/2', /consul-1 stays down/],
       [
         simulateNodeLoss('node-2'),
         'reduced',
         '2/3 2/3 2/2',
-        /consul-1 stays away/,
+        /consul-1 stays down/,
       ],
       [ROLL_OUT, 'at-risk', '2/2 2/2 1/1 1/1 1/1 1/1 3/3', /minReadySeconds/],
     ])('%j: %s, with %s voters', (question, outcome, counts, sentence) => {
@@ -76,12 +86,12 @@ describe('forecast', () => {
       expect(result.notKnown).toEqual([]);
     });
 
-    it('names what keeps a pod from its place', () => {
+    it('names what prevents scheduling', () => {
       const [, waits] = forecast(inputs, drain('node-2')).steps;
       expect(waits.blockers).toMatchObject([{ reason: 'AntiAffinity' }]);
     });
 
-    it('lets a roll-out go on when each server votes before the next one goes', () => {
+    it('continues a rollout if each server is a voter before the next is replaced', () => {
       const patient = given('consul-no-volume', 'course-2', {
         minReadySeconds: 60,
       });
@@ -91,17 +101,17 @@ describe('forecast', () => {
     });
 
     it.each([simulateScale(1), remove(1, 2)])(
-      'lets writes go on at %j when servers have the time to leave',
+      'continues writes for %j if servers have time to leave',
       question => {
         const unhurried = given('consul-no-volume', 'course-2', {
           terminationGracePeriodSeconds: 30,
         });
         const { sentence } = forecast(unhurried, question);
-        expect(sentence).toMatch(/^Writes go on/);
+        expect(sentence).toMatch(/^Writes continue/);
       },
     );
 
-    it('knows of the server that is not a voter again yet', () => {
+    it('accounts for a server that is not a voter again yet', () => {
       const healing = given('consul-one-lost-healing', 'course-2');
       const result = forecast(healing, lose(1));
       expect(result.outcome).toBe('quorum-lost');
@@ -118,7 +128,7 @@ describe('forecast', () => {
         lose(2),
         'quorum-lost',
         '1/3 1/3',
-        /^The quorum is lost and does not come back by itself/,
+        /^Quorum is lost and does not recover automatically/,
       ],
       [
         'and which is the one that is lost',
@@ -127,7 +137,7 @@ describe('forecast', () => {
         lose(1),
         'continues',
         '2/3 2/3 3/3',
-        /^Writes go on all the time/,
+        /^Writes continue without interruption/,
       ],
       [
         'as the others do not know its new address yet',
@@ -136,7 +146,7 @@ describe('forecast', () => {
         lose(2),
         'interrupted',
         '1/3 1/3 3/3',
-        /^Writes stop for a while and go on by themselves/,
+        /^Writes stop briefly and resume automatically/,
       ],
     ])('%s', (_, fixture, manifest, question, outcome, counts, sentence) => {
       const result = forecast(given(fixture, manifest), question);
@@ -149,12 +159,12 @@ describe('forecast', () => {
   describe('three servers without volumes that do not leave', () => {
     const inputs = given('consul-no-volume', 'course-1');
     it.each<Row>([
-      [simulateScale(2), 'reduced', '2/3 2/2', /One more loss/],
+      [simulateScale(2), 'reduced', '2/3 2/2', /One more server failure/],
       [
         simulateScale(1),
         'quorum-lost',
         '2/3 1/3',
-        /does not come back by itself/,
+        /does not recover automatically/,
       ],
       [
         ROLL_OUT,
@@ -170,16 +180,21 @@ describe('forecast', () => {
     });
   });
 
-  describe('three servers with a claim each on the disk of their node', () => {
+  describe('three servers, each with a node-local PVC', () => {
     const inputs = given('consul-persistent-healthy', 'course-3');
     it.each<Row>([
-      [lose(1, 2), 'interrupted', '1/3 1/3 3/3', /go on by themselves/],
-      [lose(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /go on by themselves/],
-      [remove(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /go on by themselves/],
-      [remove(1, 2), 'continues', '1/1 1/1 3/3', /Can lose 1 more server/],
-      [simulateScale(1), 'at-risk', '2/2 1/1 1/1', /may go either way/],
-      [simulateScale(0), 'reduced', '2/2 1/1 0/1 0/1', /stay in the claims/],
-      [drain('node-2'), 'reduced', '2/2 2/2', /persistent-1 stays away/],
+      [lose(1, 2), 'interrupted', '1/3 1/3 3/3', /resume automatically/],
+      [lose(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /resume automatically/],
+      [remove(0, 1, 2), 'interrupted', '0/3 0/3 3/3', /resume automatically/],
+      [
+        remove(1, 2),
+        'continues',
+        '1/1 1/1 3/3',
+        /Can tolerate 1 more server failure/,
+      ],
+      [simulateScale(1), 'at-risk', '2/2 1/1 1/1', /depends on timing/],
+      [simulateScale(0), 'reduced', '2/2 1/1 0/1 0/1', /stays on the PVCs/],
+      [drain('node-2'), 'reduced', '2/2 2/2', /persistent-1 stays down/],
     ])('%j: %s, with %s voters', (question, outcome, counts, sentence) => {
       const result = forecast(inputs, question);
       expect(result.outcome).toBe(outcome);
@@ -200,7 +215,7 @@ describe('forecast', () => {
       expect(blockers).toMatchObject([
         {
           reason: 'PinnedVolume',
-          sentence: expect.stringMatching(/on node-2 only/),
+          sentence: expect.stringMatching(/only on node-2/),
         },
       ]);
     });
@@ -216,7 +231,7 @@ describe('forecast', () => {
       return inputs;
     }
 
-    it('end a roll-out before the last copy of the data is gone', () => {
+    it('stop a rollout before the last copy of the data is lost', () => {
       const inputs = waiting('consul-no-volume', 'course-1');
       const result = forecast(inputs, ROLL_OUT);
       expect(result.outcome).toBe('quorum-lost');
@@ -226,7 +241,7 @@ describe('forecast', () => {
       ]);
     });
 
-    it('never come back where each waits for the one before', () => {
+    it('never recover with OrderedReady', () => {
       const fixture = 'consul-persistent-healthy';
       const ordered = waiting(fixture, 'course-3');
       expect(forecast(ordered, lose(0, 1, 2)).outcome).toBe('quorum-lost');
@@ -237,7 +252,7 @@ describe('forecast', () => {
     });
   });
 
-  it('loses all that a single server has with its machine', () => {
+  it('loses all data of a single server with its node', () => {
     const inputs = given('single', 'course-3');
     expect(forecast(inputs, lose(0)).outcome).toBe('interrupted');
     const result = forecast(inputs, simulateNodeLoss('node-1'));
@@ -245,16 +260,16 @@ describe('forecast', () => {
     expect(result.steps.flatMap(({ lost }) => lost)).toHaveLength(1);
   });
 
-  describe('more servers', () => {
-    it('use what is still on the claims of earlier ones', () => {
+  describe('scaling up', () => {
+    it('reuses the data on existing PVCs', () => {
       const inputs = given('web-two-identities', 'nginx');
       inputs.statefulSet.replicas = 1;
       inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
       const [made] = forecast(inputs, simulateScale(2)).steps;
-      expect(made.sentence).toMatch(/on \w+-web-1 is used again/);
+      expect(made.sentence).toMatch(/on \w+-web-1 is reused/);
     });
 
-    it('makes as many as there are nodes for, one after the other', () => {
+    it('creates as many servers as nodes allow, one at a time', () => {
       const inputs = given('consul-no-volume', 'course-2');
       const result = forecast(inputs, simulateScale(5));
       const blockers = result.steps.flatMap(step => step.blockers);
@@ -269,7 +284,7 @@ describe('forecast', () => {
       );
       const roomy = forecast(inputs, simulateScale(5));
       expect(roomy.outcome).toBe('continues');
-      expect(roomy.sentence).toMatch(/Can lose 2 more servers/);
+      expect(roomy.sentence).toMatch(/Can tolerate 2 more server failures/);
       inputs.nodes.at(-1)!.unschedulable = true;
       expect(forecast(inputs, simulateScale(5)).outcome).toBe('reduced');
       expect(forecast(inputs, simulateScale(4)).sentence).toMatch(
@@ -309,9 +324,9 @@ describe('forecast', () => {
     });
 
     it.each([
-      [[0], /allows no more disruption/],
-      [[1, 1], /no pod that several budgets cover/],
-    ])('waits where the budgets allow %j', (allowed, sentence) => {
+      [[0], /allows no further disruption/],
+      [[1, 1], /cannot evict a pod that several PodDisruptionBudgets cover/],
+    ])('is blocked if the budgets allow %j', (allowed, sentence) => {
       const result = forecast(together(...allowed), drain('node-1'));
       expect(result.outcome).toBe('blocked');
       expect(result.sentence).toMatch(sentence);
@@ -336,7 +351,7 @@ describe('forecast', () => {
       expect(forecast(inputs, lose(1)).outcome).toBe('interrupted');
     });
 
-    it('lose what was on the claims when scaling down deletes them', () => {
+    it('lose their data if scaling down deletes the PVCs', () => {
       const inputs = given('web-two-identities', 'nginx');
       expect(forecast(inputs, simulateScale(1)).outcome).toBe('reduced');
       inputs.statefulSet.claimRetention.whenScaled = 'Delete';
@@ -344,18 +359,18 @@ describe('forecast', () => {
     });
   });
 
-  describe('what is not known', () => {
+  describe('unknown data', () => {
     it.each<[FixtureName, RegExp]>([
-      ['stale-watch', /pods have not been heard of/],
+      ['stale-watch', /watch on pods has been stale/],
       ['probing-off', /Quorum unknown/],
-    ])('is said of %s', (fixture, sentence) => {
+    ])('is reported for %s', (fixture, sentence) => {
       const result = forecast(loadFixture(fixture), lose(1));
       expect(result.outcome).toBe('unknown');
       expect(result.sentence).toMatch(sentence);
     });
 
-    it('matters only where it makes a difference', () => {
-      // Recorded without what keeps the pods apart, and how servers end.
+    it('matters only if it changes the outcome', () => {
+      // The recording lacks anti-affinity rules and leave settings.
       const inputs = loadFixture('consul-no-volume');
       expect(forecast(inputs, lose(1)).outcome).toBe('continues');
       const result = forecast(inputs, remove(1, 2));
@@ -363,10 +378,10 @@ describe('forecast', () => {
       expect(result.notKnown).toEqual([
         expect.stringMatching(/whether servers leave Consul/),
       ]);
-      expect(result.sentence).toMatch(/At worst: .* At best: /);
+      expect(result.sentence).toMatch(/Worst case: .* Best case: /);
     });
 
-    it('is how an app bears it that is neither Consul nor a web server', () => {
+    it('includes the effect on apps other than Consul and web servers', () => {
       const inputs = given('web-two-identities', 'nginx');
       inputs.statefulSet.app = { kind: 'other', settings: [] };
       expect(forecast(inputs, lose(1)).outcome).toBe('unknown');
@@ -374,7 +389,7 @@ describe('forecast', () => {
     });
   });
 
-  it('says something sound of every app and every question', () => {
+  it('returns a consistent forecast for every app and scenario', () => {
     const ordinals = fc.array(fc.nat(5), { minLength: 1, maxLength: 6 });
     const node = fc.constantFrom('node-1', 'node-2', 'node-3', 'node-9');
     const question: fc.Arbitrary<ForecastQuestion> = fc.oneof(

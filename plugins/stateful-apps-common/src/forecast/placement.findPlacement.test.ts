@@ -19,7 +19,7 @@ function given(
   return withTemplate(loadFixture(fixture), AppObjects.load(manifest), change);
 }
 
-describe('the place of the next pod', () => {
+describe('the node of the next pod', () => {
   describe('on nodes that are tainted', () => {
     const taint = { key: 'for', value: 'consul', effect: 'NoSchedule' };
     function dedicated(): AppInputs {
@@ -31,27 +31,27 @@ describe('the place of the next pod', () => {
       return inputs;
     }
 
-    it('is where its pods tolerate that', () => {
+    it('is a node whose taints the pods tolerate', () => {
       const result = forecast(dedicated(), lose(1));
       expect(result.outcome).toBe('continues');
     });
 
-    it('is on others with the same taints, and on none with more', () => {
+    it('can be another node with the same taints, but not with more', () => {
       const inputs = dedicated();
       const added = { ...inputs.nodes[0], name: 'node-4', hostname: 'node-4' };
       inputs.nodes.push(added);
       expect(forecast(inputs, simulateScale(4)).outcome).toBe('continues');
       added.taints = [taint, { key: 'gpu', effect: 'NoSchedule' }];
       const { sentence } = forecast(inputs, simulateScale(4));
-      expect(sentence).toMatch(/consul-3 stays away/);
+      expect(sentence).toMatch(/consul-3 stays down/);
     });
 
-    it('is not where a taint came after its pod, which may stay', () => {
+    it('is not a node that was tainted after the pod was scheduled', () => {
       const inputs = given('consul-no-volume', 'course-2');
       const node = inputs.nodes.find(({ name }) => name === 'node-2')!;
       node.taints = [taint];
       const { sentence } = forecast(inputs, lose(1));
-      expect(sentence).toMatch(/consul-1 stays away/);
+      expect(sentence).toMatch(/consul-1 stays down/);
     });
   });
 
@@ -69,13 +69,13 @@ describe('the place of the next pod', () => {
       },
     });
 
-    it('is beside another one where each zone has one', () => {
+    it('can share a zone if every zone has one pod', () => {
       const result = forecast(inputs, simulateScale(5));
       expect(result.outcome).toBe('continues');
-      expect(result.sentence).toMatch(/Can lose 2 more servers/);
+      expect(result.sentence).toMatch(/Can tolerate 2 more server failures/);
     });
 
-    it('is in no zone that has more than another', () => {
+    it('is not in a zone that has more pods than another', () => {
       const result = forecast(inputs, drain('node-2'));
       expect(result).toMatchObject({
         outcome: 'reduced',
@@ -87,7 +87,7 @@ describe('the place of the next pod', () => {
     });
   });
 
-  it('is where its volume is, whose driver calls nodes by their names', () => {
+  it('is the volume’s node if the driver identifies nodes by name', () => {
     const inputs = given('web-two-identities', 'nginx');
     inputs.statefulSet.replicas = 1;
     inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
@@ -96,7 +96,7 @@ describe('the place of the next pod', () => {
   });
 
   describe('away from the disk that has its data', () => {
-    it('leaves it without them, on a volume that is bound to no node', () => {
+    it('has no data on a volume without node affinity', () => {
       const inputs = given('single', 'course-3');
       for (const volume of inputs.persistentVolumes) {
         volume.source = 'hostPath';
@@ -106,7 +106,7 @@ describe('the place of the next pod', () => {
       expect(forecast(inputs, drain('node-1')).outcome).toBe('data-lost');
     });
 
-    it('leaves it without them, in a directory of the node', () => {
+    it('has no data on a hostPath volume', () => {
       const inputs = given('web-two-identities', 'nginx');
       const www = { name: 'www', source: 'hostPath', path: '/srv/www' };
       inputs.statefulSet.claimTemplates = [];

@@ -13,7 +13,7 @@ describe('leavesGracefully', () => {
     ['unknown', 'kelseyhightower', {}],
     ['yes', 'kelseyhightower', OFF],
     ['no', 'kelseyhightower', { ...OFF, acl: true }],
-  ])('is %s of %s whose servers tell %j', (answer, manifest, config) => {
+  ])('is %s for %s whose servers report %j', (answer, manifest, config) => {
     const { set } = createContext(askedInputs(manifest, config));
     expect(leavesGracefully(set)).toBe(answer);
   });

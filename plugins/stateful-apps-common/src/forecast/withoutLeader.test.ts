@@ -29,8 +29,7 @@ const QUESTIONS: ForecastQuestion[] = [
   ROLL_OUT,
 ];
 
-const NO_LEADER =
-  /^How it ends is not known\. Writes wait: no leader is elected/;
+const NO_LEADER = /^The outcome is unknown\. Writes are waiting for a leader/;
 
 describe('the forecast for a Consul without a leader', () => {
   const leaderless = FIXTURE_NAMES.filter(name => {
@@ -38,11 +37,11 @@ describe('the forecast for a Consul without a leader', () => {
     return kind === 'consul' && !quorum?.leader;
   });
 
-  it.each(leaderless)('never says that writes go on: %s', name => {
+  it.each(leaderless)('never predicts that writes continue: %s', name => {
     const wrong = QUESTIONS.filter(question => {
       const { outcome, sentence } = forecast(loadFixture(name), question);
       return (
-        outcome === 'continues' || /Writes go on(\.| all the)/.test(sentence)
+        outcome === 'continues' || /Writes continue(\.| without)/.test(sentence)
       );
     });
     expect(wrong).toEqual([]);
@@ -54,8 +53,8 @@ describe('the forecast for a Consul without a leader', () => {
     ['consul-electing', drain('node-2'), 'unknown', NO_LEADER],
     ['consul-electing', simulateNodeLoss('node-2'), 'unknown', NO_LEADER],
     ['consul-electing', ROLL_OUT, 'unknown', NO_LEADER],
-    // Nobody takes those out of raft that leave.
-    ['consul-electing', simulateScale(1), 'quorum-lost', /^The quorum is lost/],
+    // Without a leader, leaving servers are not removed from Raft.
+    ['consul-electing', simulateScale(1), 'quorum-lost', /^Quorum is lost/],
     ['consul-leader-silent', lose(1), 'unknown', NO_LEADER],
     ['consul-no-leader', lose(1), 'unknown', NO_LEADER],
   ])('has no step with writes: %s, %j', (name, question, outcome, sentence) => {
@@ -71,25 +70,27 @@ describe('the forecast for a Consul without a leader', () => {
     expect(result.outcome).toBe('data-lost');
   });
 
-  it('does not take servers for led that nobody has heard of', () => {
+  it('does not assume a leader for servers that have not responded', () => {
     const inputs = loadFixture('consul-electing');
     const now = new Date(Date.parse(inputs.now) + 60_000).toISOString();
     const silent = { ...inputs, now, probes: new Map() };
     const result = forecast(silent, lose(0, 1, 2));
     expect(result.outcome).toBe('unknown');
-    expect(result.sentence).toMatch(/nobody can tell whether a server leads/);
+    expect(result.sentence).toMatch(
+      /cannot determine whether there is a leader/,
+    );
   });
 
-  it('says that writes have yet to come back with the quorum', () => {
+  it('predicts that writes resume only with quorum', () => {
     const inputs = loadFixture('consul-quorum-away');
     const result = forecast(inputs, simulateNodeLoss('node-1'));
     expect(result.outcome).toBe('reduced');
     expect(result.sentence).toMatch(
-      /^Writes stop for a while and go on by themselves\. consul-0 stays away/,
+      /^Writes stop briefly and resume automatically\. consul-0 stays down/,
     );
   });
 
-  it('counts no quorum where there is none yet', () => {
+  it('counts no quorum before one has formed', () => {
     const [first] = forecast(loadFixture('consul-forming'), remove(0)).steps;
     expect(first.sentence).toBe('consul-0 leaves Consul.');
     expect(first.writes).toBe('unknown');

@@ -20,10 +20,11 @@ const FACTORS = new Map<string, number>([
 ]);
 
 /**
- * Reads a Kubernetes quantity, for example `1Gi`, `500m`, `1e3`.
+ * Parses a Kubernetes quantity, for example `1Gi`, `500m` or `1e3`.
  *
- * @returns the number in base units (bytes, cores); `undefined` for what is no
- * quantity, for example `10Gb`.
+ * @returns the number in base units (bytes, cores); `undefined` for invalid
+ * input such as `10Gb`.
+ *
  * @public
  */
 export function parseQuantity(text: unknown): number | undefined {

@@ -45,7 +45,7 @@ describe('projectObject', () => {
     expect(projectObject('statefulsets', later)?.startOrdinal).toBe(5);
   });
 
-  it('keeps of a StatefulSet what the rest of the house uses', () => {
+  it('keeps the used fields of a StatefulSet', () => {
     expect(projectObject('statefulsets', statefulSet)).toMatchObject({
       name: 'consul-persistent',
       namespace: 'common-fixtures',
@@ -74,7 +74,7 @@ describe('projectObject', () => {
     });
   });
 
-  it('keeps of a pod what the rest of the house uses', () => {
+  it('keeps the used fields of a pod', () => {
     expect(projectObject('pods', pod)).toMatchObject({
       name: 'consul-persistent-0',
       ordinal: 0,
@@ -164,13 +164,13 @@ describe('projectObject', () => {
       },
     ],
     ['controllerrevisions', { revision: 1, owner: { kind: 'StatefulSet' } }],
-  ])('keeps of %s what the rest of the house uses', (resource, expected) => {
+  ])('keeps the used fields of %s', (resource, expected) => {
     expect(projectObject(resource, REAL[resource])).toMatchObject(expected);
   });
 
   it.each(RESOURCE_NAMES)('keeps %s small', resource => {
     const facts = JSON.stringify(projectObject(resource, REAL[resource]));
-    // Of an app there is one set, and many of the others.
+    // An app has one StatefulSet but many other objects.
     expect(facts.length).toBeLessThan(
       resource === 'statefulsets' ? 2500 : 2000,
     );
@@ -274,7 +274,7 @@ describe('projectObject', () => {
     expect(projectObject('pods', raw)).toBeUndefined();
   });
 
-  it('cuts and cleans what strangers write', () => {
+  it('truncates and cleans untrusted text', () => {
     const raw = copy(event);
     raw.message = `\u001b[31m${'x'.repeat(5_000_000)}\u202e`;
     const facts = projectObject('events', raw)!;
@@ -297,7 +297,7 @@ describe('projectObject', () => {
     });
   });
 
-  it('tells a claim that wants no class from one that names none', () => {
+  it('distinguishes an empty storageClassName from an absent one', () => {
     const classOf = (storageClassName: string | undefined) =>
       projectObject('persistentvolumeclaims', {
         ...claim,
@@ -313,7 +313,7 @@ describe('projectObject', () => {
     expect(projectObject('nodes', raw)?.region).toBe('north');
   });
 
-  it('does not take a selector that it cannot read for a wider one', () => {
+  it('does not widen an unreadable selector', () => {
     const raw = copy(budget);
     raw.spec.selector.matchExpressions = [{ key: 'a', operator: 'Near' }];
     expect(projectObject('poddisruptionbudgets', raw)).toBeUndefined();
@@ -335,7 +335,7 @@ describe('projectObject', () => {
     expect(facts.pinnedToZones).toBeUndefined();
   });
 
-  it('keeps nothing of the object itself', () => {
+  it('keeps no reference to the object', () => {
     const raw = copy(pod);
     const facts = projectObject('pods', raw)!;
     const before = JSON.stringify(facts);
@@ -346,8 +346,8 @@ describe('projectObject', () => {
     expect(JSON.stringify(facts)).toBe(before);
   });
 
-  describe('whatever comes', () => {
-    /** Real objects with a few places replaced by anything. */
+  describe('arbitrary input', () => {
+    /** Real objects with a few values replaced at random. */
     const mangled = (resource: ResourceName) =>
       fc
         .array(fc.tuple(fc.nat(), fc.jsonValue({ maxDepth: 2 })), {

@@ -39,18 +39,18 @@ const PROJECTORS: Projectors = {
 };
 
 /**
- * Keeps of a Kubernetes object what is used here, and nothing of the object
- * itself: it can be collected at once.
+ * Copies the fields that the plugin uses from a Kubernetes object. It keeps no
+ * reference, so the object can be garbage-collected.
  *
- * Tolerates anything: fields of the wrong type count as left out, text is
- * cleaned of control characters and cut. Of env values and arguments only what
- * a `DetectedApp` names is kept. Does not throw.
+ * Accepts any input and does not throw: fields of the wrong type count as
+ * absent, and text is cleaned and truncated. Env values and arguments are kept
+ * only if a `DetectedApp` names them.
  *
- * @param resource - the resource in whose list or watch the object came.
+ * @param resource - the resource that was listed or watched.
  * @param raw - the object as parsed from JSON.
- * @returns `undefined` where the object is unusable: no name, no uid, no
- * namespace, or without what makes it what it is (a StatefulSet's selector, an
- * Event's object).
+ * @returns `undefined` if the object lacks a name, UID, namespace or essential
+ * field (a StatefulSet's selector, an Event's object).
+ *
  * @public
  */
 export function projectObject<R extends ResourceName>(

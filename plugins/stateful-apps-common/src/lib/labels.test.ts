@@ -59,7 +59,7 @@ describe('parseLabelSelector', () => {
     );
   });
 
-  it('takes anything', () => {
+  it('handles arbitrary input', () => {
     fc.assert(
       fc.property(fc.string(), text => {
         const { requirements, error } = parseLabelSelector(text);

@@ -23,7 +23,7 @@ describe('cleanText', () => {
     expect(cleanText('\u202e'.repeat(50), 20)).toHaveLength(20);
   });
 
-  it('keeps its promises for any text', () => {
+  it('returns clean text within the limit for any input', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 200 }),

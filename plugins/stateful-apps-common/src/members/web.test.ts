@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { parseWebPage } from './web';
 
 describe('parseWebPage', () => {
-  it('tells status, title, size and hash of a page', () => {
+  it('returns the status, title, size and hash of a page', () => {
     expect(
       parseWebPage({
         status: 200,
@@ -42,7 +42,7 @@ describe('parseWebPage', () => {
     expect(parseWebPage({ status: 200, body }).title).toBe(title);
   });
 
-  it('takes 404 and 403 for answers', () => {
+  it('treats 404 and 403 as results', () => {
     expect(parseWebPage({ status: 403, body: 'Forbidden' })).toEqual({
       status: 403,
       bytes: 9,
@@ -50,7 +50,7 @@ describe('parseWebPage', () => {
     });
   });
 
-  it('takes the word of the API server in its place for an error', () => {
+  it('treats a proxy failure of the API server as an error', () => {
     const body =
       '{"kind":"Status","message":"error trying to reach service: dial tcp 10.0.0.1:80: connect: connection refused"}';
     const { errors, status } = parseWebPage({ status: 503, body });
@@ -60,7 +60,7 @@ describe('parseWebPage', () => {
     ]);
   });
 
-  it('takes anything', () => {
+  it('handles arbitrary input', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 599 }),

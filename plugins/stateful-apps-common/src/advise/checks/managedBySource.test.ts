@@ -9,7 +9,7 @@ function commandsFor(mark: Parameters<AppObjects['with']>[0]) {
   return adviceOn(app, 'ManagedBySource')!.commands;
 }
 
-describe('advice on objects that a tool makes', () => {
+describe('ManagedBySource', () => {
   it.each([
     [
       'Argo CD',
@@ -24,11 +24,11 @@ describe('advice on objects that a tool makes', () => {
       }),
       'flux suspend kustomization apps -n flux-system',
     ],
-  ])('has the line that pauses %s', (_, mark, command) => {
+  ])('has the command that pauses %s', (_, mark, command) => {
     expect(commandsFor(mark)).toEqual([command]);
   });
 
-  it('has none for Helm, which does nothing by itself', () => {
+  it('has no command for Helm, which does not sync', () => {
     const mark = meta('annotations', { 'meta.helm.sh/release-name': 'consul' });
     expect(commandsFor(mark)).toBeUndefined();
   });

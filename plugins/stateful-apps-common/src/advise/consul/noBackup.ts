@@ -75,7 +75,7 @@ export const noBackup: AdviceCheck = {
     return {
       severity: 'medium',
       sentence:
-        'No backups were found: no container in the pods takes snapshots. Other backup tools are not detected.',
+        'No backup tool was found: no container in the pods takes snapshots. External tools are not detected.',
       risk: 'Without a snapshot, data that is deleted by mistake or lost with all servers is lost permanently.',
       remedy: `Take snapshots regularly and store them securely outside the cluster: they contain all keys and tokens. ${how} Name your backup tool in the StatefulSet's annotation ${ANNOTATION_SNAPSHOTS}.`,
       evidence: [

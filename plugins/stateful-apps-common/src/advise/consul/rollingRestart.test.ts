@@ -19,7 +19,7 @@ function lineFor(app: AppObjects): string {
   return adviceOn(app, 'NoPersistence')!.commands!.at(-1)!;
 }
 
-/** What stands in for a cluster: the line ends where it would wait. */
+/** Shell stubs for a cluster. The command exits instead of waiting. */
 const CLUSTER = `
 sleep() { exit 0; }
 cat() { test "$1" = /consul/data/node-id && echo own; }
@@ -36,7 +36,10 @@ kubectl() {
 
 const ALL = peers(['own', true], ['b', true], ['c', true]);
 
-/** What the line deletes and says. The servers list `PEERS` at first, and `LATER` once one is deleted; `DIES` is `SILENT` from then on. */
+/**
+ * Runs the command and returns its output and deletions. The servers list
+ * `PEERS`, then `LATER` after the first deletion, when `DIES` becomes `SILENT`.
+ */
 function run(given: {
   PEERS?: string;
   LATER?: string;
@@ -44,7 +47,7 @@ function run(given: {
   DIES?: string;
 }): string[] {
   const { commands } = adviceOn(AppObjects.load('course-1'), 'NoPersistence')!;
-  // Those with files make the StatefulSet anew.
+  // Skip the commands that recreate the StatefulSet from files.
   const line = commands!.filter(each => !each.includes('.yaml')).join(' &&\n');
   const script = `${CLUSTER}{ ${line}; } 2>&1 || echo failed`;
   const env = { ...process.env, PEERS: ALL, LATER: ALL, ...given };
@@ -52,11 +55,11 @@ function run(given: {
   return output.toString().trim().split('\n');
 }
 
-describe('pods that get claims', () => {
+describe('replacing pods to add PVCs', () => {
   it.each([
     ['all vote', ALL, ['consul-0', 'consul-1', 'consul-2']],
     [
-      'the new one does not vote',
+      'the new one is not a voter',
       peers(['old', true], ['b', true], ['c', true], ['own', false]),
       ['consul-0'],
     ],
@@ -70,14 +73,14 @@ describe('pods that get claims', () => {
       peers(['own', true, '10.0.0.11'], ['b', true], ['c', true]),
       ['consul-0'],
     ],
-  ])('are deleted in turn; where %s', (_, list, expected) => {
+  ])('deletes them one at a time if %s', (_, list, expected) => {
     expect(run({ LATER: list })).toEqual(expected);
   });
 
   it.each([
-    ['Consul does not tell who votes', { PEERS: '' }, 'consul-0'],
+    ['Consul does not list the voters', { PEERS: '' }, 'consul-0'],
     [
-      'two of three vote',
+      'two of three are voters',
       { PEERS: peers(['own', true], ['b', true]) },
       'consul-0',
     ],
@@ -86,21 +89,23 @@ describe('pods that get claims', () => {
       { SILENT: 'consul-2' },
       'consul-2',
     ],
-  ])('stay where %s', (_, given, named) => {
+  ])('deletes no pod if %s', (_, given, named) => {
     expect(run(given)).toEqual([
-      expect.stringContaining(`No server may go now: ${named} does not vote`),
+      expect.stringContaining(
+        `Cannot delete a server now: ${named} is not a voter`,
+      ),
       'failed',
     ]);
   });
 
-  it('wait from the moment at which another server dies', () => {
+  it('pauses when another server fails', () => {
     expect(run({ DIES: 'consul-2' })).toEqual([
       'consul-0',
-      expect.stringContaining('consul-2 does not vote'),
+      expect.stringContaining('consul-2 is not a voter'),
     ]);
   });
 
-  it('are asked before their StatefulSet is made anew', () => {
+  it('checks the voters before it recreates the StatefulSet', () => {
     const { commands } = adviceOn(
       AppObjects.load('course-1'),
       'NoPersistence',
@@ -111,7 +116,7 @@ describe('pods that get claims', () => {
     ]);
   });
 
-  it('wait for each other to be ready where they are no servers of Consul', () => {
+  it('waits for readiness in apps other than Consul', () => {
     const app = AppObjects.load('nginx').with(set => {
       delete set.spec.volumeClaimTemplates;
       const pod = change.podOf(set);

@@ -117,9 +117,9 @@ export const evenServers: AdviceCheck = {
         : `The cluster has ${replicas} voters, ${outside.length} of them outside this StatefulSet: an even number.`,
       risk: `${replicas} servers tolerate the failure of ${formatServerCount(
         canLose,
-      )}, the same as ${
+      )}, no better than a cluster of ${
         replicas - 1
-      }, and add a server that can fail. An even network split leaves no quorum. ${wanted} servers tolerate the failure of ${
+      }, and have one more server that can fail. An even network split leaves no quorum. ${wanted} servers tolerate the failure of ${
         canLose + 1
       }.`,
       remedy: `Run ${wanted} servers. With required anti-affinity, each needs its own node.`,

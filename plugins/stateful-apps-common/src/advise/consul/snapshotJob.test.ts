@@ -41,7 +41,7 @@ describe('the CronJob that saves snapshots of Consul', () => {
 
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  /** Runs its script where Consul's program does this. */
+  /** Runs the job's script with this stub for `consul`. */
   function run(consul: string) {
     const [{ image, command }] = podIn(inputs).containers;
     expect(image).toBe('hashicorp/consul:1.22');
@@ -50,7 +50,7 @@ describe('the CronJob that saves snapshots of Consul', () => {
     execFileSync(shell, [flag, all], { cwd: folder, stdio: 'ignore' });
   }
 
-  it('has one of the server that can give it, and keeps the last seven', () => {
+  it('saves a snapshot from the first server that responds, and keeps the last seven', () => {
     for (let day = 1; day <= 9; day += 1) {
       const file = join(folder, `${day}.snap`);
       writeFileSync(file, '');
@@ -65,11 +65,11 @@ describe('the CronJob that saves snapshots of Consul', () => {
     ]);
   });
 
-  it('fails where no server gives one', () => {
+  it('fails if no server returns a snapshot', () => {
     expect(() => run('return 1')).toThrow();
   });
 
-  it('takes certificate and token from the Secrets of an app that was created here', () => {
+  it('uses the CA and token Secrets of an app that the plugin created', () => {
     const place = { cluster: 'one', namespace: 'course', name: 'consul' };
     const { objects, secrets } = buildApp(
       parseConsulInput({ ...place, tls: true, acls: true }),
@@ -92,7 +92,7 @@ describe('the CronJob that saves snapshots of Consul', () => {
     });
   });
 
-  it('gives way to commands where nobody knows who signed the certificates', () => {
+  it('is replaced by manual commands if the CA is unknown', () => {
     const { patch, commands } = adviceIn(
       loadFixture('consul-client-certificate'),
     )!;
@@ -100,7 +100,7 @@ describe('the CronJob that saves snapshots of Consul', () => {
     expect(commands![0]).toMatch(/exec tls-0 .* consul snapshot save/);
   });
 
-  it('is advised until there is a first snapshot', () => {
+  it('is recommended until the first snapshot exists', () => {
     const typed = adviceIn(inputs)!.commands!.join('\n');
     const type = (isSaved: boolean) => {
       const kubectl = `kubectl() { echo "$3"; [ "$3" != wait ] || ${isSaved}; }`;
@@ -111,7 +111,7 @@ describe('the CronJob that saves snapshots of Consul', () => {
     expect(type(false)).toBe('apply\ncreate\nwait\n');
   });
 
-  it('is advised until the StatefulSet names what takes snapshots', () => {
+  it('is recommended until the StatefulSet names a backup tool', () => {
     const { commands } = adviceIn(inputs)!;
     expect(commands![0]).toMatch(/apply -f advice\.yaml$/);
     const annotations = annotatedBy(commands!.at(-1)!);

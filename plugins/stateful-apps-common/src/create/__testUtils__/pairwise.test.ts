@@ -4,7 +4,7 @@ import { createCases } from './createCases';
 import { pairwise } from './pairwise';
 
 describe('pairwise', () => {
-  it('brings every two values together, with far fewer rows than there are combinations', () => {
+  it('covers every pair of values with far fewer rows than all combinations', () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 4 }), {
@@ -37,7 +37,7 @@ describe('pairwise', () => {
 });
 
 describe('createCases', () => {
-  it('are requests with names of their own, few enough for a real cluster', () => {
+  it('returns uniquely named requests, few enough for a real cluster', () => {
     const cases = createCases({ cluster: 'one', namespace: 'course' });
     const names = cases.map(({ ref }) => ref.name);
     expect(new Set(names).size).toBe(cases.length);

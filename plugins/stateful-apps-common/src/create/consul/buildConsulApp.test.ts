@@ -58,7 +58,7 @@ describe('the preset `course`', () => {
   const { set, template, pod, container } = setOf({ preset: 'course' });
   const [seed] = course.spec.containers;
 
-  it('has the set of the course', () => {
+  it('matches the course’s StatefulSet', () => {
     expect(set.replicas).toBe(3);
     expect(set.serviceName).toBe('consul');
     expect(set.selector).toEqual({ matchLabels: { app: 'consul' } });
@@ -73,7 +73,7 @@ describe('the preset `course`', () => {
     expect(container.name).toBe('consul');
   });
 
-  it('keeps pods apart, has them leave, and no more', () => {
+  it('has anti-affinity and a leave hook, and nothing else', () => {
     expect(pod.affinity).toEqual({
       podAntiAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: [
@@ -96,7 +96,7 @@ describe('the preset `course`', () => {
     expect(container.resources).toBeUndefined();
   });
 
-  it('has no budget and no Secret', () => {
+  it('has no PodDisruptionBudget and no Secret', () => {
     const { objects, secrets } = build({ preset: 'course' });
     expect(find(objects, 'PodDisruptionBudget')).toBeUndefined();
     expect(secrets).toEqual([]);
@@ -114,7 +114,7 @@ describe('the preset `course`', () => {
 });
 
 describe('the preset `recommended`', () => {
-  it('comes up all at once, on claims, and is known to DNS before it is ready', () => {
+  it('starts pods in parallel, on PVCs, and publishes unready addresses', () => {
     const { set, pod, container } = setOf({});
     expect(set.podManagementPolicy).toBe('Parallel');
     expect(set.volumeClaimTemplates).toMatchObject([
@@ -145,7 +145,7 @@ describe('the preset `recommended`', () => {
     });
   });
 
-  it('asks each server itself whether it is ready', () => {
+  it('has a readiness probe that needs no leader', () => {
     expect(setOf({}).container.readinessProbe!.httpGet).toEqual({
       path: '/v1/status/leader',
       port: 'http',
@@ -179,8 +179,8 @@ describe('the preset `recommended`', () => {
   });
 });
 
-describe('what belongs to a Consul cluster', () => {
-  it('is written in an order in which nothing is missed', () => {
+describe('the objects of a Consul cluster', () => {
+  it('are written in dependency order', () => {
     const { objects } = build({});
     expect(
       objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`),
@@ -195,7 +195,7 @@ describe('what belongs to a Consul cluster', () => {
     ]);
   });
 
-  it('says on every object whose it is', () => {
+  it('all have the app’s labels', () => {
     const { objects, secrets } = build({ tls: true, acls: true });
     const labels = {
       app: 'consul',
@@ -211,7 +211,7 @@ describe('what belongs to a Consul cluster', () => {
     }
   });
 
-  it('lets servers find each other by label, in their namespace alone', () => {
+  it('let servers find each other by label, only in their namespace', () => {
     const { objects } = build({});
     expect(find(objects, 'Role').rules).toEqual([
       { apiGroups: [''], resources: ['pods'], verbs: ['get', 'list'] },
@@ -226,7 +226,7 @@ describe('what belongs to a Consul cluster', () => {
     );
   });
 
-  it('offers clients the HTTP API, in the open or by TLS alone', () => {
+  it('expose the API to clients over HTTP, or HTTPS only', () => {
     const portsOf = (choices: object) =>
       find(build(choices).objects, 'Service', 'consul-client').spec!.ports;
     expect(portsOf({})).toMatchObject([{ name: 'http', port: 8500 }]);
@@ -241,7 +241,7 @@ describe('what belongs to a Consul cluster', () => {
     ]);
   });
 
-  it('points back at its entity, where there is one', () => {
+  it('link to the entity, if there is one', () => {
     const { objects } = build({
       entityRef: 'Component:Default/Web',
       entity: { owner: 'group:default/guests' },
@@ -261,7 +261,7 @@ describe('what belongs to a Consul cluster', () => {
     );
   });
 
-  it('has no label that is longer than labels may be', () => {
+  it('have no label that exceeds the length limit', () => {
     const name = `e${'x'.repeat(61)}e`;
     const { metadata } = find(
       build({ entityRef: `component:default/${name}` }).objects,
@@ -280,7 +280,7 @@ describe('the options of Consul', () => {
   it.each([
     ['preferred', 'preferredDuringSchedulingIgnoredDuringExecution'],
     ['required', 'requiredDuringSchedulingIgnoredDuringExecution'],
-  ])('keep servers apart as %s', (type, field) => {
+  ])('set %s anti-affinity', (type, field) => {
     const { pod } = setOf({
       antiAffinity: { type, topologyKey: 'topology.kubernetes.io/zone' },
     });
@@ -290,7 +290,7 @@ describe('the options of Consul', () => {
     expect(json).toContain('"matchLabels":{"app":"consul"}');
   });
 
-  it('may leave the place of servers and their leave alone', () => {
+  it('can disable anti-affinity and the leave hook', () => {
     const { pod, container } = setOf({
       antiAffinity: { type: 'off' },
       leave: { enabled: false, gracePeriodSeconds: 5 },
@@ -300,7 +300,7 @@ describe('the options of Consul', () => {
     expect(pod.terminationGracePeriodSeconds).toBe(5);
   });
 
-  it('may keep data in an emptyDir, or on a class and size of their own', () => {
+  it('can store data in an emptyDir, or on a PVC with a chosen StorageClass and size', () => {
     const { set, pod } = setOf({
       persistence: { type: 'emptyDir' },
       gossipEncryption: false,
@@ -316,7 +316,7 @@ describe('the options of Consul', () => {
     });
   });
 
-  it('come as settings that detection reads back', () => {
+  it('become settings that detection reads back', () => {
     const app = settingsOf({ servers: 5, tls: true, acls: true });
     expect(app).toMatchObject({
       kind: 'consul',
@@ -350,7 +350,7 @@ describe('the options of Consul', () => {
     expect(env.get('CONSUL_HTTP_TOKEN_FILE')).toBe('/consul/secrets/acl/token');
   });
 
-  it('call for Secrets, and mount all but the key of the authority', () => {
+  it('require Secrets, and mount all except the CA key', () => {
     const { secrets } = build({ tls: true, acls: true });
     expect(secrets.map(({ name, purpose }) => [name, purpose])).toEqual([
       ['consul-gossip', 'gossip-key'],
@@ -371,7 +371,7 @@ describe('the options of Consul', () => {
     });
   });
 
-  it('verify servers by name within the cluster, and ask clients for no certificate', () => {
+  it('verify server names internally, and require no client certificate', () => {
     const tls = setOf({ tls: true }).container.args!.find(each =>
       each.startsWith('-hcl=tls'),
     );

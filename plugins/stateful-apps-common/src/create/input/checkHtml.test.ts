@@ -17,7 +17,7 @@ describe('checkHtml', () => {
     ['text', 'hello'],
     ['nothing', ''],
     ['what is broken but harmless', '<p <b></p></table>'],
-  ])('takes %s', (_, html) => {
+  ])('accepts %s', (_, html) => {
     expect(checkHtml(html)).toBeUndefined();
   });
 
@@ -29,20 +29,20 @@ describe('checkHtml', () => {
     ['<img src=x onerror=alert(1)>', 'the attribute `onerror` of `img`'],
     ['<body onload="x()">', 'the attribute `onload` of `body`'],
     ['<p/onclick=x>', 'the attribute `onclick` of `p`'],
-    ['<a href="javascript:x">y</a>', 'a script as `href` of `a`'],
+    ['<a href="javascript:x">y</a>', 'a script in `href` of `a`'],
     [
       '<a href=" &#1;java&#9;script&colon;x">y</a>',
-      'a script as `href` of `a`',
+      'a script in `href` of `a`',
     ],
-    ['<a href="JaVaScRiPt:x">y</a>', 'a script as `href` of `a`'],
-    ['<form action="javascript:x">', 'a script as `action` of `form`'],
-    ['<svg><a xlink:href="javascript:x"/></svg>', 'a script as `href` of `a`'],
+    ['<a href="JaVaScRiPt:x">y</a>', 'a script in `href` of `a`'],
+    ['<form action="javascript:x">', 'a script in `action` of `form`'],
+    ['<svg><a xlink:href="javascript:x"/></svg>', 'a script in `href` of `a`'],
     [
       '<svg><a><animate attributeName=href values="x;javascript:y"/></a></svg>',
-      'a script as `values` of `animate`',
+      'a script in `values` of `animate`',
     ],
-    ['<a href="data:text/html,<script>">y</a>', 'a script as `href` of `a`'],
-    ['<a href="data:image/svg+xml,x">y</a>', 'a script as `href` of `a`'],
+    ['<a href="data:text/html,<script>">y</a>', 'a script in `href` of `a`'],
+    ['<a href="data:image/svg+xml,x">y</a>', 'a script in `href` of `a`'],
     ['<iframe src=x></iframe>', 'the element `iframe`'],
     ['<frameset><frame src=x></frameset>', 'the element `frameset`'],
     ['<object data=x></object>', 'the element `object`'],
@@ -62,18 +62,20 @@ describe('checkHtml', () => {
     expect(checkHtml(html)).toContain(what);
   });
 
-  it('names what is wrong once, and not without end', () => {
+  it('lists each problem once, and limits the list', () => {
     const names = ['a', 'b', 'i', 'p', 'u', 'em', 'h1'];
     const html = names.map(name => `<${name} onclick=x>`).join('');
     expect(checkHtml(html + html)).toMatch(/`u` and 2 more\.$/);
   });
 
-  it('refuses a page that is too large to be looked through, and one with NUL', () => {
-    expect(checkHtml('ä'.repeat(40_000))).toMatch(/80000 bytes; at most 65536/);
+  it('refuses a page that is too large or contains NUL', () => {
+    expect(checkHtml('ä'.repeat(40_000))).toMatch(
+      /80000 bytes; the limit is 65536/,
+    );
     expect(checkHtml('a\0b')).toMatch(/NUL/);
   });
 
-  it('does not take long over a page that is made to take long', () => {
+  it('limits the work for a page designed to be slow', () => {
     const attributes = (separator: string) =>
       `<a${Array.from(
         { length: 30_000 },
@@ -85,7 +87,9 @@ describe('checkHtml', () => {
       attributes('/').slice(0, 65_000),
       attributes('=""').slice(0, 65_000),
     ]) {
-      expect(checkHtml(html)).toMatch(/too many tags, or attributes in one/);
+      expect(checkHtml(html)).toMatch(
+        /too many tags, or too many attributes in one/,
+      );
     }
   });
 
@@ -95,19 +99,19 @@ describe('checkHtml', () => {
     expect(checkHtml(html)).toMatch(/too many tags/);
   });
 
-  it('bears a page that is nested deeper than it is wide', () => {
+  it('handles deeply nested pages', () => {
     expect(checkHtml('<div>'.repeat(2400))).toBeUndefined();
     expect(checkHtml(`${'<div>'.repeat(2399)}<base>`)).toMatch(/`base`/);
   });
 });
 
 describe('checkPages', () => {
-  it('takes a page for each identity, or for some of them', () => {
+  it('accepts pages for all or some replicas', () => {
     expect(checkPages({ 0: 'a', 1: 'b' }, 2)).toEqual([]);
     expect(checkPages({ 1: 'b' }, 2)).toEqual([]);
   });
 
-  it('refuses pages of identities that there are not', () => {
+  it('refuses pages for ordinals that do not exist', () => {
     const ordinals = ['2', '01', '-1', 'x', '1.5', '__proto__'];
     for (const ordinal of ordinals) {
       const pages = Object.fromEntries([[ordinal, 'a']]);
@@ -117,18 +121,22 @@ describe('checkPages', () => {
     }
   });
 
-  it('takes no longer over fifteen pages than over one', () => {
+  it('shares one parsing budget between all pages', () => {
     const page = '<div>'.repeat(2400);
     expect(checkPages({ 0: page }, 15)).toEqual([]);
     const pages = Object.fromEntries(
       Array.from({ length: 15 }, (_, n) => [n, page]),
     );
     expect(checkPages(pages, 15)).toEqual([
-      { sentence: expect.stringMatching(/^The pages have too many tags/) },
+      {
+        sentence: expect.stringMatching(
+          /^Together, the pages have too many tags/,
+        ),
+      },
     ]);
   });
 
-  it('takes ordinary pages for fifty identities', () => {
+  it('accepts ordinary pages for fifty replicas', () => {
     const pages = Object.fromEntries(
       Array.from({ length: 50 }, (_, n) => [n, ordinary.repeat(10)]),
     );

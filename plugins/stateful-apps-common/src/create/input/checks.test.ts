@@ -66,46 +66,86 @@ describe('checks of inputs', () => {
       checkEntityRef,
       ['component:default/web', 'Group:a-b/Team_1.x'],
     ],
-  ])('take what is %s', (_, check, values) => {
+  ])('accept a valid %s', (_, check, values) => {
     for (const value of values)
       expect([value, check(value)]).toEqual([value, undefined]);
   });
 
   it.each([
-    ['a long name', checkAppName('a'.repeat(53)), /52 .* has 53/],
+    ['a long name', checkAppName('a'.repeat(53)), /has 53 .* limit is 52/],
     ['a very long name', checkAppName('a'.repeat(300)), /has 300/],
     [
       'a name that begins with a digit',
       checkAppName('1web'),
-      /no name for an app/,
+      /not a valid app name/,
     ],
-    ['a name in capitals', checkAppName('Web'), /no name for an app/],
-    ['a name that ends with a hyphen', checkAppName('web-'), /no name/],
-    ['an empty name', checkAppName(''), /no name/],
-    ['a name with a dot', checkAppName('a.b'), /no name/],
+    ['a name in capitals', checkAppName('Web'), /not a valid app name/],
+    [
+      'a name that ends with a hyphen',
+      checkAppName('web-'),
+      /not a valid app name/,
+    ],
+    ['an empty name', checkAppName(''), /not a valid app name/],
+    ['a name with a dot', checkAppName('a.b'), /not a valid app name/],
     ['a long namespace', checkNamespaceName('n'.repeat(64)), /63/],
-    ['a namespace with a slash', checkNamespaceName('a/b'), /no name of a n/],
-    ['a class with a blank', checkObjectName('my class'), /no name of an obj/],
+    [
+      'a namespace with a slash',
+      checkNamespaceName('a/b'),
+      /not a valid namespace name/,
+    ],
+    [
+      'a class with a blank',
+      checkObjectName('my class'),
+      /not a valid object name/,
+    ],
     ['a long class', checkObjectName('a'.repeat(254)), /253/],
-    ['a key with two slashes', checkTopologyKey('a/b/c'), /no key/],
-    ['a key with an empty prefix', checkTopologyKey('/b'), /no key/],
+    [
+      'a key with two slashes',
+      checkTopologyKey('a/b/c'),
+      /not a valid node label key/,
+    ],
+    [
+      'a key with an empty prefix',
+      checkTopologyKey('/b'),
+      /not a valid node label key/,
+    ],
     ['gigabits', bytes('10Gb'), /Did you mean `10Gi`\?$/],
     ['small letters', bytes('512mb'), /Did you mean `512Mi`\?$/],
     ['GiB', bytes('1 GiB'), /Did you mean `1Gi`\?$/],
     ['words', bytes('plenty'), /Examples are/],
-    ['nothing', bytes('0'), /not more than zero/],
-    ['less than nothing', bytes('-1Gi'), /not more than zero/],
+    ['nothing', bytes('0'), /greater than zero/],
+    ['less than nothing', bytes('-1Gi'), /greater than zero/],
     ['thousandths of a byte', bytes('100m'), /Did you mean `Mi`\?$/],
-    ['an image with capitals', checkImageReference('Nginx'), /no reference/],
-    ['an image with a blank', checkImageReference('nginx 1'), /no reference/],
-    ['an image with options', checkImageReference('-v nginx'), /no reference/],
+    [
+      'an image with capitals',
+      checkImageReference('Nginx'),
+      /not a valid image reference/,
+    ],
+    [
+      'an image with a blank',
+      checkImageReference('nginx 1'),
+      /not a valid image reference/,
+    ],
+    [
+      'an image with options',
+      checkImageReference('-v nginx'),
+      /not a valid image reference/,
+    ],
     [
       'an image with an empty tag',
       checkImageReference('nginx:'),
-      /no reference/,
+      /not a valid image reference/,
     ],
-    ['a short digest', checkImageReference('nginx@sha256:00'), /no reference/],
-    ['a long image', checkImageReference('a'.repeat(256)), /no reference/],
+    [
+      'a short digest',
+      checkImageReference('nginx@sha256:00'),
+      /not a valid image reference/,
+    ],
+    [
+      'a long image',
+      checkImageReference('a'.repeat(256)),
+      /not a valid image reference/,
+    ],
     ['ssh', checkGitRepository('git@github.com:a/b'), /begin with `https/],
     ['http', checkGitRepository('http://github.com/a/b'), /begin with `https/],
     ['a file', checkGitRepository('file:///etc'), /begin with `https/],
@@ -114,27 +154,35 @@ describe('checks of inputs', () => {
     [
       'a token as user',
       checkGitRepository('https://t0ken@h/a'),
-      /user or a pass/,
+      /user or pass/,
     ],
-    [
-      'a password',
-      checkGitRepository('https://me:pw@h/a'),
-      /user or a password/,
-    ],
+    ['a password', checkGitRepository('https://me:pw@h/a'), /user or password/],
     ['a token in the query', checkGitRepository('https://h/a?t=1'), /a query/],
-    ['a fragment', checkGitRepository('https://h/a#b'), /a fragment/],
+    ['a fragment', checkGitRepository('https://h/a#b'), /query or fragment/],
     ['no host', checkGitRepository('https:///a'), /host name/],
     ['no path', checkGitRepository('https://h'), /path/],
     ['a way up', checkGitRepository('https://h/a/../b'), /path/],
     ['a variable', checkGitRepository('https://h/$(HOSTNAME)'), /path/],
     ['a shell', checkGitRepository('https://h/a;id'), /path/],
-    ['a ref that is an option', checkGitRef('--output=/x'), /not beginning/],
-    ['a ref with two dots', checkGitRef('a..b'), /no name of a branch/],
-    ['a ref with a blank', checkGitRef('a b'), /no name of a branch/],
-    ['a refspec', checkGitRef('+a:b'), /no name of a branch/],
-    ['a locked ref', checkGitRef('a.lock'), /no name of a branch/],
-    ['an entity without a kind', checkEntityRef('web'), /no entity ref/],
-    ['an entity with an odd name', checkEntityRef('a:b/c d'), /no entity ref/],
+    [
+      'a ref that is an option',
+      checkGitRef('--output=/x'),
+      /without a leading `-`/,
+    ],
+    ['a ref with two dots', checkGitRef('a..b'), /not a valid branch/],
+    ['a ref with a blank', checkGitRef('a b'), /not a valid branch/],
+    ['a refspec', checkGitRef('+a:b'), /not a valid branch/],
+    ['a locked ref', checkGitRef('a.lock'), /not a valid branch/],
+    [
+      'an entity without a kind',
+      checkEntityRef('web'),
+      /not a valid entity ref/,
+    ],
+    [
+      'an entity with an odd name',
+      checkEntityRef('a:b/c d'),
+      /not a valid entity ref/,
+    ],
   ])('refuse %s and say why', (_, sentence, reason) => {
     expect(sentence).toMatch(reason);
   });
@@ -149,7 +197,7 @@ describe('checks of inputs', () => {
     }
   });
 
-  it('lets pods, labels and claims fit wherever it takes a name', () => {
+  it('accepts only names that fit pod names, labels and PVC names', () => {
     const letters = fc.constantFrom(...'abcz019-._A/ '.split(''));
     fc.assert(
       fc.property(fc.string({ unit: letters, maxLength: 60 }), name => {
@@ -168,7 +216,7 @@ describe('checks of inputs', () => {
     );
   });
 
-  it('takes only what the API server reads as a positive quantity', () => {
+  it('accepts only what the API server reads as a positive quantity', () => {
     const unit = fc.constantFrom(
       '',
       'Ki',

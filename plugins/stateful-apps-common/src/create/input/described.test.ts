@@ -1,7 +1,7 @@
 import { z } from 'zod/v3';
 import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 
-/** Paths of the fields of which the list of actions would say nothing. */
+/** Paths of the fields that have no description. */
 function undescribed(schema: z.ZodTypeAny, path = ''): string[] {
   if (schema instanceof z.ZodOptional) {
     const inner: z.ZodTypeAny = schema.unwrap();
@@ -25,7 +25,7 @@ function undescribed(schema: z.ZodTypeAny, path = ''): string[] {
   return schema.description || schema instanceof z.ZodLiteral ? [] : [path];
 }
 
-describe('what the create actions take', () => {
+describe('the input of the create actions', () => {
   it.each([
     ['stateful-apps:consul:create', consulInputSchema],
     ['stateful-apps:nginx:create', nginxInputSchema],

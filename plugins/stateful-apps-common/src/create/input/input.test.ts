@@ -13,7 +13,7 @@ function optionsOf(choices: object): ConsulOptions {
 }
 
 describe('the input of an action', () => {
-  it('needs no more than a place, and is the recommended cluster then', () => {
+  it('requires only cluster, namespace and name, and defaults to the recommended preset', () => {
     expect(parseConsulInput(place)).toEqual({
       ref: place,
       options: {
@@ -75,17 +75,17 @@ describe('the input of an action', () => {
     expect(optionsOf({ servers: 5 }).minQuorum).toBe(3);
   });
 
-  it('gives a server that leaves no less time than it takes', () => {
+  it('requires a grace period that is long enough to leave', () => {
     const leave = { enabled: true, gracePeriodSeconds: 13 };
     expect(optionsOf({ leave })).toMatchObject({ leave });
   });
 
-  it('leaves it to the preflight to tell that an image is ill-formed', () => {
+  it('leaves an invalid image to the preflight', () => {
     const image = 'Not An Image';
     expect(optionsOf({ image })).toMatchObject({ image });
   });
 
-  it('is two identities of nginx with generated pages, if nothing is said', () => {
+  it('defaults to two nginx replicas with generated pages', () => {
     expect(parseNginxInput(place).options).toEqual({
       kind: 'nginx',
       replicas: 2,
@@ -100,7 +100,10 @@ describe('the input of an action', () => {
     [{ servers: 2 }, /^servers: Must be odd, 1 to 9/],
     [{ servers: 11 }, /^servers: /],
     [{ servers: '3' }, /^servers: /],
-    [{ name: 'x'.repeat(300) }, /^name: A name may have 52/],
+    [
+      { name: 'x'.repeat(300) },
+      /^name: The name has 300 characters; the limit is 52/,
+    ],
     [{ name: undefined }, /^name: Required/],
     [{ cluster: '' }, /^cluster: /],
     [{ colour: 'red' }, /Unrecognized key\(s\) in object: 'colour'/],
@@ -111,7 +114,7 @@ describe('the input of an action', () => {
     ],
     [
       { persistence: { type: 'claim', size: '10Gb' } },
-      /^persistence\.size: "10Gb" is no Kubernetes quantity\. Did you mean `10Gi`\?$/,
+      /^persistence\.size: "10Gb" is not a valid Kubernetes quantity\. Did you mean `10Gi`\?$/,
     ],
     [
       { persistence: { type: 'claim', accessMode: 'ReadOnlyMany' } },
@@ -138,14 +141,17 @@ describe('the input of an action', () => {
     [{ minQuorum: 5 }, /^minQuorum: Must be at most the number of servers, 3/],
     [
       { resources: { requests: { cpu: '2' }, limits: { cpu: '500m' } } },
-      /^resources\.requests\.cpu: 2 is more than the limit, 500m/,
+      /^resources\.requests\.cpu: 2 exceeds the limit of 500m/,
     ],
     [{ resources: { requests: { gpu: '1' } } }, /^resources\.requests: Unrec/],
     [{ image: '' }, /^image: /],
     [{ image: 'a'.repeat(513) }, /^image: /],
     [{ mode: 'render', image: 'Not An Image' }, /^image: "Not An Image" is no/],
     [{ entityRef: 'web' }, /^entityRef: /],
-    [{ entity: { owner: 'group:default/a' } }, /^entity: Needs an `entityRef`/],
+    [
+      { entity: { owner: 'group:default/a' } },
+      /^entity: Requires the `entityRef`/,
+    ],
     [{ mode: 'delete' }, /^mode: /],
     [{ targetPath: '../../etc' }, /^targetPath: Must be a relative path/],
     [{ targetPath: '/etc' }, /^targetPath: Must be a relative path/],
@@ -164,7 +170,7 @@ describe('the input of an action', () => {
     [{ volume: { type: 'none' } }, /^volume\.type: /],
     [
       { html: { source: 'inline', pages: { 2: 'x' } } },
-      /^html\.pages\.2: There is no identity "2": with 2 replicas/,
+      /^html\.pages\.2: There is no replica "2": with 2 replicas/,
     ],
     [
       { html: { source: 'inline', pages: { 0: '<script>x</script>' } } },
@@ -178,7 +184,7 @@ describe('the input of an action', () => {
     [{ html: { source: 'ftp' } }, /^html\.source: /],
     [
       { html: { source: 'git', repository: 'https://u:p@host/a' } },
-      /^html\.repository: The address has a user or a password/,
+      /^html\.repository: The repository URL contains a user or password/,
     ],
     [
       { html: { source: 'git', repository: 'https://h/a', ref: '-x' } },
@@ -193,7 +199,7 @@ describe('the input of an action', () => {
         mode: 'render',
         html: { source: 'git', repository: 'https://h/a', image: 'A B' },
       },
-      /^html\.image: "A B" is no reference of an image/,
+      /^html\.image: "A B" is not a valid image reference/,
     ],
   ])('of nginx is refused with %j', (choices, reason) => {
     expect(() => parseNginxInput({ ...place, ...choices })).toThrow(
@@ -204,7 +210,7 @@ describe('the input of an action', () => {
     );
   });
 
-  it('is told everything that is wrong with it at once', () => {
+  it('reports all problems at once', () => {
     const wrong = { servers: 2, minQuorum: 10, namespace: 'C_D' };
     expect(() => parseConsulInput({ ...place, ...wrong })).toThrow(
       /^namespace: .*\nservers: .*\nminQuorum: /,
@@ -215,7 +221,7 @@ describe('the input of an action', () => {
 describe('a request', () => {
   const [request] = createCases({ cluster: 'one', namespace: 'course' });
 
-  it('of every combination of options is one that the backend takes', () => {
+  it('is accepted by the backend for every combination of options', () => {
     for (const each of createCases({ cluster: 'one', namespace: 'course' })) {
       const sent = JSON.parse(JSON.stringify(each));
       expect(parseCreateAppRequest(sent)).toEqual(each);

@@ -26,7 +26,7 @@ function build(choices: object) {
 }
 
 describe('buildNginxApp', () => {
-  it('makes what the seed asks for: two identities, each with files of its own', () => {
+  it('builds two replicas, each with its own files', () => {
     const { set, pod, objects, secrets, pages } = build({});
     expect(
       objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`),
@@ -48,7 +48,7 @@ describe('buildNginxApp', () => {
     expect(pages!['0']).not.toBe(pages!['1']);
   });
 
-  it('generates pages that state identity, app and namespace', () => {
+  it('generates pages that name the replica, app and namespace', () => {
     const { pages } = build({ replicas: 3 });
     expect(pages!['2']).toContain('<h1>web-2</h1>');
     expect(pages!['2']).toContain(
@@ -86,7 +86,7 @@ describe('buildNginxApp', () => {
     });
   });
 
-  it('replaces pods when their pages change, and not for more identities', () => {
+  it('replaces pods when their pages change, but not on scale-up', () => {
     const podOf = (choices: object) => build(choices).pod;
     const inline = (page: string) => ({
       html: { source: 'inline', pages: { 0: page } },
@@ -101,7 +101,7 @@ describe('buildNginxApp', () => {
     }
   });
 
-  it('names the resources of every container, as a quota wants it', () => {
+  it('sets resources on every container, as a quota requires', () => {
     const resources = { limits: { cpu: '100m', memory: '64Mi' } };
     const { init, pod } = build({ resources });
     for (const container of [init, ...pod.containers]) {
@@ -128,11 +128,11 @@ describe('buildNginxApp', () => {
     }
   });
 
-  it('gives its pods no way to the API server', () => {
+  it('mounts no ServiceAccount token', () => {
     expect(build({}).pod.automountServiceAccountToken).toBe(false);
   });
 
-  it('may do without claims', () => {
+  it('works without PVCs', () => {
     const { set, pod } = build({ volume: { type: 'emptyDir' } });
     expect(set.volumeClaimTemplates).toBeUndefined();
     expect(pod.volumes).toEqual([
@@ -141,7 +141,7 @@ describe('buildNginxApp', () => {
     ]);
   });
 
-  it('is detected as a web app whose data lie where it serves from', () => {
+  it('is detected as a web app whose data is its document root', () => {
     const { set } = build({});
     expect(detectApp(set.template)).toMatchObject({
       kind: 'web',

@@ -32,7 +32,9 @@ function requestOf(html: object) {
   return { ...request, options: request.options as NginxOptions };
 }
 
-/** Runs the container's script in a real shell, with a folder of this machine as its root. */
+/**
+ * Runs the container's script in a real shell, with a local folder as its root.
+ */
 function start(html: object, pod: string, env: object = {}) {
   const request = requestOf(html);
   const container = htmlContainer(request);
@@ -57,7 +59,7 @@ function served(file = 'index.html') {
   return readFileSync(join(root, 'html', file), 'utf8');
 }
 
-describe('an identity’s volume', () => {
+describe('a replica’s volume', () => {
   const inline = { source: 'inline', pages: { 0: 'null', 1: 'one' } };
 
   it('gets the page of its ordinal', () => {
@@ -70,7 +72,7 @@ describe('an identity’s volume', () => {
     expect(served()).toBe('');
   });
 
-  it('keeps what was changed in it, until another page is asked for', () => {
+  it('keeps edits until the requested page changes', () => {
     start(inline, 'web-0');
     writeFileSync(join(root, 'html/index.html'), 'changed');
     expect(start(inline, 'web-0').stdout).toMatch(/already has its page/);
@@ -82,7 +84,7 @@ describe('an identity’s volume', () => {
     expect(served()).toBe('new');
   });
 
-  it('has no page beyond the replicas it was made for, and the log says so', () => {
+  it('gets no page past the requested replicas, and logs why', () => {
     const { status, stderr } = start(inline, 'web-2');
     expect(status).toBe(1);
     expect(stderr).toMatch(/no page for web-2: .* fewer replicas/);
@@ -136,7 +138,7 @@ describe('an identity’s volume', () => {
       expect(stderr).toMatch(/gone/);
     });
 
-    it('keeps nothing of an earlier source, and all that others have put there', () => {
+    it('drops the files of an earlier source, and keeps other files', () => {
       writeFileSync(join(repository, '1/old page.html'), 'old');
       run('add', '.');
       run('commit', '-q', '-m', 'One more');
@@ -162,7 +164,7 @@ describe('an identity’s volume', () => {
       expect(served('own page.html')).toBe('own');
     });
 
-    it('has no folder for every ordinal, and the log says so', () => {
+    it('logs why if the ordinal has no folder', () => {
       const { status, stderr } = start(git, 'web-2', env);
       expect(status).toBe(1);
       expect(stderr).toMatch(
@@ -170,7 +172,7 @@ describe('an identity’s volume', () => {
       );
     });
 
-    it('is not asked for again by a pod that comes back', () => {
+    it('is not fetched again by a recreated pod', () => {
       start(git, 'web-0', env);
       rmSync(join(root, 'repository'), { recursive: true });
       expect(start(git, 'web-0', env)).toMatchObject({ status: 0, stderr: '' });

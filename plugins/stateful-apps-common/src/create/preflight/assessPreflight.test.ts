@@ -23,7 +23,7 @@ function find(
 }
 
 describe('a preflight', () => {
-  it('allows what nothing is in the way of, and says what was looked at', () => {
+  it('allows a valid request, and lists the passed checks', () => {
     const { allowed, findings } = assessPreflight(preflightFacts(consul()));
     expect(allowed).toBe(true);
     expect(findings.map(({ check, level }) => `${check} ${level}`)).toEqual([
@@ -38,7 +38,7 @@ describe('a preflight', () => {
     ]);
   });
 
-  it('tells everything at once', () => {
+  it('reports all problems at once', () => {
     const request = consul({
       persistence: { type: 'claim', storageClass: 'x' },
     });
@@ -61,7 +61,7 @@ describe('a preflight', () => {
 
   it.each<[string, Partial<PreflightFacts>, string, RegExp]>([
     [
-      'a cluster that is not named',
+      'a cluster that is not enabled',
       { cluster: { enabled: false, choices: ['two'] } },
       'cluster refusal',
       /Choose one of two, or add it to `statefulApps\.create\.clusters`/,
@@ -70,10 +70,10 @@ describe('a preflight', () => {
       'a cluster that cannot be reached',
       { cluster: { enabled: true, choices: [], unreachable: 'timed out' } },
       'cluster refusal',
-      /cannot be written to: timed out/,
+      /Cannot write to cluster one: timed out/,
     ],
     [
-      'a namespace that is not named',
+      'a namespace that is not enabled',
       {
         namespace: {
           enabled: false,
@@ -96,10 +96,10 @@ describe('a preflight', () => {
         },
       },
       'namespace refusal',
-      /does not exist\. Have it made/,
+      /does not exist\. Create it/,
     ],
     [
-      'a namespace that is made',
+      'a namespace that will be created',
       {
         namespace: {
           enabled: true,
@@ -109,10 +109,10 @@ describe('a preflight', () => {
         },
       },
       'namespace pass',
-      /it is made first/,
+      /will be created/,
     ],
     [
-      'a namespace that goes',
+      'a terminating namespace',
       {
         namespace: {
           enabled: true,
@@ -122,10 +122,10 @@ describe('a preflight', () => {
         },
       },
       'namespace refusal',
-      /being deleted/,
+      /is terminating/,
     ],
     [
-      'a namespace that cannot be asked for',
+      'a namespace that cannot be checked',
       {
         namespace: {
           enabled: true,
@@ -136,10 +136,10 @@ describe('a preflight', () => {
         },
       },
       'namespace unknown',
-      /could not be asked: forbidden/,
+      /Cannot check whether namespace course exists: forbidden/,
     ],
     [
-      'nodes that may not be read',
+      'nodes that cannot be listed',
       { nodes: { known: false, message: 'Nodes may not be listed.' } },
       'nodes unknown',
       /Nodes may not be listed/,
@@ -157,7 +157,7 @@ describe('a preflight', () => {
         },
       },
       'nodes refusal',
-      /3 servers and 2 nodes that take pods, .* 1 would stay Pending/,
+      /3 servers and 2 schedulable nodes, .* 1 would stay Pending/,
     ],
     [
       'nodes of which one is lost',
@@ -172,7 +172,7 @@ describe('a preflight', () => {
         },
       },
       'nodes refusal',
-      /2 nodes/,
+      /2 schedulable nodes/,
     ],
     [
       'nodes of which one is a control plane',
@@ -187,22 +187,22 @@ describe('a preflight', () => {
         },
       },
       'nodes refusal',
-      /2 nodes/,
+      /2 schedulable nodes/,
     ],
     [
       'no default class',
       { storageClasses: { known: true, items: [classFacts('slow')] } },
       'storage refusal',
-      /no default storage class: .* Choose one of slow/,
+      /no default StorageClass, .* Choose one of slow/,
     ],
     [
-      'no class at all',
+      'no StorageClass',
       { storageClasses: { known: true, items: [] } },
       'storage refusal',
-      /install a storage provider, or do without claims; data then die/,
+      /Install a storage provisioner, or create the app without PVCs; its data is then lost/,
     ],
     [
-      'classes that may not be read',
+      'classes that cannot be listed',
       { storageClasses: { known: false, message: 'Not allowed.' } },
       'storage unknown',
       /Not allowed/,
@@ -224,9 +224,9 @@ describe('a preflight', () => {
         },
       },
       'storage pass',
-      /class new, the default, .* at once, .* \(Immediate\), .* outlives its claim/,
+      /StorageClass new \(default\) .* immediately .* \(Immediate\), .* kept when its PVC is deleted/,
     ],
-  ])('looks at %s', (_, changes, verdict, words) => {
+  ])('checks %s', (_, changes, verdict, words) => {
     const [check, level] = verdict.split(' ');
     const [finding] = find(
       preflightFacts(consul(), changes),
@@ -236,7 +236,7 @@ describe('a preflight', () => {
     expect(`${finding.sentence} ${finding.next ?? ''}`).toMatch(words);
   });
 
-  it('names the rights that lack, by resource', () => {
+  it('lists missing RBAC permissions by resource', () => {
     const facts = preflightFacts(consul());
     for (const each of facts.rights) {
       const { resource, verb } = each.right;
@@ -256,7 +256,7 @@ describe('a preflight', () => {
     ]);
   });
 
-  it('does not take rights for granted that could not be asked for', () => {
+  it('does not assume permissions that could not be checked', () => {
     const facts = preflightFacts(consul());
     facts.rights[3] = { right: facts.rights[3].right, message: 'timed out' };
     expect(find(facts, 'rights')).toMatchObject([
@@ -264,7 +264,7 @@ describe('a preflight', () => {
     ]);
   });
 
-  it('warns of an image that may be another one tomorrow', () => {
+  it('warns about an unpinned image', () => {
     const levels = (image: string) =>
       find(preflightFacts(consul({ image })), 'image')[0].level;
     expect(levels('hashicorp/consul')).toBe('warning');
@@ -274,7 +274,7 @@ describe('a preflight', () => {
     expect(levels(`consul@sha256:${'0'.repeat(64)}`)).toBe('pass');
   });
 
-  it('refuses each image that is ill-formed', () => {
+  it('refuses each invalid image', () => {
     const html = { source: 'git', repository: 'https://h/a', image: 'A B' };
     const facts = preflightFacts(nginx({ image: 'nginx 1', html }));
     expect(find(facts, 'image')).toMatchObject([
@@ -283,7 +283,7 @@ describe('a preflight', () => {
     ]);
   });
 
-  it('counts zones where servers are kept apart by zone', () => {
+  it('counts zones for anti-affinity by zone', () => {
     const apart = (type: string, topologyKey: string) =>
       find(
         preflightFacts(consul({ antiAffinity: { type, topologyKey } })),
@@ -293,12 +293,12 @@ describe('a preflight', () => {
     expect(apart('required', zone)).toMatchObject({ level: 'refusal' });
     expect(apart('preferred', zone)).toMatchObject({
       level: 'warning',
-      sentence: expect.stringMatching(/1 zones .* share one/),
+      sentence: expect.stringMatching(/1 schedulable zone, .* share one/),
     });
     expect(apart('required', 'rack')).toMatchObject({ level: 'unknown' });
   });
 
-  it('counts regions, which keep servers apart only where nodes have one', () => {
+  it('counts regions, and warns about nodes without one', () => {
     const topologyKey = 'topology.kubernetes.io/region';
     const request = consul({ antiAffinity: { type: 'required', topologyKey } });
     const within = (...regions: Array<string | undefined>) => {
@@ -309,7 +309,9 @@ describe('a preflight', () => {
     expect(within('a', 'b', 'c')).toMatchObject({ level: 'pass' });
     expect(within('a', 'b', 'b')).toMatchObject({
       level: 'refusal',
-      sentence: expect.stringMatching(/2 regions .* 1 would stay Pending/),
+      sentence: expect.stringMatching(
+        /2 schedulable regions, .* 1 would stay Pending/,
+      ),
     });
     expect(within('a', 'b', undefined)).toMatchObject({
       level: 'warning',
@@ -317,7 +319,7 @@ describe('a preflight', () => {
     });
   });
 
-  it('wants a node at all where identities may share one', () => {
+  it('requires one schedulable node if replicas can share nodes', () => {
     const facts = preflightFacts(nginx(), {
       nodes: { known: true, items: [] },
     });
@@ -326,21 +328,21 @@ describe('a preflight', () => {
     expect(find(facts, 'nodes')[0].level).toBe('pass');
   });
 
-  it('says what dies with what where there are no claims', () => {
+  it('explains when data is lost without PVCs', () => {
     const levelOf = (request: ReturnType<typeof consul>) => {
       const [{ level, sentence }] = find(preflightFacts(request), 'storage');
       return `${level}: ${sentence}`;
     };
     expect(levelOf(consul({ preset: 'course' }))).toMatch(
-      /^warning: .* die with the container/,
+      /^warning: .* lost with its container/,
     );
     expect(levelOf(consul({ persistence: { type: 'emptyDir' } }))).toMatch(
-      /^warning: .* die with the pod/,
+      /^warning: .* lost with its pod/,
     );
     expect(levelOf(nginx({ volume: { type: 'emptyDir' } }))).toMatch(/^pass: /);
   });
 
-  it('does not take over claims that were made for something else', () => {
+  it('does not take over PVCs that were created for something else', () => {
     const claims: PreflightFacts['claims'] = {
       known: true,
       items: [{ name: 'data-web-0', labels: { app: 'web' } }],
@@ -349,7 +351,7 @@ describe('a preflight', () => {
       find(preflightFacts(consul(), { claims }), 'storage')[1],
     ).toMatchObject({
       level: 'refusal',
-      sentence: expect.stringMatching(/not taken over: data-web-0\.$/),
+      sentence: expect.stringMatching(/not created for it: data-web-0\.$/),
     });
     const hidden = { known: false as const, message: 'They cannot be read.' };
     expect(
@@ -357,7 +359,7 @@ describe('a preflight', () => {
     ).toMatchObject({ level: 'unknown' });
   });
 
-  it('warns of claims that are left over, and not of the app’s own', () => {
+  it('warns about leftover PVCs, but not about those of a running app', () => {
     const claims: PreflightFacts['claims'] = {
       known: true,
       items: ['data-web-1', 'data-web-7', 'data-webs-0'].map(name => ({
@@ -371,7 +373,7 @@ describe('a preflight', () => {
     const facts = preflightFacts(consul(), { claims });
     expect(find(facts, 'storage')[1]).toMatchObject({
       level: 'warning',
-      sentence: expect.stringMatching(/on them: data-web-1\.$/),
+      sentence: expect.stringMatching(/with their data: data-web-1\.$/),
     });
     facts.objects = existingObjects(consul());
     expect(find(facts, 'storage')).toHaveLength(1);

@@ -51,17 +51,19 @@ describe('a preflight of a change', () => {
     const facts = factsOf(consul(wanted), consul(before));
     expect(found(facts)[0]).toMatchObject({
       level: 'pass',
-      sentence: expect.stringMatching(/is healthy; this will (take|replace)/),
+      sentence: expect.stringMatching(/is healthy; this will (remove|replace)/),
     });
     expect(assessPreflight(facts).allowed).toBe(true);
   });
 
-  it('says how autopilot gets another min_quorum, which no argument changes', () => {
+  it('explains how to change min_quorum in a running cluster', () => {
     const facts = factsOf(consul({ servers: 5 }), consul());
     expect(found(facts)).toContainEqual({
       check: 'change',
       level: 'warning',
-      sentence: expect.stringMatching(/min_quorum does not become 3/),
+      sentence: expect.stringMatching(
+        /does not set autopilot’s min_quorum to 3/,
+      ),
       next: expect.stringMatching(
         /kubectl -n course exec web-0 -- consul operator autopilot set-config -min-quorum=3/,
       ),
@@ -74,16 +76,23 @@ describe('a preflight of a change', () => {
     [
       'its quorum is at stake',
       {
-        verdict: { state: 'healing', sentence: 'One more loss stops writes.' },
+        verdict: {
+          state: 'healing',
+          sentence: 'One more server failure stops writes.',
+        },
       },
-      /lose its quorum.*One more loss stops writes\./,
+      /lose quorum.*One more server failure stops writes\./,
     ],
     [
-      'its members cannot be asked',
+      'its members cannot be queried',
       { verdict: { state: 'unknown', sentence: 'Quorum unknown.' } },
       /Quorum unknown/,
     ],
-    ['nobody has looked yet', { verdict: undefined }, /not been assessed yet/],
+    [
+      'it has not been assessed yet',
+      { verdict: undefined },
+      /not been assessed yet/,
+    ],
   ])('refuses to replace or remove servers while %s', (_, state, words) => {
     for (const [wanted, before] of [
       [consul(NEWER), consul()],
@@ -92,14 +101,14 @@ describe('a preflight of a change', () => {
       const facts = factsOf(wanted, before, state);
       const [refusal] = found(facts);
       expect(refusal.level).toBe('refusal');
-      expect(refusal.next).toMatch(/Ask again once it is healthy/);
+      expect(refusal.next).toMatch(/Retry once the cluster is healthy/);
       expect(assessPreflight(facts).allowed).toBe(false);
     }
     const [{ sentence }] = found(factsOf(consul(NEWER), consul(), state));
     expect(sentence).toMatch(words);
   });
 
-  it('lets a broken cluster be created again as it is', () => {
+  it('allows an unchanged request for a broken cluster', () => {
     const facts = factsOf(consul(), consul(), {
       ready: 1,
       verdict: { state: 'needs-person', sentence: 'Quorum is lost.' },
@@ -109,7 +118,7 @@ describe('a preflight of a change', () => {
     expect(judgedVersion(facts)).toBeUndefined();
   });
 
-  it('needs room for pods only where some have to be placed', () => {
+  it('requires capacity only if new pods are scheduled', () => {
     const cramped: Parameters<typeof factsOf>[2] = {
       nodes: {
         known: true,
@@ -130,7 +139,7 @@ describe('a preflight of a change', () => {
     }
   });
 
-  it('lets a cluster that was scaled to nothing come back', () => {
+  it('allows scaling up from zero', () => {
     const facts = factsOf(consul(NEWER), consul(), { verdict: undefined });
     for (const each of facts.objects) {
       if (each.state === 'present' && each.object.kind === 'StatefulSet') {
@@ -140,13 +149,13 @@ describe('a preflight of a change', () => {
     expect(found(facts)).toEqual([]);
   });
 
-  it('warns where the data of what is replaced lie on no claim', () => {
+  it('warns if replaced pods have no PVCs', () => {
     for (const type of ['none', 'emptyDir']) {
       const before = { persistence: { type } };
       const facts = factsOf(consul({ ...before, ...NEWER }), consul(before));
       expect(found(facts)).toMatchObject([
         { level: 'pass' },
-        { level: 'warning', sentence: expect.stringMatching(/no claim/) },
+        { level: 'warning', sentence: expect.stringMatching(/Without a PVC/) },
       ]);
     }
     const volume = { type: 'emptyDir' };
@@ -162,28 +171,25 @@ describe('a preflight of a change', () => {
   });
 
   it.each([
-    ['the only server', { servers: 1 }, /^Its only server .* all data/],
+    ['the only server', { servers: 1 }, /^The only server .* all data/],
     [
       'servers that do not leave first',
       { leave: { enabled: false } },
-      /^Its servers .* without leaving first, and all data/,
+      /^The servers .* without leaving first, and all data/,
     ],
-  ])(
-    'refuses to replace %s where the data lie on no claim',
-    (_, more, words) => {
-      const before = { ...more, persistence: { type: 'emptyDir' } };
-      const facts = factsOf(consul({ ...before, ...NEWER }), consul(before));
-      expect(found(facts)).toContainEqual(
-        expect.objectContaining({
-          level: 'refusal',
-          sentence: expect.stringMatching(words),
-          next: expect.stringMatching(/snapshot/),
-        }),
-      );
-      const kept = factsOf(consul({ ...more, ...NEWER }), consul(more));
-      expect(assessPreflight(kept).allowed).toBe(true);
-    },
-  );
+  ])('refuses to replace %s if the data is not on a PVC', (_, more, words) => {
+    const before = { ...more, persistence: { type: 'emptyDir' } };
+    const facts = factsOf(consul({ ...before, ...NEWER }), consul(before));
+    expect(found(facts)).toContainEqual(
+      expect.objectContaining({
+        level: 'refusal',
+        sentence: expect.stringMatching(words),
+        next: expect.stringMatching(/snapshot/),
+      }),
+    );
+    const kept = factsOf(consul({ ...more, ...NEWER }), consul(more));
+    expect(assessPreflight(kept).allowed).toBe(true);
+  });
 
   it('refuses to replace servers faster than they become voters, and says how to slow it down', () => {
     const before = { preset: 'course' };
@@ -196,7 +202,7 @@ describe('a preflight of a change', () => {
         /kubectl -n course patch statefulset web .*"minReadySeconds":30/,
       ),
     });
-    // As the API server answers once somebody has followed that.
+    // The dry run's result after the user has applied the fix.
     for (const each of facts.objects) {
       if (each.state !== 'present' || !each.tried) continue;
       if (each.object.kind !== 'StatefulSet' || 'refused' in each.tried)
@@ -206,11 +212,11 @@ describe('a preflight of a change', () => {
     expect(assessPreflight(facts).allowed).toBe(true);
   });
 
-  it('names the version that it judged, where pods are at stake', () => {
+  it('returns the checked resourceVersion if pods are replaced or removed', () => {
     expect(judgedVersion(factsOf(consul(NEWER), consul()))).toBe('7');
   });
 
-  it('tells what the API server does not take, and names who owns it', () => {
+  it('reports a rejected change, and names the field manager', () => {
     const facts = factsOf(consul(), consul());
     facts.objects = facts.objects.map(each =>
       each.object.kind === 'Service' && each.state === 'present'
@@ -229,8 +235,8 @@ describe('a preflight of a change', () => {
       check: 'names',
       level: 'refusal',
       sentence:
-        'Service course/web exists, and the API server does not take the change: conflict with "kubectl-edit": .spec.ports',
-      next: expect.stringMatching(/^Nothing is taken over by force/),
+        'Service course/web exists, and the API server rejects the change: conflict with "kubectl-edit": .spec.ports',
+      next: expect.stringMatching(/^Conflicts are not forced/),
     });
   });
 });

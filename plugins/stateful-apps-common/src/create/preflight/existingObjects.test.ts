@@ -21,20 +21,23 @@ function find(
   return assessPreflight(facts).findings.filter(each => each.check === check);
 }
 
-describe('a preflight among objects that exist', () => {
-  it('goes on with what was created here', () => {
+describe('a preflight with existing objects', () => {
+  it('accepts objects that the plugin created', () => {
     const facts = preflightFacts(consul(), {
       objects: existingObjects(consul()),
     });
     expect(assessPreflight(facts).allowed).toBe(true);
     expect(find(facts, 'names')).toMatchObject([
-      { level: 'pass', sentence: expect.stringContaining('was created here') },
+      {
+        level: 'pass',
+        sentence: expect.stringContaining('was created by this plugin'),
+      },
     ]);
     expect(find(facts, 'secrets')[0].sentence).toMatch(/is kept/);
   });
 
   it.each(['Service', 'Secret', 'StatefulSet', 'ConfigMap'])(
-    'refuses to take over a %s that is somebody else’s, and names it',
+    'refuses to take over a foreign %s, and names it',
     kind => {
       const facts = preflightFacts(kind === 'ConfigMap' ? nginx() : consul());
       const index = facts.objects.findIndex(
@@ -55,13 +58,13 @@ describe('a preflight among objects that exist', () => {
         ({ level }) => level === 'refusal',
       );
       expect(refused!.sentence).toBe(
-        `${kind} course/${object.name} exists and is managed by Helm for shop; it is not taken over.`,
+        `${kind} course/${object.name} exists and is managed by Helm for shop, so it is not modified.`,
       );
       expect(assessPreflight(facts).allowed).toBe(false);
     },
   );
 
-  it('does not take an object for its own that is of another app created here', () => {
+  it('refuses an object that the plugin created for another app', () => {
     const facts = preflightFacts(consul(), {
       objects: existingObjects(consul()).map(each =>
         each.state === 'present'
@@ -82,7 +85,7 @@ describe('a preflight among objects that exist', () => {
     expect(find(facts, 'names')).toHaveLength(facts.objects.length - 1);
   });
 
-  it('refuses a new app whose label pods of somebody else carry', () => {
+  it('refuses a new app whose selector matches foreign pods', () => {
     const pod = (
       name: string,
       labels: Record<string, string>,
@@ -125,7 +128,7 @@ describe('a preflight among objects that exist', () => {
     ).toMatchObject({ level: 'unknown' });
   });
 
-  it('does not take for free what could not be asked for', () => {
+  it('does not assume that an unchecked name is free', () => {
     const facts = preflightFacts(consul());
     facts.objects = facts.objects.map(({ object }) => ({
       object,
@@ -145,24 +148,29 @@ describe('a preflight among objects that exist', () => {
       'claims',
       { persistence: { type: 'none' } },
       {},
-      /does not let it change the volumes/,
+      /does not allow changing its volumeClaimTemplates/,
     ],
     [
       'the size of claims',
       { persistence: { type: 'claim', size: '2Gi' } },
       {},
-      /does not let it change the volumes/,
+      /does not allow changing its volumeClaimTemplates/,
     ],
     [
-      'how pods come up',
+      'the podManagementPolicy',
       { podManagementPolicy: 'OrderedReady' },
       {},
       /podManagementPolicy \(Parallel to OrderedReady\)/,
     ],
-    ['gossip', { gossipEncryption: false }, {}, /Gossip encryption .* off/],
-    ['TLS', { tls: true }, {}, /TLS of the running .* on/],
-    ['access control', { acls: true }, {}, /Access control .* on/],
-    ['all but one server', { servers: 1 }, {}, /fewer than can keep a quorum/],
+    [
+      'gossip',
+      { gossipEncryption: false },
+      {},
+      /Gossip encryption would be disabled/,
+    ],
+    ['TLS', { tls: true }, {}, /TLS would be enabled on the running/],
+    ['ACLs', { acls: true }, {}, /ACL enforcement would be enabled/],
+    ['all but one server', { servers: 1 }, {}, /too few to keep quorum/],
     [
       'four servers at once',
       { servers: 5 },
@@ -173,13 +181,13 @@ describe('a preflight among objects that exist', () => {
       'servers that do not leave first',
       { servers: 3, leave: { enabled: false } },
       { servers: 5, leave: { enabled: false } },
-      /still count as voters, and the quorum would be lost/,
+      /still count as voters, and quorum would be lost/,
     ],
     [
       'its entity',
       { entityRef: 'component:default/b' },
       { entityRef: 'component:default/a' },
-      /belongs to the entity component:default\/a/,
+      /is linked to the entity component:default\/a/,
     ],
     [
       'the owner of its component',
@@ -200,13 +208,13 @@ describe('a preflight among objects that exist', () => {
         entityRef: 'component:default/a',
         entity: { owner: 'group:default/team' },
       },
-      /take its owner away/,
+      /remove its owner/,
     ],
     [
       'that it has an entity',
       {},
       { entityRef: 'component:default/a' },
-      /belongs to the entity/,
+      /is linked to the entity/,
     ],
     [
       'that it has no entity',
@@ -215,7 +223,7 @@ describe('a preflight among objects that exist', () => {
         entity: { owner: 'user:default/mallory' },
       },
       {},
-      /belongs to no entity, .* the owners of component:default\/b/,
+      /is not linked to an entity, .* the owners of component:default\/b/,
     ],
     [
       'that it names no owner of its component',
@@ -224,7 +232,7 @@ describe('a preflight among objects that exist', () => {
         entity: { owner: 'user:default/mallory' },
       },
       { entityRef: 'component:default/a' },
-      /names no owner .* does not make user:default\/mallory that/,
+      /names no owner .* cannot make user:default\/mallory the owner/,
     ],
   ])(
     'refuses to change %s of a running cluster',
@@ -244,7 +252,7 @@ describe('a preflight among objects that exist', () => {
     },
   );
 
-  it('says what to do in the form where it may be a repository that is missing', () => {
+  it('explains the fix in the form if a repository may be missing', () => {
     const described = {
       entityRef: 'component:default/a',
       entity: { owner: 'group:default/team' },
@@ -258,7 +266,9 @@ describe('a preflight among objects that exist', () => {
         'names',
       ).map(({ next }) => next);
     expect(nextOf(described, { entityRef })).toEqual([
-      expect.stringMatching(/^In the form, name the repository .* again/),
+      expect.stringMatching(
+        /^In the form, enter the component’s repository again/,
+      ),
     ]);
     expect(nextOf({ entityRef }, described)).toEqual([
       expect.stringMatching(
@@ -287,19 +297,19 @@ describe('a preflight among objects that exist', () => {
     expect(find(facts, 'names').map(({ level }) => level)).toEqual(['pass']);
   });
 
-  it('does not make a Consul cluster of a web app', () => {
+  it('does not turn a web app into a Consul cluster', () => {
     const objects = existingObjects(consul(), set => {
       set.metadata.labels['app.kubernetes.io/name'] = 'nginx';
     });
     expect(find(preflightFacts(consul(), { objects }), 'names')).toMatchObject([
       {
         level: 'refusal',
-        sentence: expect.stringContaining('another kind, nginx'),
+        sentence: expect.stringContaining('another kind of app: nginx'),
       },
     ]);
   });
 
-  it('does not change a set that it cannot read', () => {
+  it('does not change a StatefulSet that it cannot parse', () => {
     const objects = existingObjects(consul(), set => delete set.spec);
     expect(find(preflightFacts(consul(), { objects }), 'names')[0].level).toBe(
       'refusal',

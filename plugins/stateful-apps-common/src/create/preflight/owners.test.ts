@@ -54,25 +54,25 @@ describe('a preflight of a component', () => {
       'has another app of the same owner',
       from('stateful-apps:two/course/web', TEAM),
       'pass',
-      /two\/course\/web and gets this app as another one/,
+      /two\/course\/web, and this app is added to it/,
     ],
     [
-      'has an app of somebody else',
+      'has an app of another owner',
       from('stateful-apps:one/lab/web', MALLORY),
       'refusal',
-      /is the component of one\/lab\/web, and belongs to somebody else/,
+      /is the component of one\/lab\/web and is not owned by/,
     ],
     [
       'is described in a repository',
       from('url:https://git.example/web/catalog-info.yaml', TEAM),
       'refusal',
-      /from another source; it is not replaced/,
+      /from another source, and it is not replaced/,
     ],
     [
-      'cannot be asked for',
-      { state: 'unknown', message: 'The catalog is away.' },
+      'cannot be checked',
+      { state: 'unknown', message: 'The catalog is unavailable.' },
       'unknown',
-      /The catalog is away/,
+      /The catalog is unavailable/,
     ],
   ])('that %s', (_, catalog, level, words) => {
     expect(entity(catalog)).toMatchObject([
@@ -80,13 +80,13 @@ describe('a preflight of a component', () => {
     ]);
   });
 
-  it('that a repository describes gives its owners the app, and says so first', () => {
+  it('from a repository warns that its owners get the app', () => {
     const known = from('url:https://git.example/web/catalog-info.yaml', TEAM);
     expect(entity(known, request())).toMatchObject([
       {
         level: 'warning',
         sentence: expect.stringMatching(
-          /belongs to group:default\/team; so will/,
+          /owned by group:default\/team\. The app gets the same owner/,
         ),
       },
     ]);
@@ -102,11 +102,11 @@ describe('a preflight of a component', () => {
     ]);
   });
 
-  it('is not looked for where the app has none', () => {
+  it('is skipped if the app has no entity', () => {
     expect(entity(undefined)).toEqual([]);
   });
 
-  it('warns whoever names an owner whose apps they may not see', () => {
+  it('warns if the caller cannot view the apps of the named owner', () => {
     const findings = (asked: PreflightFacts['request'], readable?: boolean) =>
       assessPreflight(preflightFacts(asked, { readable })).findings.filter(
         ({ check }) => check === 'entity',
@@ -116,15 +116,17 @@ describe('a preflight of a component', () => {
     expect(findings(request(TEAM), false)).toMatchObject([
       {
         level: 'warning',
-        sentence: expect.stringMatching(/group:default\/team, you may not see/),
-        next: expect.stringMatching(/^Choose yourself or a group of yours/),
+        sentence: expect.stringMatching(
+          /group:default\/team owns the app, you lack permission to view/,
+        ),
+        next: expect.stringMatching(/choose yourself or one of your groups/),
       },
     ]);
   });
 });
 
-describe('what an earlier app has left', () => {
-  /** All but the StatefulSet, with its claims. */
+describe('leftovers of an earlier app', () => {
+  /** All objects and PVCs, without the StatefulSet. */
   function left(before: PreflightFacts['request']): Partial<PreflightFacts> {
     const set = buildApp(before).objects.at(-1)!;
     const [template] =
@@ -145,12 +147,12 @@ describe('what an earlier app has left', () => {
     };
   }
 
-  it('is used by an app of the same owner', () => {
+  it('are reused by an app of the same owner', () => {
     const facts = preflightFacts(request(TEAM), left(request(TEAM)));
     expect(refusals(facts)).toEqual([]);
   });
 
-  it('is given to nobody else', () => {
+  it('are not given to another owner', () => {
     for (const asked of [
       request(MALLORY),
       request(MALLORY, 'component:default/other'),
@@ -159,13 +161,13 @@ describe('what an earlier app has left', () => {
       const facts = preflightFacts(asked, left(request(TEAM)));
       const [{ sentence, next }] = refusals(facts);
       expect(sentence).toMatch(
-        /belonged to component:default\/web of group:default\/team.*PersistentVolumeClaim course\/data-web-0, .*Secret course\/web-gossip/,
+        /belonged to component:default\/web \(owner group:default\/team\).*PersistentVolumeClaim course\/data-web-0, .*Secret course\/web-gossip/,
       );
-      expect(next).toMatch(/have its owner delete what is left/);
+      expect(next).toMatch(/ask the owner to delete these objects/);
     }
   });
 
-  it('keeps its gossip key on the volumes, which no new key and no cluster without one fits', () => {
+  it('hold a gossip key that blocks a new key or disabled encryption', () => {
     const open = parseConsulInput({
       cluster: 'one',
       namespace: 'course',
@@ -182,16 +184,16 @@ describe('what an earlier app has left', () => {
       {
         check: 'secrets',
         sentence: expect.stringMatching(/data-web-0\. Servers with a new key/),
-        next: expect.stringMatching(/^Put Secret course\/web-gossip back/),
+        next: expect.stringMatching(/^Restore Secret course\/web-gossip/),
       },
     ]);
     expect(refusalsOf(open, request(TEAM))).toMatchObject([
-      { next: expect.stringMatching(/^Switch gossip encryption on, or/) },
+      { next: expect.stringMatching(/^Enable gossip encryption, or/) },
     ]);
     expect(refusalsOf(request(TEAM), open)).toEqual([]);
   });
 
-  it('is in nobody’s way while it is being deleted', () => {
+  it('are ignored while they are being deleted', () => {
     const { claims } = left(request(TEAM));
     const standing = claims?.known ? claims.items : [];
     const ending = standing.map(claim => ({
@@ -206,7 +208,7 @@ describe('what an earlier app has left', () => {
     }
   });
 
-  it('goes with the component where a repository describes it by now', () => {
+  it('follow the component after it moves to a repository', () => {
     const present = (owner: string): CatalogFacts => ({
       state: 'present',
       origin: 'url:https://git.example/web',
@@ -219,7 +221,7 @@ describe('what an earlier app has left', () => {
     expect(refusals(preflightFacts(request(), others))).toHaveLength(1);
   });
 
-  it('is anybody’s where it names no owner', () => {
+  it('can be reused by anyone if they name no owner', () => {
     const before = parseConsulInput({
       cluster: 'one',
       namespace: 'course',

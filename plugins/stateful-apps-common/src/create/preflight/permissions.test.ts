@@ -9,7 +9,7 @@ const nginx = (choices: object = {}) =>
   parseNginxInput({ ...place, ...choices });
 
 describe('listNeededRights', () => {
-  it('asks for each verb once, and for what the Role grants', () => {
+  it('lists each verb once, including what the Role grants', () => {
     const rights = listNeededRights(buildApp(consul({ tls: true })), true);
     const words = rights.map(({ verb, group, resource, namespace }) =>
       [verb, group, resource, namespace ?? '*'].join(' '),

@@ -6,7 +6,7 @@ import { currentRaftState } from './raftState';
 it.each<[string, (name: string) => string]>([
   ['their pods', name => name],
   ['their hosts', name => `${name}.consul.course.svc.cluster.local`],
-])('has voters back that keep their data, named by %s', (_, rename) => {
+])('expects voters with data to return, named by %s', (_, rename) => {
   const inputs = renameNodes(loadFixture('consul-quorum-away'), rename);
   const { servers } = currentRaftState(createForecastCase(inputs))!;
   const returning = servers.flatMap(({ ordinal, voter, votesAt }) =>

@@ -46,7 +46,7 @@ describe('detectApp', () => {
     ['-hcl=acl { enabled = false }', 'off (args)'],
     ['-hcl=acl { tokens { agent = "x" } }', undefined],
     ['-hcl=tls { enabled = true }', undefined],
-  ])('tells by %s whether access is controlled', (flag, value) => {
+  ])('detects from %s whether ACLs are enabled', (flag, value) => {
     const app = detectApp(
       container({
         image: 'hashicorp/consul',
@@ -56,7 +56,7 @@ describe('detectApp', () => {
     expect(settingsOf(app).acl).toBe(value);
   });
 
-  it('tells access control from configuration, too', () => {
+  it('detects ACLs from configuration too', () => {
     const app = detectApp(
       container({
         image: 'hashicorp/consul',
@@ -82,7 +82,7 @@ describe('detectApp', () => {
     ],
     ['env', 'env', [], { name: 'CONSUL_HTTP_TOKEN', value: 'canary' }],
     ['a file', 'env', [], { name: 'CONSUL_HTTP_TOKEN_FILE', value: 'canary' }],
-  ])('tells of a token by %s, and never which', (_, source, args, env) => {
+  ])('detects a token in %s without exposing it', (_, source, args, env) => {
     const app = detectApp(
       container({
         image: 'hashicorp/consul',
@@ -97,14 +97,17 @@ describe('detectApp', () => {
   it.each([
     [['-server'], '127.0.0.1 (default)', '8500 (default)'],
     [['-server', '-config-dir=/etc/consul'], undefined, undefined],
-  ])('claims defaults only where all is read: %j', (flags, client, port) => {
-    const app = detectApp(
-      container({ image: 'hashicorp/consul', args: ['agent', ...flags] }),
-    );
-    expect(settingsOf(app).client).toBe(client);
-    expect(settingsOf(app)['http-port']).toBe(port);
-    expect(app.endpoint).toMatchObject({ scheme: 'http', port: 8500 });
-  });
+  ])(
+    'reports defaults only if all sources are read: %j',
+    (flags, client, port) => {
+      const app = detectApp(
+        container({ image: 'hashicorp/consul', args: ['agent', ...flags] }),
+      );
+      expect(settingsOf(app).client).toBe(client);
+      expect(settingsOf(app)['http-port']).toBe(port);
+      expect(app.endpoint).toMatchObject({ scheme: 'http', port: 8500 });
+    },
+  );
 
   it.each<[string, string[], object | undefined, string | undefined]>([
     ['nothing', ['agent'], undefined, '/consul/data (image)'],
@@ -164,7 +167,7 @@ describe('detectApp', () => {
       { image: 'app', ports: [{ name: 'http', containerPort: 80 }] },
     ],
     ['nothing', {}],
-  ])('does not take %s for an app that it knows', (_, fields) => {
+  ])('does not detect %s as a known app', (_, fields) => {
     expect(detectApp(container(fields)).kind).toBe('other');
   });
 
@@ -180,7 +183,7 @@ describe('detectApp', () => {
     expect(app.consul!.mayBeClient).toBe(open);
   });
 
-  it('takes nginx for the app only where it is the first container', () => {
+  it('detects nginx only as the first container', () => {
     const nginx = { name: 'nginx', image: 'nginx' };
     const other = { name: 'other', image: 'other' };
     const kindOf = (...containers: object[]) =>
@@ -195,7 +198,7 @@ describe('detectApp', () => {
     [{ containerPort: 9443, name: 'https' }, 'https'],
     [{ containerPort: 8443, name: 'http' }, 'http'],
     [{ containerPort: 8080 }, 'http'],
-  ])('asks nginx at %j by %s', (port, scheme) => {
+  ])('queries nginx at %j over %s', (port, scheme) => {
     const app = detectApp(container({ image: 'nginx', ports: [port] }));
     expect(app.endpoint).toMatchObject({ scheme, port: port.containerPort });
     expect(settingsOf(app)[`${scheme}-port`]).toBe(
@@ -242,7 +245,7 @@ describe('detectApp', () => {
     expect(app.data).toBeUndefined();
   });
 
-  it('takes anything', () => {
+  it('handles arbitrary input', () => {
     fc.assert(
       fc.property(
         fc.oneof(

@@ -10,7 +10,7 @@ import { AppDetector, TemplateContainer } from './templateContainer';
 import { readWebApp, runsNginx, webDetector } from './web';
 
 /**
- * Who is asked, in this order; the first that recognises a template has it.
+ * The detectors in order. The first that recognizes a template wins.
  *
  * @public
  */

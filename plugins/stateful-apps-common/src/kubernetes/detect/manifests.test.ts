@@ -3,7 +3,9 @@ import { DetectedApp } from '../../model';
 import { projectObject } from '../projectObject';
 import { detectApp } from './detectApp';
 
-/** What a StatefulSet of one of the manifests runs, and each setting with the place where it was read. */
+/**
+ * The app that a manifest's StatefulSet runs, and each setting with its source.
+ */
 function detected(name: string) {
   const set = loadManifest(name).find(({ kind }) => kind === 'StatefulSet')!;
   const { kind, endpoint, data, bootstrapExpect, settings }: DetectedApp =
@@ -24,7 +26,7 @@ const COURSE = {
   bootstrapExpect: 3,
 };
 
-describe('manifests that people use', () => {
+describe('common manifests', () => {
   it.each([
     ['course-1', 'app=consul', ' namespace="$(NAMESPACE)"'],
     ['course-2', 'app=consul', ' namespace="$(NAMESPACE)"'],
@@ -141,8 +143,8 @@ describe('manifests that people use', () => {
   it.each([
     ['course-3', undefined],
     ['bitnami', undefined],
-    ['consul-k8s', 'GET /v1/status/leader, and looks for a name in the answer'],
-  ])('%s: its pods are ready by the leader: %s', (name, readyBy) => {
+    ['consul-k8s', 'GET /v1/status/leader with grep'],
+  ])('%s: readiness depends on the leader: %s', (name, readyBy) => {
     const set = loadManifest(name).find(({ kind }) => kind === 'StatefulSet')!;
     expect(detectApp(set.spec.template).consul!.readyBy).toBe(readyBy);
   });

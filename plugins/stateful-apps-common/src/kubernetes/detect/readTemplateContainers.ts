@@ -46,7 +46,7 @@ function isEnvPastLimits(value: unknown): boolean {
   );
 }
 
-/** The script that a shell is given; `undefined` where the words start none. */
+/** The script passed to a shell with `-c`, if any. */
 function scriptIn(words: readonly string[]): string | undefined {
   if (words.length === 0 || !SHELLS.has(baseName(words[0]))) return undefined;
   const flag = words.findIndex(word => SHELL_COMMAND_FLAG.test(word));
@@ -131,7 +131,7 @@ function readPorts(value: unknown): TemplateContainer['ports'] {
   });
 }
 
-/** The containers of a pod template, init containers aside. @internal */
+/** The containers of a pod template, without init containers. @internal */
 export function readTemplateContainers(template: unknown): TemplateContainer[] {
   const podSpec = asRecord(asRecord(template)?.spec);
   return asList(podSpec?.containers, 64).flatMap((item, index) => {

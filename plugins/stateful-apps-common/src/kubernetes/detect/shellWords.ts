@@ -14,9 +14,9 @@ function endOfSubstitution(script: string, from: number): number {
 }
 
 /**
- * Splits a shell script into words as far as finding a command and its flags
- * takes: quotes, escapes, line continuations and `$(...)` are honoured,
- * nothing is expanded. Ends of commands are words of their own, `;`.
+ * Splits a shell script into words, well enough to find a command and its
+ * flags. Handles quotes, escapes, line continuations and `$(...)`, and expands
+ * nothing. Each command separator becomes the word `;`.
  *
  * @internal
  */

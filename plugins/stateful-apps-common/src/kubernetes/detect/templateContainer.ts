@@ -1,9 +1,9 @@
 import { DetectedApp } from '../../model';
 
 /**
- * What detection looks at in one container of a pod template. It lives only
- * while a template is projected: of words and env values only what a
- * `DetectedApp` names is kept.
+ * One container of a pod template, as detection reads it. It exists only during
+ * projection: arguments and env values are kept only if a `DetectedApp` names
+ * them.
  *
  * @public
  */
@@ -15,12 +15,15 @@ export interface TemplateContainer {
   imageName: string;
   /** Command and arguments; a `sh -c` script is split into its words, with `;` between its commands. */
   words: readonly string[];
-  /** Env by name; a value that comes from elsewhere (Secret, field) is `undefined`. */
+  /** Env by name. A `valueFrom` value is `undefined`. */
   env: ReadonlyMap<string, string | undefined>;
   ports: ReadonlyArray<{ name?: string; port: number }>;
-  /** Its place in the template, counted from 0. */
+  /** The container's index in the template. */
   index: number;
-  /** JSON pointers of `words` in the container, one each; left out where they stand in a script. */
+  /**
+   * The JSON pointer of each word, relative to the container. Absent if the
+   * words come from a script.
+   */
   wordPointers?: readonly string[];
   /** Whether env may hold more than `env` names (`envFrom`). */
   envIsOpen: boolean;
@@ -29,24 +32,26 @@ export interface TemplateContainer {
   mountPaths: readonly string[];
   /** Words of the command that the `preStop` hook runs, as in `words`. */
   preStop: readonly string[];
-  /** Probes whose failure ends the container. */
+  /** Probes whose failure restarts the container. */
   killingProbes: readonly TemplateProbe[];
-  /** The probe by which its pod is ready; left out where there is none. */
+  /** Absent if the container has none. */
   readinessProbe?: ProbeQuestion;
 }
 
-/** What a probe asks. @public */
+/** The command or HTTP request of a probe. @public */
 export interface ProbeQuestion {
-  /** Words of the command that it runs, as those of a container; empty where it runs none. */
+  /**
+   * The exec command, split like a container's `words`. Empty for other probes.
+   */
   words: readonly string[];
-  /** Path with query that it asks over HTTP. */
+  /** The HTTP path, with its query. */
   httpPath?: string;
   /** The port of that request, with a name resolved to its number. */
   httpPort?: number;
   httpScheme?: 'http' | 'https';
 }
 
-/** A probe whose failure ends the container. @public */
+/** A probe whose failure restarts the container. @public */
 export interface TemplateProbe extends ProbeQuestion {
   probe: 'livenessProbe' | 'startupProbe';
 }
@@ -58,7 +63,10 @@ export interface TemplateProbe extends ProbeQuestion {
  */
 export interface AppDetector {
   kind: DetectedApp['kind'];
-  /** @returns what it found, or `undefined` where the template runs something else. Does not throw. */
+  /**
+   * @returns the app, or `undefined` if the template runs something else. Does
+   * not throw.
+   */
   detect(containers: readonly TemplateContainer[]): DetectedApp | undefined;
 }
 

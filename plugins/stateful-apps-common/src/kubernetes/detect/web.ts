@@ -8,7 +8,7 @@ const TLS_PORTS = new Set([443, 8443]);
 const CONFIGURATION =
   /\/etc\/nginx(?:\/?$|\/(?:conf\.d|templates|sites-|nginx\.conf))|\/nginx\/conf/;
 
-/** Where images serve from and listen when nothing else is said. */
+/** The default document root and port of each image. */
 const IMAGE_DEFAULTS = [
   { image: /(?:^|\/)bitnami[^/]*\/nginx/, directory: '/app', port: 8080 },
   {
@@ -106,9 +106,9 @@ export function readWebApp(container: TemplateContainer): DetectedApp {
 }
 
 /**
- * Web servers: nginx, by its image or its command. Other images with a port
- * named `http` are not taken for one: what a `GET /` does there is not known.
- * Nor is nginx behind the first container, where it serves another app.
+ * Detects nginx by its image or command. A port named `http` is not enough,
+ * because the effect of `GET /` on another app is unknown. Only the first
+ * container counts, because nginx as a sidecar fronts another app.
  *
  * @public
  */

@@ -93,8 +93,8 @@ function asIntOrPercent(value: unknown): string | undefined {
 }
 
 /**
- * Projects a PodDisruptionBudget. One without a selector covers no pod and is
- * of no use here.
+ * Projects a PodDisruptionBudget. Without a selector it covers no pod and is
+ * dropped.
  *
  * @internal
  */

@@ -1,7 +1,7 @@
 import { projectContainers } from './containers';
 
 describe('projectContainers', () => {
-  it('tells a sidecar from an init container that ends', () => {
+  it('distinguishes a sidecar from an ordinary init container', () => {
     const spec = {
       initContainers: [
         { name: 'fill' },

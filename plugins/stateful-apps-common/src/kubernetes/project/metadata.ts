@@ -12,7 +12,7 @@ export function projectLabels(value: unknown): Record<string, string> {
   return asTextMap(value, { entries: 64, valueLength: 63 });
 }
 
-/** The names in a list of texts. @internal */
+/** The valid names in a list of strings. @internal */
 export function projectNames(
   value: unknown,
   options: { entries: number; length: number },
@@ -53,8 +53,8 @@ export interface ProjectedMeta {
 }
 
 /**
- * Reads name, uid and instants. An object without a name, a uid or (where it
- * must have one) a namespace cannot be told from others and is unusable.
+ * Reads the name, UID and timestamps. An object without a name, a UID or a
+ * required namespace cannot be identified and is dropped.
  *
  * @internal
  */
@@ -86,10 +86,11 @@ export function projectMeta(
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
 
 /**
- * A `metav1.LabelSelector`.
+ * Projects a `metav1.LabelSelector`.
  *
- * @returns `undefined` where a requirement cannot be read: leaving it out
- * would select more than the selector does.
+ * @returns `undefined` if a requirement is unreadable, because omitting it
+ * would widen the selector.
+ *
  * @internal
  */
 export function projectSelector(value: unknown):

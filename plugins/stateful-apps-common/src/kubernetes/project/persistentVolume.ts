@@ -4,11 +4,14 @@ import { projectMeta, projectSelector } from './metadata';
 import { projectBytes } from './storage';
 
 /**
- * Node labels that name one machine. Besides Kubernetes' own, drivers of local
- * volumes bring labels such as `topology.topolvm.io/node`.
+ * Node labels that identify one host. Local volume drivers add their own, such
+ * as `topology.topolvm.io/node`.
  */
 const HOST_LABEL = /^kubernetes\.io\/hostname$|\/node(?:name)?$/;
-/** Likewise `topology.kubernetes.io/zone` and `topology.ebs.csi.aws.com/zone`. */
+/**
+ * Zone labels, such as `topology.kubernetes.io/zone` and
+ * `topology.ebs.csi.aws.com/zone`.
+ */
 const ZONE_LABEL = /\/zone$/;
 /** Labels that many nodes share, even if only one node has them at the moment. */
 const GROUP_LABEL = /(?:^|[/.-])(?:zone|region|os|arch|instance-type)$/;
@@ -51,7 +54,10 @@ function requirementsOf(term: unknown): LabelRequirement[] {
   );
 }
 
-/** The terms, if each may single out nodes and host names alone do not say which. */
+/**
+ * The terms, if resolving them to nodes requires labels other than the host
+ * name.
+ */
 function termsToResolve(terms: unknown[]): LabelRequirement[][] | undefined {
   const all = terms.map(requirementsOf);
   const selectors = all.map(term =>
@@ -63,7 +69,11 @@ function termsToResolve(terms: unknown[]): LabelRequirement[][] | undefined {
   return needsLabels ? all : undefined;
 }
 
-/** Where the node affinity of a persistent volume lets it be used. @internal */
+/**
+ * The nodes and zones that a PersistentVolume's node affinity allows.
+ *
+ * @internal
+ */
 function projectVolumeAffinity(spec: Record<string, unknown> | undefined): {
   nodes?: string[];
   zones?: string[];

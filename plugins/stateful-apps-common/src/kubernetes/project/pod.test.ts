@@ -1,7 +1,7 @@
 import pod from '../../__fixtures__/objects/pod.json';
 import { projectPod } from './pod';
 
-it('keeps what a pod bears for as long as it runs', () => {
+it('keeps only permanent tolerations', () => {
   const bearing = (...more: object[]) => {
     const tolerations = [...pod.spec.tolerations, ...more];
     return projectPod({ ...pod, spec: { ...pod.spec, tolerations } });

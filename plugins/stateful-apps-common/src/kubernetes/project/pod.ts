@@ -35,8 +35,8 @@ function projectPodConditions(
 }
 
 /**
- * `.spec.tolerations` of a pod, those for a time left out: with them Kubernetes
- * has every pod bear the loss of its node.
+ * A pod's permanent tolerations. Timed ones are dropped, because Kubernetes
+ * adds them to every pod for node failures.
  *
  * @internal
  */
@@ -75,7 +75,10 @@ function readOrdinal(
     : undefined;
 }
 
-/** Kubernetes writes how long a pod stays on a lost node into each pod that does not say it itself. */
+/**
+ * How long the pod stays on an unreachable node. Kubernetes adds this
+ * toleration to every pod that lacks it.
+ */
 function readTolerance(spec: Record<string, unknown>): number | undefined {
   const toleration = asList(spec.tolerations, 64)
     .map(asRecord)

@@ -1,6 +1,6 @@
 import { projectMounts } from './podVolumes';
 
-it('tells where on its volume a mount begins, be it by an expression', () => {
+it('keeps a mount’s subPath or subPathExpr', () => {
   const mountOf = (more: object) => {
     const mount = { name: 'data', mountPath: '/data', ...more };
     const containers = [{ name: 'consul', volumeMounts: [mount] }];

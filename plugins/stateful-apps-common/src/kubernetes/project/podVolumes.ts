@@ -20,7 +20,11 @@ function variesPer(
   return fields.some(field => NODE_FIELDS.includes(field)) ? 'node' : undefined;
 }
 
-/** The volume mounts of the containers of a pod spec, init containers aside. @internal */
+/**
+ * The volume mounts of a pod spec, without those of init containers.
+ *
+ * @internal
+ */
 export function projectMounts(
   podSpec: Record<string, unknown> | undefined,
 ): VolumeMountFacts[] {
@@ -53,7 +57,9 @@ export function projectMounts(
 /**
  * `.spec.volumes` of a pod or a template.
  *
- * @param podName - gives ephemeral volumes their claim's name; left out for a template.
+ * @param podName - used to name the PVCs of ephemeral volumes. Omit it for a
+ * template.
+ *
  * @internal
  */
 export function projectVolumes(

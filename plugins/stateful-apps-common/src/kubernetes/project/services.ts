@@ -43,7 +43,7 @@ function projectEndpoint(item: unknown): EndpointFacts | undefined {
   if (!endpoint) return undefined;
   const facts: EndpointFacts = {
     addresses: projectNames(endpoint.addresses, { entries: 8, length: 253 }),
-    // The API says that a consumer should take a missing value for ready.
+    // The API defines a missing value as ready.
     ready: asRecord(endpoint.conditions)?.ready !== false,
   };
   const hostname = asName(endpoint.hostname, 63);

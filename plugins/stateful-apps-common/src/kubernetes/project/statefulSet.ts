@@ -26,7 +26,7 @@ import {
 import { projectMounts, projectVolumes } from './podVolumes';
 import { projectBytes } from './storage';
 
-/** What the rules are about: the pods of one StatefulSet. */
+/** The namespace and labels of a StatefulSet's pods. */
 interface OwnPods {
   namespace: string | undefined;
   labels: Readonly<Record<string, string>>;
@@ -45,7 +45,11 @@ function selectsOwn(term: Record<string, unknown>, pods: OwnPods): boolean {
   );
 }
 
-/** Which rules of a pod spec keep the pods that it describes apart. @internal */
+/**
+ * The anti-affinity and spread rules that separate a pod spec's own pods.
+ *
+ * @internal
+ */
 function projectSeparation(
   podSpec: Record<string, unknown> | undefined,
   pods: OwnPods,
@@ -115,7 +119,7 @@ const ANNOTATION_PREFIXES = [
 function projectAnnotations(value: unknown): Record<string, string> {
   const annotations = asTextMap(value, {
     entries: 32,
-    // As long as the description of an entity can be.
+    // Long enough for an entity description.
     valueLength: 2048,
     accept: key => ANNOTATION_PREFIXES.some(prefix => key.startsWith(prefix)),
   });

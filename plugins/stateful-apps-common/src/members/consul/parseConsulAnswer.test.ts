@@ -18,7 +18,7 @@ function kubernetesStatus(code: number, message: string): string {
 }
 
 describe('parseConsulAnswer', () => {
-  it('reads what a real server says', () => {
+  it('parses the responses of a real server', () => {
     expect(
       parseConsulAnswer('consul-status-leader', 200, recorded('leader')).facts,
     ).toEqual({ leader: expect.stringMatching(/^10\.244\.\d+\.\d+:8300$/) });
@@ -104,7 +104,7 @@ describe('parseConsulAnswer', () => {
     ['of one that was recovered', ['0', '0'], ['812', '9'], [812, 9]],
     ['of an empty one', ['0', '0'], ['0', '0'], [0, 0]],
     ['that goes on after a snapshot', ['815', '10'], ['812', '9'], [815, 10]],
-  ])('knows the end of a log %s', (_, log, snapshot, [index, term]) => {
+  ])('finds the end of a log %s', (_, log, snapshot, [index, term]) => {
     const raft = {
       ...{ last_log_index: log[0], last_log_term: log[1] },
       ...{ last_snapshot_index: snapshot[0], last_snapshot_term: snapshot[1] },
@@ -138,7 +138,7 @@ describe('parseConsulAnswer', () => {
     [true, undefined],
     [false, true],
     [undefined, undefined],
-  ])('knows a client: Server %s', (Server, isClient) => {
+  ])('detects a client: Server %s', (Server, isClient) => {
     const said = JSON.stringify({ Config: { NodeID: 'a', Server } });
     const { facts } = parseConsulAnswer('consul-agent-self', 200, said);
     expect(facts?.isClient).toBe(isClient);
@@ -150,7 +150,7 @@ describe('parseConsulAnswer', () => {
     return parseConsulAnswer('consul-agent-self', 200, said).facts;
   };
 
-  it('leaves out of a configuration what is not as Consul tells it, and keeps the rest', () => {
+  it('drops malformed configuration values, and keeps the rest', () => {
     const facts = configOf(
       {
         ACLsEnabled: 'true',
@@ -171,9 +171,9 @@ describe('parseConsulAnswer', () => {
     });
   });
 
-  it('knows a server that forms a cluster alone, and no key of a cloud', () => {
+  it('detects a bootstrap server, and drops cloud credentials', () => {
     const facts = configOf({
-      // As Consul has it of -bootstrap-expect=1.
+      // Consul reports this for -bootstrap-expect=1.
       Bootstrap: true,
       BootstrapExpect: 0,
       RetryJoinLAN: ['provider=aws access_key_id=canary', 'consul-1'],
@@ -187,19 +187,19 @@ describe('parseConsulAnswer', () => {
 
   it.each([
     { TLS: { HTTPS: { CAFile: '/tls/ca.crt' } } },
-    // As Consul had it before 1.12.
+    // The format before Consul 1.12.
     { CAFile: '/tls/ca.crt' },
-  ])('knows the certificates that a server trusts: %j', config => {
+  ])('reads the CA file: %j', config => {
     expect(configOf(config)?.config).toEqual({ caFile: '/tls/ca.crt' });
   });
 
-  it('takes an empty leader for no leader', () => {
+  it('treats an empty leader as no leader', () => {
     expect(parseConsulAnswer('consul-status-leader', 200, '""').facts).toEqual({
       leader: '',
     });
   });
 
-  it('knows for how long a server has to be well, as it is set by now', () => {
+  it('reads the current server stabilization time', () => {
     const read = (body: object) =>
       parseConsulAnswer(
         'consul-autopilot-configuration',
@@ -212,7 +212,7 @@ describe('parseConsulAnswer', () => {
     expect(read({}).error?.kind).toBe('malformed');
   });
 
-  it('reads autopilot’s answer with status 429, which says that it is not healthy', () => {
+  it('parses an unhealthy autopilot response with status 429', () => {
     const body = JSON.stringify({ Healthy: false, FailureTolerance: 0 });
     expect(
       parseConsulAnswer('consul-autopilot-health', 429, body).facts?.autopilot,
@@ -259,7 +259,7 @@ describe('parseConsulAnswer', () => {
     ['malformed', 200, '<html>not consul</html>'],
     ['malformed', 200, '{"Servers":"none"}'],
     ['malformed', 200, '{"Servers":[{"ID":"only"}]}'],
-  ])('tells %s from status %i and %j', (kind, status, body) => {
+  ])('returns %s for status %i and %j', (kind, status, body) => {
     const { error } = parseConsulAnswer(
       'consul-raft-configuration',
       status,
@@ -277,39 +277,44 @@ describe('parseConsulAnswer', () => {
     [
       'consul-agent-self',
       'Permission denied: anonymous token lacks permission \'agent:read\' on "consul-0". The anonymous token is used implicitly when a request does not specify a token.',
-      /^Consul wants a token with agent:read;/,
+      /^Consul requires a token with agent:read\. Set one/,
     ],
     [
       'consul-raft-configuration',
       "Permission denied: token with AccessorID '1f2e' lacks permission 'operator:read'",
-      /^The token of .* lacks operator:read\.$/,
+      /^The token in .* lacks operator:read\.$/,
     ],
     // As Consul 1.14.11 says it if there is no token.
     [
       'consul-raft-configuration',
       "Permission denied: token with AccessorID '00000000-0000-0000-0000-000000000002' lacks permission 'operator:read'",
-      /^Consul wants a token with operator:read;/,
+      /^Consul requires a token with operator:read\. Set one/,
     ],
-    ['consul-agent-members', 'ACL not found', /does not know the token of/],
+    [
+      'consul-agent-members',
+      'ACL not found',
+      /does not recognize the token in/,
+    ],
     [
       'consul-agent-self',
       'rpc error making call: ACL system must be bootstrapped before making any requests that require authorization: ACL not found',
-      /does not know the token of/,
+      /does not recognize the token in/,
     ],
-  ] as const)('says what %s wants of a token: %s', (operation, said, words) => {
-    expect(parseConsulAnswer(operation, 403, said).error).toMatchObject({
-      kind: 'acl',
-      message: expect.stringMatching(words),
-    });
-  });
+  ] as const)(
+    'names the ACL permission that %s requires: %s',
+    (operation, said, words) => {
+      expect(parseConsulAnswer(operation, 403, said).error).toMatchObject({
+        kind: 'acl',
+        message: expect.stringMatching(words),
+      });
+    },
+  );
 
-  it('takes a server that names not even itself for one that may not', () => {
+  it('treats an empty member list as denied by ACLs', () => {
     expect(parseConsulAnswer('consul-agent-members', 200, '[]').error).toEqual({
       kind: 'acl',
       endpoint: 'GET /v1/agent/members',
-      message: expect.stringMatching(
-        /node:read: .* lacks it, or there is none/,
-      ),
+      message: expect.stringMatching(/node:read\. .* lacks it or is not set/),
     });
   });
 
@@ -321,7 +326,7 @@ describe('parseConsulAnswer', () => {
       '{"kind":"Status","message":"error trying to reach service: EOF."}',
     ],
   ] as const)(
-    'ends what %s says with one full stop (%i)',
+    'ends the message for %s with one full stop (%i)',
     (operation, status, text) => {
       const { error } = parseConsulAnswer(operation, status, text);
       expect(error?.message).toMatch(/\w\. [A-Z]/);
@@ -356,7 +361,7 @@ describe('parseConsulAnswer', () => {
     ).toBe(expected);
   });
 
-  it.each(OPERATIONS)('%s takes anything', operation => {
+  it.each(OPERATIONS)('%s handles arbitrary input', operation => {
     fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 599 }),

@@ -29,7 +29,7 @@ function told({ settings }: DetectedApp): string[] {
 }
 
 describe('completeApp', () => {
-  it('adds what a config map sets, and nothing that the template says', () => {
+  it('adds the settings of a ConfigMap, without repeating the template’s', () => {
     const app = detected('consul-k8s');
     const complete = completeApp(app, [CHART, CHART, CHART]);
     expect(told(complete)).toEqual([
@@ -53,7 +53,7 @@ describe('completeApp', () => {
     expect(completeApp(app, [{ ...same, ...defaults }])).toEqual(app);
   });
 
-  it('believes the servers over a template that seems to say everything', () => {
+  it('prefers the servers’ report to a template that looks complete', () => {
     const app = detected('course-3');
     const complete = completeApp(app, [{ ...CHART, bootstrapExpect: 5 }]);
     expect(complete).toMatchObject({
@@ -63,7 +63,7 @@ describe('completeApp', () => {
     expect(told(complete)).toContain('acl enabled');
   });
 
-  it('knows what a script computes, and where data lie that a variable names', () => {
+  it('learns values that a script or a variable sets', () => {
     const computed = detected('stable-consul');
     const complete = completeApp(computed, [CHART]);
     expect(complete.bootstrapExpect).toBe(3);
@@ -76,7 +76,7 @@ describe('completeApp', () => {
     expect(completeApp(app, [CHART]).data).toEqual(data);
   });
 
-  it('believes the servers on where their data lie, unless a new revision moves them', () => {
+  it('uses the reported data directory, unless a new revision changes it', () => {
     const moved = { ...CHART, dataDir: '/srv/consul' };
     const complete = completeApp(detected('consul-k8s'), [moved, moved]);
     expect(complete.data).toEqual({ container: 'consul', path: '/srv/consul' });
@@ -89,19 +89,19 @@ describe('completeApp', () => {
     ).toEqual(app.data);
   });
 
-  it('says who signs certificates where only a configuration file does', () => {
+  it('reports a CA file that only a configuration file sets', () => {
     const app = detected('kelseyhightower');
     const complete = completeApp(app, [{ caFile: '/etc/tls/ca.pem' }]);
     expect(told(complete)).toContain('ca-file /etc/tls/ca.pem');
   });
 
-  it('says where servers differ, and relies on none of them', () => {
+  it('reports settings that differ between servers, and uses none of them', () => {
     const other = { ...CHART, acl: false, client: undefined };
     const complete = completeApp(detected('consul-k8s'), [CHART, other, CHART]);
     expect(told(complete)).toEqual([
       'retry-join consul-server',
-      'acl not the same on all servers: enabled, off',
-      'client not the same on all servers: 0.0.0.0, not set',
+      'acl differs between servers: enabled, off',
+      'client differs between servers: 0.0.0.0, not set',
     ]);
     expect(complete.consul).toMatchObject({
       unread: ['/consul/config', '/consul/extra-config'],
@@ -110,7 +110,7 @@ describe('completeApp', () => {
     expect(complete.consul!.acl).toBeUndefined();
   });
 
-  it('does without what servers do not tell', () => {
+  it('handles settings that servers do not report', () => {
     const app = detected('consul-k8s');
     expect(completeApp(app, [])).toEqual(app);
     expect(completeApp(app, [{}])).toEqual(app);

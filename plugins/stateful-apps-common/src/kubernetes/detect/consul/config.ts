@@ -1,7 +1,11 @@
 import { asFlag, asInteger, asList, asRecord } from '../../../lib/json';
 import { TemplateContainer } from '../templateContainer';
 
-/** Settings of Consul that stand in the template as configuration text. @internal */
+/**
+ * The Consul settings that a pod template contains as configuration text.
+ *
+ * @internal
+ */
 export interface ConsulConfig {
   server?: boolean;
   dataDir?: string;
@@ -21,7 +25,10 @@ export interface ConsulConfig {
   retryJoin?: string[];
   minQuorum?: number;
   leaveOnTerminate?: boolean;
-  /** Whether there is configuration in env that cannot be read: it comes from elsewhere or is no JSON. */
+  /**
+   * Whether the configuration in env is unreadable, because it uses `valueFrom`
+   * or is not JSON.
+   */
   unreadable?: true;
 }
 
@@ -30,9 +37,8 @@ function text(value: unknown): string | undefined {
 }
 
 /**
- * Consul's configuration as far as the pod template holds it: JSON in
- * `CONSUL_LOCAL_CONFIG`, which the images write to a file. Config maps are not
- * read.
+ * Reads the JSON in `CONSUL_LOCAL_CONFIG`, which Consul's images write to a
+ * file. ConfigMaps are not read.
  *
  * @internal
  */
@@ -45,7 +51,7 @@ export function readConsulConfig(container: TemplateContainer): ConsulConfig {
   try {
     parsed = JSON.parse(json);
   } catch {
-    // HCL or half a template: then it tells nothing, as a config map does.
+    // HCL or an unrendered template is treated as unknown, like a ConfigMap.
     return { unreadable: true };
   }
   const config = asRecord(parsed);
@@ -79,7 +85,7 @@ export function readConsulConfig(container: TemplateContainer): ConsulConfig {
   };
 }
 
-/** Whether env gives Consul's commands in a container a token. @internal */
+/** Whether env provides a token for the `consul` CLI. @internal */
 export function hasToken({ env }: Pick<TemplateContainer, 'env'>): boolean {
   return env.has('CONSUL_HTTP_TOKEN') || env.has('CONSUL_HTTP_TOKEN_FILE');
 }

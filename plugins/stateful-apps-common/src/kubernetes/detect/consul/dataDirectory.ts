@@ -7,7 +7,7 @@ import { readHcl } from './hcl';
 
 type Found = [source: DetectedSetting['source'], path: string];
 
-/** Data directories that images bring with them. */
+/** The default data directory of each image. */
 const IMAGE_DIRECTORIES = {
   official: '/consul/data',
   bitnami: '/bitnami/consul',
@@ -15,29 +15,35 @@ const IMAGE_DIRECTORIES = {
 
 const VARIABLE = 'CONSUL_DATA_DIR';
 
-/** What tells where Consul's data lie. @internal */
+/** The sources of Consul's data directory. @internal */
 export interface DataDirectoryOptions {
   container: TemplateContainer;
   flags: ConsulFlags['flags'];
   entryPoint?: ConsulFlags['entryPoint'];
   config: ConsulConfig;
-  /** Whose entry point starts Consul and brings its defaults; left out for the bare program. */
+  /**
+   * The image whose entrypoint starts Consul with its defaults. Absent if the
+   * binary is started directly.
+   */
   image?: keyof typeof IMAGE_DIRECTORIES;
 }
 
-/** What the official entry point gives the agent as `-data-dir`. */
+/** The `-data-dir` that the official entrypoint passes to the agent. */
 function givenByEntryPoint({ env }: TemplateContainer): Found {
-  // A value from elsewhere is as little known as a variable is.
+  // A `valueFrom` value is unknown, so it is treated like an unexpanded
+  // variable.
   const value = env.has(VARIABLE) && (env.get(VARIABLE) ?? `$${VARIABLE}`);
   return value ? ['env', value] : ['image', IMAGE_DIRECTORIES.official];
 }
 
 /**
- * Where Consul's data lie by the pod template. Flags go before configuration,
- * and the official entry point adds one where it is told `agent` alone.
+ * Consul's data directory according to the pod template. Flags override
+ * configuration, and the official entrypoint adds a flag if its command is
+ * `agent`.
  *
- * @returns `undefined` where nothing tells, or nothing that can be relied on:
- * a path that is absolute and without variables.
+ * @returns `undefined` unless the path is known, absolute and free of
+ * variables.
+ *
  * @internal
  */
 export function dataDirectory({

@@ -14,7 +14,7 @@ import { wrongPortProbes } from './probes';
 import { consulSettings } from './settings';
 import { consulTraits } from './traits';
 
-/** The official image's entry point reads configuration here without being told. */
+/** The official image's entrypoint always reads this directory. */
 const CONFIG_DIRECTORY = '/consul/config';
 const VALUE_LENGTH = 256;
 const MAX_PLACES = 16;
@@ -42,7 +42,7 @@ function unreadableConfigSources(
     // The entry point writes CONSUL_LOCAL_CONFIG to a file, wherever it comes from.
     ...(found?.entryPoint && container.envIsOpen ? ['envFrom'] : []),
     ...(hasEntryPoint && !isOfficialImage(container) ? ['the image'] : []),
-    // A variable among the flags may stand for any of them.
+    // A variable among the arguments may expand to any flag.
     ...container.words.filter(word => /^\$[{(]?\w+[})]?$/.test(word)),
   ];
   return [...new Set(places)]
@@ -205,9 +205,9 @@ export function findConsulContainer(
 }
 
 /**
- * Consul servers: an agent that the template makes a server, or the pod's main
- * container if the template leaves the role open. The running agent has the
- * last word.
+ * Detects Consul servers: an agent that the template makes a server, or the
+ * pod's main container if the role is not stated. The running agent's report
+ * overrides this.
  *
  * @public
  */

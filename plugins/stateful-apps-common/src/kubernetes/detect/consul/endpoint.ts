@@ -13,7 +13,7 @@ interface FoundPort {
 const HTTP_PORT = 8500;
 const HTTPS_PORT = 8501;
 
-/** Names of ports, as manifests have them. */
+/** Conventional port names. */
 const PORT_NAMES = { http: /^http$/, https: /^https(?:-|$)/ };
 
 function portOfAddress(
@@ -60,13 +60,13 @@ export interface ConsulEndpoint {
   scheme: 'http' | 'https';
   port: number;
   source: Source;
-  /** The HTTPS API, where there is one beside the HTTP API. */
+  /** The HTTPS API, if it is served in addition to HTTP. */
   tls?: FoundPort;
 }
 
 /**
- * Where Consul's HTTP API listens: `http` where it is served at all, for then
- * no certificate stands between; else `https`.
+ * Where Consul's API listens. HTTP is preferred, because it needs no
+ * certificate.
  *
  * @internal
  */

@@ -11,7 +11,10 @@ const DEFAULT_ARGUMENTS = ['agent', '-dev', '-client', '0.0.0.0'];
 /** Flags of `consul agent`, each with its values; a flag without a value has `true`. @internal */
 export interface ConsulFlags {
   flags: ReadonlyMap<string, readonly string[]>;
-  /** What Consul's own entry point is told, where it starts the agent; to `agent` alone it adds flags of its own. */
+  /**
+   * The entrypoint's command, if Consul's entrypoint starts the agent. It adds
+   * its own flags only for `agent`.
+   */
   entryPoint?: 'agent' | 'consul agent';
 }
 
@@ -47,7 +50,10 @@ function parseFlags(words: readonly string[]): Map<string, string[]> {
   return flags;
 }
 
-/** @param before - the words before `agent`; none where the image's entry point is left to begin. */
+/**
+ * @param before - the words before `agent`; empty if the image's default
+ * entrypoint runs.
+ */
 function entryPointFlags(before: readonly string[]): ConsulFlags['entryPoint'] {
   const names = before.map(baseName);
   if (names.length === 0 || names.at(-1) === ENTRY_POINT) return 'agent';
@@ -57,7 +63,8 @@ function entryPointFlags(before: readonly string[]): ConsulFlags['entryPoint'] {
 /**
  * The flags of the `consul agent` that a container starts.
  *
- * @returns `undefined` where it starts something else.
+ * @returns `undefined` if it starts something else.
+ *
  * @internal
  */
 export function readConsulFlags(

@@ -6,7 +6,7 @@ import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
 import { ConsulEndpoint } from './endpoint';
 import { aclInHcl, readHcl } from './hcl';
 
-/** A switch as settings show it. @internal */
+/** Formats a boolean setting for display. @internal */
 export function formatEnabled(on: boolean | undefined): string | undefined {
   if (on === undefined) return undefined;
   return on ? 'enabled' : 'off';
@@ -31,7 +31,10 @@ function join(value: string | undefined): string[] | undefined {
   return value ? [value] : undefined;
 }
 
-/** The name in certificates of servers; undefined where it is the usual one, or known only when they start. */
+/**
+ * The name in server certificates; `undefined` if it is the default or is
+ * computed at startup.
+ */
 function serverNameOf(
   datacenter: string | undefined,
   domain: string | undefined,
@@ -44,14 +47,14 @@ function serverNameOf(
 /** What the settings are read from. @internal */
 export interface ConsulSettingsOptions extends DataDirectoryOptions {
   endpoint: ConsulEndpoint;
-  /** Where further settings may stand that are not read. */
+  /** Configuration sources that are not read. */
   unread: readonly string[];
 }
 
 /**
- * Consul's settings, each with the place where it was found: arguments before
- * configuration before env before ports before defaults. Keys say only `set`.
- * What is not read may set anything, and then nothing is said to be a default.
+ * Consul's settings, each with its source. Precedence: arguments,
+ * configuration, env, ports, defaults. Secrets appear only as `set`. No default
+ * is reported if an unread source could override it.
  *
  * @internal
  */

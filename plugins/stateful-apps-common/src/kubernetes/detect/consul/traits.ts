@@ -11,10 +11,10 @@ import { leaderDependentRequest } from './probes';
 
 const VALUE_LENGTH = 256;
 
-/** Where Consul looks for pods when it is told no namespace (provider k8s of go-discover). */
+/** The namespace that go-discover's k8s provider searches by default. */
 const DEFAULT_NAMESPACE = 'default';
 
-/** Each word that gives a flag its value, with that value. */
+/** Each value of a flag, with the argument that holds it. */
 function flagWords(
   { words, wordPointers }: TemplateContainer,
   name: string,
@@ -25,11 +25,14 @@ function flagWords(
     const at = given[2] === undefined ? index + 1 : index;
     const value = given[2] ?? words[at];
     if (value === undefined) return [];
-    const whole = words[at];
+    const original = words[at];
     const path = wordPointers?.[at];
-    const isWhole = cleanText(whole, VALUE_LENGTH) === whole;
+    const isIntact = cleanText(original, VALUE_LENGTH) === original;
     return [
-      { value, ...(path && isWhole && { argument: { path, value: whole } }) },
+      {
+        value,
+        ...(path && isIntact && { argument: { path, value: original } }),
+      },
     ];
   });
 }
@@ -59,7 +62,10 @@ function joins(
   });
 }
 
-/** What env and its own words give to a command; values of env are not looked at but for the scheme. */
+/**
+ * Whether env or its own arguments give a command a token and an HTTPS address.
+ * Only the scheme is read from env values.
+ */
 function accessOf(
   container: TemplateContainer,
   words: readonly string[],
@@ -100,8 +106,8 @@ function appendTo({
 }
 
 /**
- * What advice on Consul's servers rests on. Reads what the agent is started
- * with, and the hooks and probes beside it.
+ * The facts that Consul recommendations are based on: the agent's arguments,
+ * hooks and probes.
  *
  * @internal
  */
