@@ -112,7 +112,7 @@ describe('the actions on the practice cluster', () => {
         namespace: 'course',
         name: 'consul',
       }),
-    ).rejects.toThrow(/refused, and nothing was written.*consul/s);
+    ).rejects.toThrow(/preflight refused .* Nothing was written.*consul/s);
     expect(rig.outputs).toEqual({});
   });
 

@@ -62,7 +62,7 @@ describe('the actions that create apps', () => {
     await rig.run(CONSUL, consul, { isDryRun: true });
     expect(rig.apps.calls).toMatchObject([{ dryRun: true }]);
     expect(rig.checkpoints.size).toBe(0);
-    expect(rig.log).toContain('would be written; nothing was');
+    expect(rig.log).toContain('would be written (dry run)');
   });
 
   it('logs all findings before it fails on a refusal', async () => {
@@ -83,7 +83,7 @@ describe('the actions that create apps', () => {
       },
     };
     await expect(rig.run(CONSUL, consul)).rejects.toThrow(
-      'one/course/registry is refused, and nothing was written. Secret course/registry-ca belongs to somebody else. Choose another name.',
+      'The preflight refused one/course/registry. Nothing was written. Secret course/registry-ca belongs to somebody else. Choose another name.',
     );
     expect(rig.log).toContain('refused Secret course/registry-ca');
     expect(rig.log).toContain('warning Two nodes only.');
@@ -116,7 +116,7 @@ describe('the actions that create apps', () => {
   it('stops when the task is cancelled', async () => {
     await expect(
       rig.run(CONSUL, consul, { signal: AbortSignal.abort() }),
-    ).rejects.toThrow(/not confirmed. Run it again/);
+    ).rejects.toThrow(/not confirmed. Run the task again/);
   });
 
   it.each<[string, string, object, string]>([
@@ -127,7 +127,7 @@ describe('the actions that create apps', () => {
       'servers: Must be odd',
     ],
     [
-      'a size that is none',
+      'an invalid size',
       NGINX,
       { volume: { type: 'claim', size: '10Gb' } },
       'Did you mean `10Gi`?',
@@ -150,7 +150,7 @@ describe('the actions that create apps', () => {
       'an ill-formed image in what is rendered',
       CONSUL,
       { mode: 'render', image: 'Not An Image' },
-      'image: "Not An Image" is no reference',
+      'image: "Not An Image" is not a valid image reference',
     ],
   ])(
     'refuses %s without calling the backend',

@@ -25,16 +25,16 @@ describe('stateful-apps:pod:restart', () => {
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
     await rig.run(RESTART, { ...ref, ordinal: 1, reason });
     expect(rig.lines).toEqual([
-      'Plan to restart consul-1:',
-      '  ok      No roll-out is under way, and no marker of an operator, Argo CD or Flux was found.',
-      '  ok      consul-0 leads.',
-      '  ok      Writes go on all the time. Can lose 1 more server.',
-      '  1. Delete consul-1.',
-      '  2. Wait until all servers vote again.',
-      'Nothing is lost.',
-      '  1/2 Delete consul-1.',
+      'Plan to delete pod consul-1 to restart it:',
+      '  ok      No rollout is in progress, and no marker of an operator, Argo CD or Flux was found.',
+      '  ok      consul-0 is the leader.',
+      '  ok      Writes continue without interruption. Can tolerate 1 more server failure.',
+      '  1. Delete pod consul-1.',
+      '  2. Wait until all servers are voters.',
+      'No data is lost.',
+      '  1/2 Delete pod consul-1.',
       '      Seen.',
-      '  2/2 Wait until all servers vote again.',
+      '  2/2 Wait until all servers are voters.',
       '      Seen.',
       'consul-1 was restarted. All steps are done.',
     ]);
@@ -59,7 +59,7 @@ describe('stateful-apps:pod:restart', () => {
     rig.apps.repairs.inputs = [loadFixture('consul-ghost-peer')];
     await expect(
       rig.run(RESTART, { ...ref, ordinal: 1, reason }),
-    ).rejects.toThrow(/stays as it is: .*The quorum is lost/);
+    ).rejects.toThrow(/was not changed: .*Quorum is lost/);
     expect(rig.apps.repairs.runs).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe('stateful-apps:pod:restart', () => {
     rig.apps.repairs.inputs = [loadFixture('web-two-identities')];
     const input = { ...ref, ordinal: 1, reason };
     await rig.run(RESTART, input, { isDryRun: true });
-    expect(rig.log).toContain('1. Delete web-1.');
+    expect(rig.log).toContain('1. Delete pod web-1.');
     expect(rig.apps.repairs.runs).toEqual([]);
     await rig.run(RESTART, input);
     await rig.run(RESTART, input);
@@ -99,8 +99,8 @@ describe('stateful-apps:pod:restart', () => {
       .mockRejectedValueOnce(await backendError(403, 'You may not read it.'));
     await expect(
       rig.run(RESTART, { ...ref, ordinal: 1, reason }),
-    ).rejects.toThrow('Repair run-1 cannot be followed: You may not read it.');
-    expect(rig.log).toContain('It is starting. Asking again.');
+    ).rejects.toThrow('Cannot follow repair run-1: You may not read it.');
+    expect(rig.log).toContain('It is starting. Retrying.');
   });
 
   it('starts another repair if the task is retried after a stopped one', async () => {
@@ -120,7 +120,7 @@ describe('stateful-apps:pod:restart', () => {
     rig.apps.repairs.end = { state: 'needs-person', why: 'It took too long.' };
     await expect(
       rig.run(RESTART, { ...ref, ordinal: 1, reason }),
-    ).rejects.toThrow(/a person has to go on: It took too long/);
+    ).rejects.toThrow(/requires manual action: It took too long/);
   });
 });
 
@@ -166,7 +166,7 @@ describe('stateful-apps:consul:rejoin', () => {
     rig.apps.views = [fixtureView('consul-leave-cut-short')];
     await expect(
       rig.run(REJOIN, { ...ref, reason, timeoutSeconds: 30 }),
-    ).rejects.toThrow(/Not all servers of .* vote yet/);
+    ).rejects.toThrow(/Not all servers of .* are voters yet/);
     expect(rig.now).toBe(30_000);
   });
 });
@@ -208,11 +208,13 @@ describe('stateful-apps:consul:repair', () => {
       if (waits === 4) approve();
     };
     await rig.run(REPAIR, ref);
-    expect(rig.log).toMatch(/Not certain yet: The quorum is seen lost for 0 s/);
-    expect(rig.log).toContain(
-      'approve it: https://backstage.example.com/catalog/default/component/consul/stateful?app=course%2Fcommon-fixtures%2Fconsul&repair=quorum',
+    expect(rig.log).toMatch(
+      /Waiting for a precheck: Quorum has been lost for 0 s/,
     );
-    expect(rig.log).toMatch(/What is lost: consul-0 has everything up to/);
+    expect(rig.log).toContain(
+      'approve the plan: https://backstage.example.com/catalog/default/component/consul/stateful?app=course%2Fcommon-fixtures%2Fconsul&repair=quorum',
+    );
+    expect(rig.log).toMatch(/Data loss: consul-0 has all Raft entries up to/);
     expect(rig.outputs).toMatchObject({ repaired: true, repairId: 'run-2' });
     expect(rig.outputs.report).toMatch(/^# Repair of/);
     // The action never approves the plan itself.
@@ -229,7 +231,7 @@ describe('stateful-apps:consul:repair', () => {
     };
     await rig.run(REPAIR, ref);
     expect(rig.log).toContain(
-      'approve it: https://backstage.example.com/stateful-apps/course/common-fixtures/consul?repair=quorum',
+      'approve the plan: https://backstage.example.com/stateful-apps/course/common-fixtures/consul?repair=quorum',
     );
   });
 
@@ -265,7 +267,7 @@ describe('stateful-apps:consul:repair', () => {
     const off = 'Repairs are switched off.';
     rig.apps.repairs.off = { off, isOffForAll: true };
     await expect(rig.run(REPAIR, ref)).rejects.toThrow(
-      /nobody can approve its repair\. Repairs are switched off\. The plan: https:.*repair=quorum/,
+      /no user can approve the repair\. Repairs are switched off\. The plan: https:.*repair=quorum/,
     );
     expect(rig.now).toBe(0);
   });
@@ -278,7 +280,7 @@ describe('stateful-apps:consul:repair', () => {
       if (rig.apps.repairs.runs.length === 0) approve();
     };
     await rig.run(REPAIR, ref);
-    expect(rig.log).toContain(`You cannot approve it yourself: ${off}`);
+    expect(rig.log).toContain(`You cannot approve it yourself. ${off}`);
     expect(rig.outputs.repaired).toBe(true);
   });
 
@@ -286,13 +288,13 @@ describe('stateful-apps:consul:repair', () => {
     loseQuorum();
     await expect(
       rig.run(REPAIR, { ...ref, timeoutSeconds: 60 }),
-    ).rejects.toThrow('Nobody approved the repair in time');
+    ).rejects.toThrow('The repair was not approved in time');
   });
 
   it('shows the plan and stops in a dry run', async () => {
     loseQuorum();
     await rig.run(REPAIR, ref, { isDryRun: true });
-    expect(rig.lines.at(-1)).toBe('A dry run ends here.');
+    expect(rig.lines.at(-1)).toBe('Dry run: nothing is repaired.');
     expect(rig.apps.repairs.runs).toEqual([]);
   });
 

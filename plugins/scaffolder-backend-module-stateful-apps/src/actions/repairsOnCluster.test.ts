@@ -114,6 +114,6 @@ describe('actions on the practice cluster', () => {
     for (const ordinal of [0, 1, 2]) {
       expect(rig.lines).toContain(`  guarded-${ordinal}  voter`);
     }
-    expect(rig.log).not.toContain('voter: not known');
+    expect(rig.log).not.toContain('voter: unknown');
   });
 });

@@ -43,7 +43,7 @@ describe('stateful-apps:wait-ready', () => {
     );
     const waits = rig.lines.filter(line => line.includes('not yet'));
     expect(waits).toEqual([
-      '  consul-headless-2  not yet scheduled: It waits for consul-headless-2 to be placed.',
+      '  consul-headless-2  not yet scheduled: Waiting for consul-headless-2 to be placed.',
     ]);
     expect(rig.outputs.state).toBe('healthy');
   });
@@ -77,8 +77,8 @@ describe('stateful-apps:wait-ready', () => {
     const lasting = new Error('The cluster does not answer.');
     rig.apps.views = [passing, lasting, lasting, lasting, healthy];
     await rig.run(WAIT, input);
-    expect(rig.lines.filter(line => line.includes('Asking again'))).toEqual([
-      '  Error: The cluster does not answer. Asking again.',
+    expect(rig.lines.filter(line => line.includes('Retrying'))).toEqual([
+      '  Error: The cluster does not answer. Retrying.',
     ]);
     expect(rig.outputs.state).toBe('healthy');
   });
@@ -92,8 +92,8 @@ describe('stateful-apps:wait-ready', () => {
       `  ${name}  scheduled`,
       `  ${name}  volume bound`,
       `  ${name}  started`,
-      `  ${name}  joined: not known. ${hidden.probingOff}`,
-      `  ${name}  voter: not known. ${hidden.probingOff}`,
+      `  ${name}  joined: unknown. ${hidden.probingOff}`,
+      `  ${name}  voter: unknown. ${hidden.probingOff}`,
       `  ${name}  ready`,
     ]);
   });
@@ -110,23 +110,27 @@ describe('stateful-apps:wait-ready', () => {
       rig.apps.voters = [new Error('No cluster leader'), [], ['acl-0']];
       await rig.run(WAIT, input);
       expect(linesOfVoter()).toEqual([
-        '  acl-0  not yet a voter: None of its servers has said yet that it votes.',
+        '  acl-0  not yet a voter: No server has reported it as a voter yet.',
         '  acl-0  voter',
       ]);
     });
 
     it.each([
       [
-        'may not be asked',
+        'may not be queried',
         () => backendError(403, 'You may not create it.'),
         1_000,
       ],
-      ['is never told', async () => new Error('No cluster leader'), 31_000],
+      [
+        'never becomes available',
+        async () => new Error('No cluster leader'),
+        31_000,
+      ],
     ])('stays unknown if it %s', async (_, failure, givenUp) => {
       rig.apps.voters = [await failure()];
       await rig.run(WAIT, input);
       expect(linesOfVoter().at(-1)).toBe(
-        '  acl-0  voter: not known. Access control hides members from those who ask without a token.',
+        '  acl-0  voter: unknown. ACLs hide the members from requests without a token.',
       );
       // An app whose state is still unknown gets 15 s more to settle.
       expect(rig.now).toBe(givenUp + 15_000);
@@ -134,7 +138,7 @@ describe('stateful-apps:wait-ready', () => {
 
     it('is not waited for beyond the deadline', async () => {
       await rig.run(WAIT, { ...input, timeoutSeconds: 10 });
-      expect(linesOfVoter().at(-1)).toContain('voter: not known.');
+      expect(linesOfVoter().at(-1)).toContain('voter: unknown.');
       expect(rig.now).toBe(10_000);
     });
   });
@@ -171,7 +175,7 @@ describe('stateful-apps:wait-ready', () => {
     await expect(
       rig.run(WAIT, { ...input, timeoutSeconds: 60 }),
     ).rejects.toThrow(
-      /not get ready in time. consul-headless-2 is not yet scheduled: .* stateful-apps:delete/,
+      /not become ready in time. consul-headless-2 is not yet scheduled: .* stateful-apps:delete/,
     );
     expect(rig.now).toBe(60_000);
   });

@@ -179,7 +179,7 @@ describe('a restore', () => {
       const request = { repair: 'restore', backup: 'newest', prefix: 'a/' };
       repairs.approve({ planId: 'read', request });
     };
-    await expect(rig.run(RESTORE, ref)).rejects.toThrow('Nobody approved');
+    await expect(rig.run(RESTORE, ref)).rejects.toThrow('not approved in time');
   });
 
   it('does not default to a backup of a cluster that came back empty', async () => {
