@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { decode } from '@jridgewell/sourcemap-codec';
 import { Result } from '../results/Result';
-import { decodeMappings } from './decodeMappings';
 
 const OURS = /\/plugins\/stateful-apps(-common)?\/src\//;
 const FIRST_LOAD_GZIP = 60_000;
@@ -42,15 +42,12 @@ function ourPart(script: string): string {
   const ours: boolean[] = sources.map((source: string) =>
     OURS.test(`/${source}`),
   );
-  const parts: string[] = [];
-  let last: { line: number; column: number; mine: boolean } | undefined;
-  for (const { line, column, source } of decodeMappings(mappings)) {
-    if (last?.mine) {
-      const end = last.line === line ? column : undefined;
-      parts.push(lines[last.line].slice(last.column, end));
-    }
-    last = { line, column, mine: source !== undefined && ours[source] };
-  }
-  if (last?.mine) parts.push(lines[last.line].slice(last.column));
+  const parts = decode(mappings).flatMap((segments, line) =>
+    segments.map(([column, source], i) =>
+      source !== undefined && ours[source]
+        ? lines[line].slice(column, segments[i + 1]?.[0])
+        : '',
+    ),
+  );
   return parts.join('');
 }

@@ -3,18 +3,18 @@ import {
   createBackendPlugin,
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { VERDICT_TOPIC } from '@stateful-apps/backstage-plugin-node';
 import express from 'express';
 import { FakeGateway } from './__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from './__testUtils__/rawObjects';
 import { startPlugin } from './__testUtils__/startPlugin';
 import { eventually } from './gateway/__testUtils__/eventually';
-import { eventsServiceRef } from './notifications/events';
 
-// A backend starts in seconds on a machine that has other work.
+// Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-/** Stands where Backstage's notifications would, and keeps what it is sent. */
+/** A stand-in for the notifications backend that records each notification. */
 function notificationsInto(sent: any[]) {
   return createBackendPlugin({
     pluginId: 'notifications',
@@ -38,14 +38,14 @@ function notificationsInto(sent: any[]) {
   });
 }
 
-/** A pod whose container does not come up, and why. */
+/** A pod whose container is waiting with this reason. */
 function failingPod(reason: string) {
   const pod = rawPod('web', 0, { ready: false, restarts: 7 });
   (pod.status as any).containerStatuses[0].state = { waiting: { reason } };
   return pod;
 }
 
-describe('an app that becomes worse', () => {
+describe('an app whose status worsens', () => {
   const gateway = new FakeGateway();
 
   beforeAll(() => {
@@ -58,7 +58,7 @@ describe('an app that becomes worse', () => {
     gateway.put('pods', rawPod('web', 0));
   });
 
-  it('is announced as an event, and to its owners with what to do', async () => {
+  it('publishes an event and notifies its owners with the next step', async () => {
     const sent: any[] = [];
     const published: any[] = [];
     const plugin = await startPlugin({
@@ -96,7 +96,7 @@ describe('an app that becomes worse', () => {
     const { recipients, payload } = sent[0];
     expect(recipients.entityRef).toEqual(['component:default/web']);
     expect(payload).toMatchObject({
-      title: 'course/web on one needs a person',
+      title: 'course/web on one requires action',
       link: '/catalog/default/component/web/stateful',
     });
     const { topic, eventPayload } = published.at(-1);
@@ -121,7 +121,7 @@ describe('an app that becomes worse', () => {
     await plugin.stop();
   });
 
-  it('is known as well where there are no notifications', async () => {
+  it('still reports its status without a notifications backend', async () => {
     const plugin = await startPlugin({
       gateway,
       config: { statefulApps: { notifications: { delay: '0s' } } },

@@ -3,6 +3,8 @@ import {
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
+import { notificationService } from '@backstage/plugin-notifications-node';
 import {
   BackupStore,
   backupStoreExtensionPoint,
@@ -31,9 +33,8 @@ import { disableOnMysql } from './lib/database/disableOnMysql';
 import { isInMemory, openDatabase } from './lib/database/openDatabase';
 import { AppLogs } from './logs/AppLogs';
 import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
-import { eventsServiceRef, publishVerdicts } from './notifications/events';
+import { publishVerdicts } from './notifications/events';
 import { NoticeRetention } from './notifications/NoticeStore';
-import { notificationServiceRef } from './notifications/NotificationService';
 import { startOwnerNotifications } from './notifications/OwnerNotifier';
 import { ViewerTracker } from './probe/ViewerTracker';
 import { createRepairs } from './repair/createRepairs';
@@ -54,9 +55,9 @@ import { TrendTable } from './trends/TrendTable';
 import { DefaultFleetWatcher } from './watch/DefaultFleetWatcher';
 
 /**
- * Watches the StatefulSets of every cluster that plugin-kubernetes knows,
- * serves their live state below `/api/stateful-apps`, and creates, deletes,
- * repairs and backs up apps if that is enabled.
+ * Watches the StatefulSets of every cluster of the Kubernetes plugin and
+ * serves their live state at `/api/stateful-apps`. If enabled, it also creates,
+ * deletes, repairs and backs up apps.
  *
  * @public
  */
@@ -92,7 +93,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         httpRouter: coreServices.httpRouter,
         lifecycle: coreServices.lifecycle,
         logger: coreServices.logger,
-        notifications: notificationServiceRef,
+        notifications: notificationService,
         permissions: coreServices.permissions,
         permissionsRegistry: coreServices.permissionsRegistry,
         repairGateway: repairGatewayServiceRef,
@@ -106,7 +107,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const timelines = new DatabaseTimelineStore(knex);
         const notices = new DatabaseNoticeStore(knex);
         const store = new AppStore(clock);
-        const told = new NoticeRetention({
+        const noticeRetention = new NoticeRetention({
           apps: store,
           store: notices,
           clock,
@@ -187,24 +188,32 @@ export const statefulAppsPlugin = createBackendPlugin({
           history,
           timelines,
           trendTable,
-          told,
+          noticeRetention,
           ...repairs.memories,
           ...backups.memories,
         ];
         await scheduleRetention({ ...deps, memories });
 
-        const watching = { ...deps, apps: store, timeline, store: notices };
-        const endings = [
-          publishVerdicts(watching),
-          await startOwnerNotifications({ ...watching, owners: access.owners }),
+        const notifierOptions = {
+          ...deps,
+          apps: store,
+          timeline,
+          store: notices,
+        };
+        const unsubscribes = [
+          publishVerdicts(notifierOptions),
+          await startOwnerNotifications({
+            ...notifierOptions,
+            owners: access.owners,
+          }),
           access.owners.watch(clock),
         ];
         const logs = new AppLogs({ fleet, gateway, clock });
         recorder.start(clusters);
-        const ending = new AbortController();
+        const shutdown = new AbortController();
         lifecycle.addShutdownHook(async () => {
-          ending.abort();
-          for (const end of endings) end();
+          shutdown.abort();
+          for (const unsubscribe of unsubscribes) unsubscribe();
           await repairs.executor.stop();
           await backups.stop();
           logs.stop();
@@ -241,7 +250,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         const { httpAuth, httpRouter } = deps;
         registerActions(deps.actions, service);
         httpRouter.use(
-          createRouter({ httpAuth, service, ending: ending.signal }),
+          createRouter({ httpAuth, service, shutdown: shutdown.signal }),
         );
         httpRouter.use(createTrendsRouter({ httpAuth, trends }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));

@@ -7,6 +7,10 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
+  NotificationSendOptions,
+  notificationService,
+} from '@backstage/plugin-notifications-node';
+import {
   AuthorizeResult,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
@@ -29,10 +33,6 @@ import {
 } from 'practice-cluster';
 import { testKey } from '../backups/repository/__testUtils__/keys';
 import { clockServiceRef } from '../lib/clock';
-import {
-  Notification,
-  notificationServiceRef,
-} from '../notifications/NotificationService';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
 
@@ -72,7 +72,7 @@ export class BackupDriver extends PracticeClusterStage {
   onSnapshot?: (
     answer: ProxyResponse,
   ) => ProxyResponse | Promise<ProxyResponse>;
-  readonly notifications: Notification[] = [];
+  readonly notifications: NotificationSendOptions[] = [];
   /** Ended audit events, with `error` if they failed. */
   readonly audited: any[] = [];
   backends: BackendReplica[] = [];
@@ -152,7 +152,7 @@ export class BackupDriver extends PracticeClusterStage {
           }),
         }),
         createServiceFactory({
-          service: notificationServiceRef,
+          service: notificationService,
           deps: {},
           factory: () => ({
             send: async notification => {

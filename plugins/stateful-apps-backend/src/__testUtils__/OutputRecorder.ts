@@ -5,10 +5,10 @@ import {
   createServiceFactory,
   RootLoggerService,
 } from '@backstage/backend-plugin-api';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { Knex } from 'knex';
-import { eventsServiceRef } from '../notifications/events';
 
-/** All that backends tell: to the log, in events, and to those who ask their API. */
+/** Records a backend's logs, events and API responses. */
 export class OutputRecorder {
   readonly #texts: string[] = [];
 
@@ -17,10 +17,10 @@ export class OutputRecorder {
   }
 
   /**
-   * What has a backend write its log and its events here. Also what is audited
-   * is logged.
+   * Services that send a backend's log and events here. The log includes audit
+   * events.
    *
-   * @param onLog - is given what each entry of the log has beside its message.
+   * @param onLog - receives the metadata of each log entry.
    */
   services(onLog: (meta: any) => void = () => {}): BackendFeature[] {
     const keep = (message: string, meta?: any) => {
@@ -48,7 +48,10 @@ export class OutputRecorder {
     ];
   }
 
-  /** Those of the secrets that stand, as they are or in base64, in a row of the database, or in anything that was told. */
+  /**
+   * The secrets that appear, in plain text or base64, in the database or the
+   * recorded output.
+   */
   async findSecrets(knex: Knex, secrets: readonly string[]): Promise<string[]> {
     const tables = await knex('sqlite_master').where({ type: 'table' });
     const rows = await Promise.all(tables.map(({ name }) => knex(name)));

@@ -5,6 +5,7 @@ import {
   RootConfigService,
   SchedulerService,
 } from '@backstage/backend-plugin-api';
+import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   BackupStore,
   RepairGateway,
@@ -15,7 +16,6 @@ import { AppOwners } from '../auth/owners';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { Prunable } from '../history/retention';
 import { Clock } from '../lib/clock';
-import { NotificationService } from '../notifications/NotificationService';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
 import { repairDisabledReason, RepairSettings } from '../repair/settings';
 import { AppLookup } from '../state/AppLookup';

@@ -26,7 +26,7 @@ describe.each(databases.eachSupportedId())('DatabaseNoticeStore, %p', id => {
     };
   }
 
-  it('lets one of several tell each thing', async () => {
+  it('lets only one replica record each notice', async () => {
     const { store } = await create();
     const all = (from?: string, to?: string) =>
       Promise.all([1, 2, 3].map(() => store.change(APP, { from, to, at })));
@@ -41,7 +41,7 @@ describe.each(databases.eachSupportedId())('DatabaseNoticeStore, %p', id => {
     expect(await store.find(APP)).toBeUndefined();
   });
 
-  it('notes nothing where somebody has told something else', async () => {
+  it('records nothing if another replica sent a different notice', async () => {
     const { store } = await create();
     await store.change(APP, { from: undefined, to: LOST, at });
     const late = { from: ALL_LOST, to: undefined, at };
@@ -49,7 +49,7 @@ describe.each(databases.eachSupportedId())('DatabaseNoticeStore, %p', id => {
     expect(await store.find(APP)).toBe(LOST);
   });
 
-  it('knows an app that was made again as another one', async () => {
+  it('treats a recreated StatefulSet as a different app', async () => {
     const { store } = await create();
     const again = { ref: REF, uid: 'second' };
     const news = { from: undefined, to: LOST, at };
@@ -61,7 +61,7 @@ describe.each(databases.eachSupportedId())('DatabaseNoticeStore, %p', id => {
     expect(await store.find(APP)).toBeUndefined();
   });
 
-  it('forgets apps that were not seen since', async () => {
+  it('prunes apps that were last seen before the cutoff', async () => {
     const { store } = await create();
     await store.change(APP, { from: undefined, to: LOST, at });
     await store.prune(at);
@@ -75,7 +75,7 @@ describe.each(databases.eachSupportedId())('DatabaseNoticeStore, %p', id => {
     expect((await store.load()).size).toBe(0);
   });
 
-  it('goes back to an empty database', async () => {
+  it('migrates down to an empty database', async () => {
     const { knex } = await create();
     const directory = `${__dirname}/../../migrations`;
     await knex.migrate.rollback({ directory }, true);

@@ -13,18 +13,18 @@ import {
 
 interface NoticeRow extends AppRef {
   uid: string;
-  /** When it was told, or the app last seen since. */
+  /** When the notice was sent or, if later, when the app was last seen. */
   at: string;
   told: string;
 }
 
 const TABLE = 'verdict_notices';
 
-/** In Backstage's own database, SQLite and PostgreSQL alike. */
+/** Stores open notices in Backstage's database, on SQLite or PostgreSQL. */
 export class DatabaseNoticeStore implements NoticeStore {
   readonly #knex: Knex;
 
-  /** @param knex - as `openDatabase` gives it. */
+  /** @param knex - the result of `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
   }
@@ -54,7 +54,7 @@ export class DatabaseNoticeStore implements NoticeStore {
       const inserted = await this.#knex<NoticeRow>(TABLE)
         .insert({ ...appColumns(ref), uid, at, told: to })
         .onConflict(['cluster', 'namespace', 'name'])
-        // What was told of an earlier app of that name is over with it.
+        // Overwrite the notice of an earlier StatefulSet with the same name.
         .merge(['uid', 'at', 'told'])
         .whereNot(`${TABLE}.uid`, uid)
         .returning('told');

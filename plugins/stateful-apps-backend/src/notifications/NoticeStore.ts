@@ -6,50 +6,54 @@ import { Prunable } from '../history/retention';
 import { Clock, isoTime } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 
-/** What an owner was told; `undefined` where nothing is open. */
+/**
+ * The last notice sent to an app's owners; `undefined` if no problem is open.
+ */
 export type SentNotice = string | undefined;
 
-/** An app for as long as its StatefulSet lives: one made again under its name is another. */
+/**
+ * One incarnation of an app: a recreated StatefulSet is a different subject.
+ */
 export interface NoticeSubject {
   ref: AppRef;
   /** UID of the StatefulSet. */
   uid: string;
 }
 
-/** What is not over for an app. */
+/** A problem that owners were notified of and that is not resolved yet. */
 export interface OpenNotice {
   uid: string;
   told: string;
 }
 
-/** Remembers for all replicas what the owners of apps were told and is not over. */
+/** The open notices, shared by all backend replicas. */
 export interface NoticeStore {
-  /** By the id of the app. */
+  /** All open notices, by app ID. */
   load(): Promise<Map<string, OpenNotice>>;
 
   find(app: NoticeSubject): Promise<SentNotice>;
 
   /**
-   * Notes that something else is told now.
+   * Replaces an app's notice with a compare-and-swap.
    *
-   * @returns whether it was still as the caller thought; where it was not,
-   * another replica has told something, and nothing is noted.
+   * @returns false, and changes nothing, if the stored notice is not `from`
+   * because another replica has sent one.
    */
   change(
     app: NoticeSubject,
     change: { from: SentNotice; to: SentNotice; at: string },
   ): Promise<boolean>;
 
-  /** Notes that an app was still there at an instant. */
+  /** Records that the app still existed at this time. */
   see(app: NoticeSubject, at: string): Promise<void>;
 
-  /** Forgets what was told of apps that were not seen since an instant. */
+  /** Deletes the notices of apps that were last seen before this time. */
   prune(before: string): Promise<void>;
 }
 
 /**
- * Forgets what was told of apps that are gone. Of one that stands it is kept
- * until it is over, however long that takes: its owners wait to hear so.
+ * Prunes the notices of deleted apps. The notice of an existing app is kept
+ * however old it is, so that its owners are notified of the recovery.
  */
 export class NoticeRetention implements Prunable {
   readonly #apps: AppStore;

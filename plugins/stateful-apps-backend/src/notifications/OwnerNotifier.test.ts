@@ -1,4 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { HealthState } from '@stateful-apps/backstage-plugin-common';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
@@ -7,7 +8,6 @@ import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';
 import { NoticeRetention, NoticeStore } from './NoticeStore';
-import { Notification } from './NotificationService';
 import { OwnerNotifier } from './OwnerNotifier';
 
 const MINUTE = 60_000;
@@ -19,14 +19,14 @@ describe('OwnerNotifier', () => {
   const logger = mockServices.logger.mock();
   let clock: ManualClock;
   let store: NoticeStore;
-  let sent: Notification[];
+  let sent: NotificationSendOptions[];
   let send: () => Promise<void>;
-  let replicas: Array<{ apps: AppStore; keeper: OwnerNotifier }>;
+  let replicas: Array<{ apps: AppStore; notifier: OwnerNotifier }>;
 
-  /** Another replica of the backend, or the same after a restart. */
+  /** Starts another backend replica, or the same one after a restart. */
   async function start() {
     const apps = new AppStore(clock);
-    const keeper = new OwnerNotifier({
+    const notifier = new OwnerNotifier({
       apps,
       store,
       notifications: {
@@ -40,11 +40,11 @@ describe('OwnerNotifier', () => {
       logger,
       delayMs: MINUTE,
     });
-    await keeper.start();
-    replicas.push({ apps, keeper });
+    await notifier.start();
+    replicas.push({ apps, notifier });
   }
 
-  /** All replicas see the app in a state, for some time. */
+  /** Shows all replicas the app in this state for the given time. */
   async function see(state: HealthState, ms: number, uid = 'first') {
     const view = makeView({ state, entityRefs: ['component:default/consul'] });
     for (const { apps } of replicas) {
@@ -75,10 +75,10 @@ describe('OwnerNotifier', () => {
   });
 
   afterEach(() => {
-    for (const { keeper } of replicas) keeper.stop();
+    for (const { notifier } of replicas) notifier.stop();
   });
 
-  it('tells once over several replicas, in one thread, until it is over', async () => {
+  it('notifies once across replicas, in one scope, until the app recovers', async () => {
     await start();
     await see('healthy', MINUTE);
     await see('needs-person', 10 * MINUTE);
@@ -89,7 +89,7 @@ describe('OwnerNotifier', () => {
           entityRef: ['component:default/consul'],
         },
         payload: {
-          title: 'course/consul on one needs a person',
+          title: 'course/consul on one requires action',
           description: 'How it is.',
           severity: 'high',
           link: '/catalog/default/component/consul/stateful',
@@ -100,13 +100,13 @@ describe('OwnerNotifier', () => {
     ]);
     await see('healthy', 10 * MINUTE);
     expect(titles()).toEqual([
-      'course/consul on one needs a person',
+      'course/consul on one requires action',
       'course/consul on one is healthy again',
     ]);
     expect(new Set(sent.map(({ payload }) => payload.scope)).size).toBe(1);
   });
 
-  it('calls nobody for what is over within a minute', async () => {
+  it('ignores a problem that ends within a minute', async () => {
     for (let blip = 0; blip < 5; blip += 1) {
       await see('healthy', 2 * MINUTE);
       await see('needs-person', MINUTE / 2);
@@ -115,9 +115,9 @@ describe('OwnerNotifier', () => {
     expect(sent).toEqual([]);
   });
 
-  it('does not tell again after a restart, but tells that it is over', async () => {
+  it('does not repeat a notice after a restart, but reports the recovery', async () => {
     await see('needs-person', 2 * MINUTE);
-    replicas.pop()!.keeper.stop();
+    replicas.pop()!.notifier.stop();
     await start();
     await see('needs-person', 10 * MINUTE);
     expect(sent).toHaveLength(1);
@@ -125,7 +125,7 @@ describe('OwnerNotifier', () => {
     expect(titles()[1]).toMatch(/healthy again$/);
   });
 
-  it('tells anew of an app that was deleted and made again', async () => {
+  it('notifies again for a recreated app', async () => {
     await see('needs-person', 2 * MINUTE);
     const { ref } = makeView();
     replicas[0].apps.remove(ref, 'deleted');
@@ -135,13 +135,13 @@ describe('OwnerNotifier', () => {
     expect(titles()[2]).toMatch(/healthy again$/);
   });
 
-  it('tells that it is over, however long it took', async () => {
+  it('reports the recovery however long the problem lasted', async () => {
     await see('needs-person', 2 * MINUTE);
     await clock.advance(60 * 24 * 60 * MINUTE);
-    const [{ apps, keeper }] = replicas;
+    const [{ apps, notifier }] = replicas;
     const retention = new NoticeRetention({ apps, store, clock });
     await retention.prune(new Date(clock.now() - MINUTE).toISOString());
-    keeper.stop();
+    notifier.stop();
     replicas = [];
     await start();
     await see('needs-person', 2 * MINUTE);
@@ -150,17 +150,15 @@ describe('OwnerNotifier', () => {
     expect(titles()[1]).toMatch(/healthy again$/);
   });
 
-  it('tells nobody that an app is unknown since the start', async () => {
+  it('does not notify for an app that has been unknown since startup', async () => {
     await see('unknown', 60 * MINUTE);
     expect(sent).toEqual([]);
     await see('healthy', MINUTE);
     await see('unknown', 6 * MINUTE);
-    expect(titles()).toEqual([
-      'course/consul on one cannot be judged any more',
-    ]);
+    expect(titles()).toEqual(['course/consul on one has an unknown status']);
   });
 
-  it('tries again what could not be sent, and says once what is missing', async () => {
+  it('retries a failed notification and logs one warning', async () => {
     send = () => Promise.reject(new Error('404'));
     await see('needs-person', 25 * MINUTE);
     expect(logger.warn).toHaveBeenCalledTimes(1);

@@ -3,6 +3,7 @@ import {
   RootConfigService,
 } from '@backstage/backend-plugin-api';
 import { readDurationFromConfig } from '@backstage/config';
+import { NotificationService } from '@backstage/plugin-notifications-node';
 import { durationToMilliseconds } from '@backstage/types';
 import {
   AppRef,
@@ -14,13 +15,9 @@ import {
 import { Clock, isoTime } from '../lib/clock';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
-import {
-  NotificationService,
-  notifyOwners,
-  Recipients,
-} from './NotificationService';
+import { notifyOwners, Recipients } from './notifyOwners';
 
-/** What could not be told is tried again after this time. */
+/** Delay before a failed notification is retried. */
 const RETRY_MS = 10 * 60_000;
 
 interface WatchedApp {
@@ -32,11 +29,14 @@ interface WatchedApp {
   wasKnown: boolean;
   told: SentNotice;
   isBusy: boolean;
-  /** Takes back the next look at it. */
+  /** Cancels the next scheduled check. */
   cancel: () => void;
 }
 
-/** Tells the owners of apps that these have become worse, once over all replicas. */
+/**
+ * Notifies owners when an app's status worsens or recovers, once across all
+ * backend replicas.
+ */
 export class OwnerNotifier {
   readonly #apps: AppStore;
   readonly #store: NoticeStore;
@@ -46,9 +46,9 @@ export class OwnerNotifier {
   readonly #logger: LoggerService;
   readonly #delayMs: number;
   readonly #watched = new Map<string, WatchedApp>();
-  #told = new Map<string, OpenNotice>();
+  #openNotices = new Map<string, OpenNotice>();
   #isFailing = false;
-  #end = () => {};
+  #unsubscribe = () => {};
 
   constructor(options: {
     apps: AppStore;
@@ -57,7 +57,7 @@ export class OwnerNotifier {
     owners: Recipients;
     clock: Clock;
     logger: LoggerService;
-    /** How long a verdict has to stand. */
+    /** How long a status must last before owners are notified. */
     delayMs: number;
   }) {
     this.#apps = options.apps;
@@ -70,8 +70,8 @@ export class OwnerNotifier {
   }
 
   async start(): Promise<void> {
-    this.#told = await this.#store.load();
-    this.#end = this.#apps.subscribe(change => {
+    this.#openNotices = await this.#store.load();
+    this.#unsubscribe = this.#apps.subscribe(change => {
       if (change.type === 'changed') this.#observe(change.record);
       else this.#forget(change.ref);
     });
@@ -79,7 +79,7 @@ export class OwnerNotifier {
   }
 
   stop(): void {
-    this.#end();
+    this.#unsubscribe();
     for (const { cancel } of this.#watched.values()) cancel();
     this.#watched.clear();
   }
@@ -90,7 +90,7 @@ export class OwnerNotifier {
     const before = this.#watched.get(key);
     const now = isoTime(this.#clock);
     if (!before) {
-      const open = this.#told.get(key);
+      const open = this.#openNotices.get(key);
       const app: WatchedApp = {
         uid,
         view,
@@ -119,15 +119,16 @@ export class OwnerNotifier {
     if (!app) return;
     app.cancel();
     this.#watched.delete(key);
-    // It comes back as it was where only its cluster was away.
+    // Keep the open notice: the app returns unchanged if only its cluster was
+    // unavailable.
     const { uid, told } = app;
-    if (told === undefined) this.#told.delete(key);
-    else this.#told.set(key, { uid, told });
+    if (told === undefined) this.#openNotices.delete(key);
+    else this.#openNotices.set(key, { uid, told });
   }
 
   #check(app: WatchedApp): void {
     app.cancel();
-    // It may have gone while its owners were told.
+    // The app may have been removed while a notification was being sent.
     if (this.#watched.get(stringifyAppRef(app.view.ref)) !== app) return;
     if (app.isBusy || app.view.entityRefs.length === 0) return;
     const { notice, againMs } = nextNotice({
@@ -166,7 +167,7 @@ export class OwnerNotifier {
     }
   }
 
-  /** What cannot be sent was not told. */
+  /** Reverts the stored notice if sending fails, so that it is retried. */
   async #send(
     { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
     notice: Notice,
@@ -189,7 +190,7 @@ export class OwnerNotifier {
     if (this.#isFailing) return;
     this.#isFailing = true;
     this.#logger.warn(
-      'Owners cannot be told that their apps have become worse. Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.',
+      'Cannot notify app owners of status changes. Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.',
       error,
     );
   }
@@ -210,7 +211,10 @@ export function readNotificationDelay(
   );
 }
 
-/** Tells owners what the configuration says, and nothing where it says so; the answer ends it. */
+/**
+ * Starts owner notifications unless the configuration disables them. Returns a
+ * function that stops them.
+ */
 export async function startOwnerNotifications(options: {
   config: RootConfigService;
   apps: AppStore;
@@ -222,7 +226,7 @@ export async function startOwnerNotifications(options: {
 }): Promise<() => void> {
   const delayMs = readNotificationDelay(options.config);
   if (delayMs === undefined) return () => {};
-  const keeper = new OwnerNotifier({ ...options, delayMs });
-  await keeper.start();
-  return () => keeper.stop();
+  const notifier = new OwnerNotifier({ ...options, delayMs });
+  await notifier.start();
+  return () => notifier.stop();
 }

@@ -1,8 +1,5 @@
-import {
-  createServiceFactory,
-  createServiceRef,
-  LoggerService,
-} from '@backstage/backend-plugin-api';
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { EventsService } from '@backstage/plugin-events-node';
 import {
   AppRef,
   stringifyAppRef,
@@ -15,29 +12,9 @@ import {
 import { AppStore } from '../state/AppStore';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 
-/** What is used of Backstage's events service. */
-interface EventsService {
-  publish(event: { topic: string; eventPayload: unknown }): Promise<void>;
-}
-
 /**
- * Backstage's events service. Services are found by their id, so that this is
- * the one of `@backstage/plugin-events-node`, and a backend that has none works
- * as well.
- */
-export const eventsServiceRef = createServiceRef<EventsService>({
-  id: 'events.service',
-  defaultFactory: async service =>
-    createServiceFactory({
-      service,
-      deps: {},
-      factory: () => ({ publish: async () => {} }),
-    }),
-});
-
-/**
- * Publishes each change of a verdict: by the replica that was the first to keep
- * it in the timeline, so once. The answer ends it.
+ * Publishes each status change once: only the replica that first stores it in
+ * the timeline publishes it. Returns a function that stops publishing.
  */
 export function publishVerdicts(options: {
   timeline: TimelineRecorder;
@@ -54,7 +31,7 @@ export function publishVerdicts(options: {
         await events.publish({ topic: VERDICT_TOPIC, eventPayload });
       } catch (error) {
         logger.warn(
-          `That ${stringifyAppRef(ref)} is judged anew could not be published.`,
+          `Cannot publish the status change of ${stringifyAppRef(ref)}.`,
           error as Error,
         );
       }
@@ -67,7 +44,7 @@ function eventOf(
   { at, was, state, reason, sentence }: TimelineEntry,
   apps: AppStore,
 ): VerdictEvent | undefined {
-  // The first verdict on an app is no change.
+  // An app's first status is not a change.
   if (!state || !was) return undefined;
   const view = apps.get(app)?.view;
   const isPresent = view?.verdict.reason === reason;

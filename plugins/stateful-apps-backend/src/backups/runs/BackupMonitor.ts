@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
+import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   AppRef,
   BackupManifest,
@@ -9,11 +10,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../../lib/clock';
-import {
-  NotificationService,
-  notifyOwners,
-  Recipients,
-} from '../../notifications/NotificationService';
+import { notifyOwners, Recipients } from '../../notifications/notifyOwners';
 import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';

@@ -3,6 +3,7 @@ import {
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
+import { notificationService } from '@backstage/plugin-notifications-node';
 import { Knex } from 'knex';
 import { PracticeClusterStage, startPracticeCluster } from 'practice-cluster';
 import { OutputRecorder } from '../../__testUtils__/OutputRecorder';
@@ -10,7 +11,6 @@ import { startChain } from '../../__testUtils__/startChain';
 import { RepairGatewayClient } from '../../gateway/RepairGatewayClient';
 import { repairGatewayServiceRef } from '../../gateway/serviceRefs';
 import { clockServiceRef } from '../../lib/clock';
-import { notificationServiceRef } from '../../notifications/NotificationService';
 
 const TURN_MS = 50;
 
@@ -63,7 +63,7 @@ export class ReleasedDriver extends PracticeClusterStage {
           },
         }),
         createServiceFactory({
-          service: notificationServiceRef,
+          service: notificationService,
           deps: {},
           factory: () => ({ send: async () => {} }),
         }),

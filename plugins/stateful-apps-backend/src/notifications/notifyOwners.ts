@@ -1,0 +1,56 @@
+import { parseEntityRef } from '@backstage/catalog-model';
+import {
+  NotificationSendOptions,
+  NotificationService,
+} from '@backstage/plugin-notifications-node';
+import {
+  AppView,
+  entityPaths,
+  Notice,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import type { AppOwners, OwnedApp } from '../auth/owners';
+
+/** Column sizes in the notifications backend. */
+const MAX_TITLE = 255;
+const MAX_SCOPE = 255;
+
+/** Resolves an app to the recipients of its notifications. */
+export type Recipients = Pick<AppOwners, 'recipientsOf'>;
+
+/** Sends a notice to the same owners that permissions use. */
+export async function notifyOwners(
+  to: { notifications: NotificationService; owners: Recipients },
+  app: OwnedApp,
+  notice: Notice,
+  topic: 'verdict' | 'backup' = 'verdict',
+): Promise<void> {
+  const entityRef = await to.owners.recipientsOf(app);
+  if (entityRef.length === 0) return;
+  await to.notifications.send({
+    recipients: { type: 'entity', entityRef },
+    payload: toPayload(app.view, notice, topic),
+  });
+}
+
+/**
+ * Links to the app's tab. A notification replaces the previous one with the
+ * same scope.
+ */
+function toPayload(
+  { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
+  { title, description, severity }: Notice,
+  topic: 'verdict' | 'backup',
+): NotificationSendOptions['payload'] {
+  const app = stringifyAppRef(ref);
+  // A backup notification must not replace one about the app's status.
+  const scope = topic === 'verdict' ? app : `${app}:${topic}`;
+  return {
+    title: title.slice(0, MAX_TITLE),
+    description,
+    severity,
+    link: entityPaths(parseEntityRef(entityRefs[0])).tabPath,
+    topic,
+    scope: scope.slice(-MAX_SCOPE),
+  };
+}
