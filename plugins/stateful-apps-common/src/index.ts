@@ -1,6 +1,6 @@
 /**
- * The domain of stateful apps: what is kept of Kubernetes and of members'
- * answers, and what is concluded from it. Pure: no input or output, no clock.
+ * The domain model of stateful apps: facts from Kubernetes and from probes, and
+ * the conclusions drawn from them. Pure: no I/O and no clock.
  *
  * @packageDocumentation
  */
@@ -30,6 +30,17 @@ export {
   LABEL_GOSSIP_KEY,
   LABEL_HELD,
 } from './annotations';
+/** @internal */
+export { ApiClient, repairPlanQuery } from './api/ApiClient';
+/** @internal */
+export {
+  type ApiRequest,
+  type ApiResponse,
+  type ApiRoute,
+  type ApiRouteOf,
+  type ApiStatus,
+  APP_PATH,
+} from './api/routes';
 export { assessApp } from './assess/assessApp';
 export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
 export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
@@ -55,19 +66,18 @@ export {
   type RestoreComparison,
   type SnapshotDigest,
 } from './backups/diff';
+/** @internal */
 export {
   lossBeforeBackup,
   recoveryOffer,
   survivingServers,
 } from './backups/loss';
+/** @internal */
 export { isForeignBackup } from './backups/ownership';
 export { expiredBackups, type RetentionPolicy } from './backups/retention';
-export {
-  type BackupSchedule,
-  backupStatusOf,
-  nextBackupAttempt,
-  parseBackupSchedule,
-} from './backups/schedule';
+export { type BackupSchedule, parseBackupSchedule } from './backups/schedule';
+/** @internal */
+export { backupStatusOf, nextBackupAttempt } from './backups/schedule';
 export { buildApp } from './create/buildApp';
 export { buildSecret } from './create/buildObjects';
 export { buildConsulApp } from './create/consul/buildConsulApp';
@@ -158,7 +168,11 @@ export {
   type StepProgress,
 } from './create/progress';
 export { type RenderedFile, renderYaml } from './create/render';
-export { pointBackCommand, pointsBackAt } from './entities/entityLink';
+export {
+  pointBackCommand,
+  pointsBackAt,
+  splitEntityRefs,
+} from './entities/entityLink';
 export {
   type ParsedStatefulSetAnnotation,
   parseStatefulSetAnnotation,

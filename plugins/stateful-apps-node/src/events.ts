@@ -7,24 +7,23 @@ import {
 /** Topic of Backstage's events service under which a {@link VerdictEvent} is published. @public */
 export const VERDICT_TOPIC = 'stateful-apps.verdict';
 
-/**
- * Payload of the event that an app is judged otherwise than before.
- *
- * @public
- */
+/** Payload of the event for a change of an app's status. @public */
 export interface VerdictEvent {
   app: AppRef;
-  /** Entities that the StatefulSet points back at. */
+  /** The entities that the StatefulSet is linked to. */
   entityRefs: string[];
-  /** When it was first seen, ISO 8601. */
+  /** When the change was first observed, in ISO 8601. */
   at: string;
-  /** State until then. */
+  /** The previous state. */
   was: HealthState;
   state: HealthState;
-  /** Machine reason in PascalCase, stable across versions. */
+  /** Reason code in PascalCase, stable across versions. */
   reason: string;
-  /** One English sentence for a person. */
+  /** The status message, in English. */
   sentence: string;
-  /** What is expected next; left out where nothing is, or where the app has already been judged anew. */
+  /**
+   * The expected next step. Absent if there is none, or if the status has
+   * changed again.
+   */
   next?: NextStep;
 }

@@ -4,6 +4,7 @@ export {
   backupStoreExtensionPoint,
 } from './backupStore';
 export { VERDICT_TOPIC, type VerdictEvent } from './events';
+/** @internal */
 export { sealed, unsealed } from './gateway/checksum';
 export type {
   AccessAttributes,
@@ -23,17 +24,17 @@ export type {
   PodLogRequest,
   WritableResource,
 } from './gateway/Gateway';
-export {
-  GatewayError,
-  type GatewayErrorReason,
-  outcomeUnknown,
-} from './gateway/GatewayError';
+export { GatewayError, type GatewayErrorReason } from './gateway/GatewayError';
+/** @internal */
+export { outcomeUnknown } from './gateway/GatewayError';
+/** @internal */
 export {
   gatewayErrorBody,
   gatewayErrorOf,
   packOutcomes,
   unpackOutcomes,
 } from './gateway/outcomes';
+/** @internal */
 export {
   GATEWAY_HEADER,
   GATEWAY_PATH,
@@ -53,6 +54,7 @@ export {
   type ServerCommand,
   type ServerContent,
 } from './gateway/RepairGateway';
+/** @internal */
 export {
   REPAIR_RESOURCES,
   type RepairResourceDefinition,

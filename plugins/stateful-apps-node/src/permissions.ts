@@ -9,20 +9,20 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
 
-/** What permission rules look at. @public */
+/** An app as permission rules see it. @public */
 export interface AppResource {
   ref: AppRef;
-  /** Entity references of the owners of the entities that the StatefulSet points back at. */
+  /** Entity references of the owners of the entities that the StatefulSet is linked to. */
   owners: string[];
 }
 
-/** A rule as a filter: one of `values` is the app's cluster or namespace, or among its owners. @public */
+/** A rule as a filter: one of `values` must be the app's cluster, namespace or owner. @public */
 export interface AppResourceQuery {
   field: 'cluster' | 'namespace' | 'owners';
   values: string[];
 }
 
-/** Apps as the permission framework knows them; a resource is named `cluster/namespace/name`. @public */
+/** The permission resource for apps. A resource ref is `cluster/namespace/name`. @public */
 export const statefulAppResourceRef = createPermissionResourceRef<
   AppResource,
   AppResourceQuery
@@ -31,24 +31,29 @@ export const statefulAppResourceRef = createPermissionResourceRef<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows the apps of some clusters. @public */
+/** Allows apps in these clusters. @public */
 export const inCluster = createPermissionRule({
   name: 'IN_CLUSTER',
-  description: 'Allow apps of these clusters',
+  description: 'Allow apps in these clusters',
   resourceRef: statefulAppResourceRef,
   paramsSchema: z.object({
     clusters: z
       .array(z.string())
-      .describe('Names of clusters, as plugin-kubernetes has them'),
+      .describe('Cluster names, as configured in the Kubernetes plugin'),
   }),
   apply: ({ ref }, { clusters }) => clusters.includes(ref.cluster),
   toQuery: ({ clusters }) => ({ field: 'cluster' as const, values: clusters }),
 });
 
-/** Allows the apps of some namespaces, in every cluster: join it with {@link inCluster} where that matters. @public */
+/**
+ * Allows apps in these namespaces of every cluster. Combine it with {@link
+ * inCluster} to limit the clusters.
+ *
+ * @public
+ */
 export const inNamespace = createPermissionRule({
   name: 'IN_NAMESPACE',
-  description: 'Allow apps of these namespaces',
+  description: 'Allow apps in these namespaces',
   resourceRef: statefulAppResourceRef,
   paramsSchema: z.object({
     namespaces: z.array(z.string()).describe('Names of namespaces'),
@@ -61,27 +66,26 @@ export const inNamespace = createPermissionRule({
 });
 
 /**
- * Allows the apps whose StatefulSet points back, by label or annotation, at an
- * entity that one of `claims` owns. An annotation on the entity alone gives no
- * right.
+ * Allows apps whose StatefulSet is linked, by label or annotation, to an entity
+ * that one of `claims` owns. An annotation on the entity alone grants nothing.
  *
  * @public
  */
 export const isEntityOwner = createPermissionRule({
   name: 'IS_ENTITY_OWNER',
   description:
-    'Allow apps whose StatefulSet points back at an entity that one of the claims owns',
+    'Allow apps whose StatefulSet is linked to an entity owned by one of the claims',
   resourceRef: statefulAppResourceRef,
   paramsSchema: z.object({
     claims: z
       .array(z.string())
-      .describe('Entity references of a user and the groups it belongs to'),
+      .describe('Entity references of a user and their groups'),
   }),
   apply: ({ owners }, { claims }) => owners.some(it => claims.includes(it)),
   toQuery: ({ claims }) => ({ field: 'owners' as const, values: claims }),
 });
 
-/** Every rule on apps, as the backend registers them. @public */
+/** All permission rules for apps. @public */
 export const statefulAppsPermissionRules = {
   isEntityOwner,
   inCluster,
@@ -107,5 +111,5 @@ const { conditions, createConditionalDecision } = createConditionExports({
  */
 export const statefulAppsConditions = conditions;
 
-/** Makes a decision of conditions on an app. @public */
+/** Creates a conditional policy decision for apps. @public */
 export const createStatefulAppsConditionalDecision = createConditionalDecision;

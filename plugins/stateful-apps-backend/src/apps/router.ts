@@ -1,11 +1,15 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
 import {
+  ApiResponse,
+  ApiRouteOf,
+  APP_PATH,
   AppStreamMessage,
   sentView,
 } from '@stateful-apps/backstage-plugin-common';
-import express, { Request, Response } from 'express';
+import express, { Request } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
+import { addRoute, jsonRoutes, sendJson } from '../lib/apiRoutes';
 import { sendEventStream, StreamSlots, untilClosed } from '../lib/eventStream';
 import { appRefFromPath, readQuery } from '../lib/http';
 import {
@@ -18,21 +22,21 @@ import {
 } from '../lib/schemas';
 import { CallOptions, StatefulAppsService } from './StatefulAppsService';
 
-/** Tell the instants of the data and of the answer also where the body is not sent again. */
+/** Timestamps of the data and of the response. They are headers so that a 304 has them too. */
 const AS_OF_HEADER = 'Stateful-Apps-As-Of';
 const SENT_AT_HEADER = 'Stateful-Apps-Sent-At';
 
-/** A question names a hundred ordinals at most. */
+/** Enough for a forecast question with 100 ordinals. */
 const MAX_QUESTION = '4kb';
 
-/** The API below `/api/stateful-apps`, as `schema/openapi.yaml` describes it. */
+/** The read-only routes for apps. */
 export function createRouter(options: {
   httpAuth: HttpAuthService;
   service: StatefulAppsService;
   /** Aborted when the backend stops. */
-  ending: AbortSignal;
+  shutdown: AbortSignal;
 }): express.Router {
-  const { httpAuth, service, ending } = options;
+  const { httpAuth, service, shutdown } = options;
   const slots = new StreamSlots();
   const router = Router();
 
@@ -43,31 +47,34 @@ export function createRouter(options: {
     return { credentials, request };
   }
 
-  async function stream<T>(
-    request: Request,
-    response: Response,
-    schema: z.ZodType<T>,
+  const json = jsonRoutes(router, callOptions);
+
+  function stream<R extends ApiRouteOf<'text/event-stream'>, Query>(
+    route: R,
+    schema: z.ZodType<Query>,
     open: (
-      query: T & { signal: AbortSignal },
+      request: Request,
+      query: Query & { signal: AbortSignal },
       caller: CallOptions,
-    ) => Promise<AsyncIterable<{ revision: number }>>,
-  ): Promise<void> {
-    const caller = await callOptions(request);
-    const query = readQuery(schema, request.query);
-    const signal = untilClosed(response, ending);
-    const giveBack = slots.take(caller.credentials);
-    try {
-      const messages = await open({ ...query, signal }, caller);
-      await sendEventStream(response, messages, signal);
-    } finally {
-      giveBack();
-    }
+    ) => Promise<AsyncIterable<ApiResponse<R> & { revision: number }>>,
+  ): void {
+    addRoute(router, route, async (request, response) => {
+      const caller = await callOptions(request);
+      const query = readQuery(schema, request.query);
+      const signal = untilClosed(response, shutdown);
+      const release = slots.take(caller.credentials);
+      try {
+        const messages = await open(request, { ...query, signal }, caller);
+        await sendEventStream(response, messages, signal);
+      } finally {
+        release();
+      }
+    });
   }
 
-  router.get('/apps', async (request, response) => {
-    const caller = await callOptions(request);
+  json('GET /apps', (request, caller) => {
     const query = readQuery(listQuerySchema, request.query);
-    const list = await service.listApps(
+    return service.listApps(
       {
         clusters: query.cluster,
         namespaces: query.namespace,
@@ -84,25 +91,18 @@ export function createRouter(options: {
       },
       caller,
     );
-    sendJson(response.set('Cache-Control', 'no-store'), list);
   });
 
-  router.get('/entities', async (request, response) => {
-    const caller = await callOptions(request);
-    const entities = await service.listEntities({}, caller);
-    sendJson(response.set('Cache-Control', 'no-store'), entities);
-  });
+  json('GET /entities', (_, caller) => service.listEntities({}, caller));
 
-  router.get('/events', async (request, response) => {
-    await stream(request, response, streamQuerySchema, (query, caller) =>
-      service.watchFleet(query, caller),
-    );
-  });
+  stream('GET /events', streamQuerySchema, (_, query, caller) =>
+    service.watchFleet(query, caller),
+  );
 
-  router.get('/apps/:cluster/:namespace/:name', async (request, response) => {
+  addRoute(router, `GET ${APP_PATH}`, async (request, response) => {
     const caller = await callOptions(request);
     const view = await service.getApp(appRefFromPath(request), caller);
-    // The catalog, too, has a say in which entities an app has.
+    // The catalog can change an app's entities without a new revision.
     const parts = [view.revision, ...view.entityRefs].map(encodeURIComponent);
     const etag = `W/"${parts.join('+')}"`;
     response.set({
@@ -113,142 +113,87 @@ export function createRouter(options: {
       [AS_OF_HEADER]: view.asOf,
       ...(view.sentAt && { [SENT_AT_HEADER]: view.sentAt }),
     });
-    if (knows(request, etag)) response.status(304).end();
+    if (matchesEtag(request, etag)) response.status(304).end();
     else sendJson(response, sentView(view));
   });
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/events',
-    async (request, response) => {
-      await stream(
-        request,
-        response,
-        streamQuerySchema,
-        async (query, caller) =>
-          sentMessages(
-            await service.watchApp(
-              { ref: appRefFromPath(request), ...query },
-              caller,
-            ),
-          ),
-      );
+  stream(
+    `GET ${APP_PATH}/events`,
+    streamQuerySchema,
+    async (request, query, caller) => {
+      const ref = appRefFromPath(request);
+      return sentMessages(await service.watchApp({ ref, ...query }, caller));
     },
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/history',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const history = await service.getHistory(appRefFromPath(request), caller);
-      sendJson(response.set('Cache-Control', 'no-store'), history);
-    },
+  json(`GET ${APP_PATH}/history`, (request, caller) =>
+    service.getHistory(appRefFromPath(request), caller),
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/timeline',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const page = readQuery(timelineQuerySchema, request.query);
-      const timeline = await service.getTimeline(
-        { ref: appRefFromPath(request), ...page },
-        caller,
-      );
-      sendJson(response.set('Cache-Control', 'no-store'), timeline);
-    },
+  json(`GET ${APP_PATH}/timeline`, (request, caller) => {
+    const page = readQuery(timelineQuerySchema, request.query);
+    const ref = appRefFromPath(request);
+    return service.getTimeline({ ref, ...page }, caller);
+  });
+
+  json(`GET ${APP_PATH}/advice`, (request, caller) =>
+    service.getAdvice(appRefFromPath(request), caller),
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/advice',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const advice = await service.getAdvice(appRefFromPath(request), caller);
-      sendJson(response.set('Cache-Control', 'no-store'), advice);
-    },
+  json(`GET ${APP_PATH}/server-views`, (request, caller) =>
+    service.getServerViews(appRefFromPath(request), caller),
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/server-views',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const views = await service.getServerViews(
-        appRefFromPath(request),
-        caller,
-      );
-      sendJson(response.set('Cache-Control', 'no-store'), views);
-    },
-  );
-
-  router.post(
-    '/apps/:cluster/:namespace/:name/forecast',
-    express.json({ limit: MAX_QUESTION }),
-    async (request, response) => {
-      const caller = await callOptions(request);
+  json(
+    `POST ${APP_PATH}/forecast`,
+    (request, caller) => {
       const ref = appRefFromPath(request);
       const question = readQuery(forecastQuestionSchema, request.body);
-      const forecast = await service.getForecast({ ref, question }, caller);
-      sendJson(response.set('Cache-Control', 'no-store'), forecast);
+      return service.getForecast({ ref, question }, caller);
     },
+    { maxBody: MAX_QUESTION },
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/drain-order',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const order = await service.getDrainOrder(
-        appRefFromPath(request),
-        caller,
-      );
-      sendJson(response.set('Cache-Control', 'no-store'), order);
-    },
+  json(`GET ${APP_PATH}/drain-order`, (request, caller) =>
+    service.getDrainOrder(appRefFromPath(request), caller),
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/logs',
-    async (request, response) => {
-      const caller = await callOptions(request);
-      const query = readQuery(logsQuerySchema, request.query);
-      // It opens the same connections as a stream does.
-      const giveBack = slots.take(caller.credentials);
-      try {
-        const logs = await service.getLogs(
-          { ref: appRefFromPath(request), ...query },
-          caller,
-        );
-        sendJson(response.set('Cache-Control', 'no-store'), logs);
-      } finally {
-        giveBack();
-      }
-    },
-  );
+  json(`GET ${APP_PATH}/logs`, async (request, caller) => {
+    const query = readQuery(logsQuerySchema, request.query);
+    // Reading logs opens the same connections as a log stream.
+    const release = slots.take(caller.credentials);
+    try {
+      const ref = appRefFromPath(request);
+      return await service.getLogs({ ref, ...query }, caller);
+    } finally {
+      release();
+    }
+  });
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/logs/events',
-    async (request, response) => {
-      await stream(request, response, logStreamQuerySchema, (query, caller) =>
-        service.watchLogs({ ref: appRefFromPath(request), ...query }, caller),
-      );
-    },
+  stream(
+    `GET ${APP_PATH}/logs/events`,
+    logStreamQuerySchema,
+    (request, query, caller) =>
+      service.watchLogs({ ref: appRefFromPath(request), ...query }, caller),
   );
 
   return router;
 }
 
-/** Browsers send `Cache-Control: no-cache` along with a tag that a script sets, which Express takes for a wish not to hear 304. */
-function knows(request: Request, etag: string): boolean {
+/**
+ * Replaces `request.fresh`, which is false with `Cache-Control: no-cache`.
+ * Browsers add that header when a script sets `If-None-Match`.
+ */
+function matchesEtag(request: Request, etag: string): boolean {
   const tags = request.get('If-None-Match')?.split(',') ?? [];
   return tags.some(tag => tag.trim() === etag);
 }
 
-/** The views in a stream are as short as those that are asked for. */
+/** Shortens the views in a stream like those in a response. */
 async function* sentMessages(messages: AsyncIterable<AppStreamMessage>) {
   for await (const message of messages) {
     yield message.type === 'view'
       ? { ...message, view: sentView(message.view) }
       : message;
   }
-}
-
-/** In development Backstage's own way indents, which doubles the size. */
-function sendJson(response: Response, body: unknown): void {
-  response.type('json').send(JSON.stringify(body));
 }

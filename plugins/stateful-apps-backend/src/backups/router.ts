@@ -1,14 +1,15 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
 import { InputError } from '@backstage/errors';
-import { BackupView } from '@stateful-apps/backstage-plugin-common';
+import { APP_PATH, BackupView } from '@stateful-apps/backstage-plugin-common';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
-import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
+import { addRoute, jsonRoutes, sendJson } from '../lib/apiRoutes';
+import { appRefFromPath, readQuery } from '../lib/http';
 import { BackupCall, BackupService } from './service/BackupService';
 
-const BACKUPS = '/apps/:cluster/:namespace/:name/backups';
+const BACKUPS = `${APP_PATH}/backups` as const;
 
 const flag = z
   .string()
@@ -50,28 +51,30 @@ export function createBackupRouter(options: {
     return { credentials, request, signal: closed.signal };
   }
 
-  router.get(BACKUPS, async (request, response) => {
-    const call = await callOf(request, response, ['user', 'service']);
-    sendUncached(response, await service.list(appRefFromPath(request), call));
-  });
+  const forUsers = jsonRoutes(router, callOf);
+  const forUsersAndServices = jsonRoutes(router, (request, response) =>
+    callOf(request, response, ['user', 'service']),
+  );
 
-  router.post(BACKUPS, async (request, response) => {
-    const call = await callOf(request, response);
-    const query = readQuery(createQuery, request.query);
-    const run = await service.create(appRefFromPath(request), query, call);
-    sendUncached(response.status(202), run);
-  });
+  forUsersAndServices(`GET ${BACKUPS}`, (request, call) =>
+    service.list(appRefFromPath(request), call),
+  );
 
-  router.get(`${BACKUPS}/runs/:runId`, async (request, response) => {
-    const call = await callOf(request, response, ['user', 'service']);
+  forUsers(
+    `POST ${BACKUPS}`,
+    (request, call) => {
+      const query = readQuery(createQuery, request.query);
+      return service.create(appRefFromPath(request), query, call);
+    },
+    { status: 202 },
+  );
+
+  forUsersAndServices(`GET ${BACKUPS}/runs/{runId}`, (request, call) => {
     const id = readQuery(runId, request.params).runId;
-    sendUncached(
-      response,
-      await service.getRun(appRefFromPath(request), id, call),
-    );
+    return service.getRun(appRefFromPath(request), id, call);
   });
 
-  router.post(`${BACKUPS}/upload`, async (request, response) => {
+  addRoute(router, `POST ${BACKUPS}/upload`, async (request, response) => {
     try {
       const call = await callOf(request, response);
       if (request.is('multipart')) {
@@ -85,40 +88,42 @@ export function createBackupRouter(options: {
         length: Number(request.headers['content-length'] ?? 0),
       };
       const backup = await service.upload(appRefFromPath(request), file, call);
-      sendUncached(response.status(201), backup);
+      sendJson(response.status(201).set('Cache-Control', 'no-store'), backup);
     } finally {
       // Browsers read a response only after they have sent the whole body.
       request.resume();
     }
   });
 
-  router.get(`${BACKUPS}/:id/download`, async (request, response) => {
-    const call = await callOf(request, response);
-    const { id } = readQuery(backupId, request.params);
-    await service.download(
-      appRefFromPath(request),
-      id,
-      (backup, bytes) => sendSnapshot(response, backup, bytes),
-      call,
-    );
-  });
+  addRoute(
+    router,
+    `GET ${BACKUPS}/{id}/download`,
+    async (request, response) => {
+      const call = await callOf(request, response);
+      const { id } = readQuery(backupId, request.params);
+      await service.download(
+        appRefFromPath(request),
+        id,
+        (backup, bytes) => sendSnapshot(response, backup, bytes),
+        call,
+      );
+    },
+  );
 
-  router.get(`${BACKUPS}/:id/diff`, async (request, response) => {
-    const call = await callOf(request, response);
+  forUsers(`GET ${BACKUPS}/{id}/diff`, (request, call) => {
     const { id } = readQuery(backupId, request.params);
     const query = readQuery(diffQuery, request.query);
-    sendUncached(
-      response,
-      await service.diff(appRefFromPath(request), id, query, call),
-    );
+    return service.diff(appRefFromPath(request), id, query, call);
   });
 
-  router.post(`${BACKUPS}/:id/rehearsals`, async (request, response) => {
-    const call = await callOf(request, response);
-    const { id } = readQuery(backupId, request.params);
-    const rehearsal = await service.rehearse(appRefFromPath(request), id, call);
-    sendUncached(response.status(202), rehearsal);
-  });
+  forUsers(
+    `POST ${BACKUPS}/{id}/rehearsals`,
+    (request, call) => {
+      const { id } = readQuery(backupId, request.params);
+      return service.rehearse(appRefFromPath(request), id, call);
+    },
+    { status: 202 },
+  );
 
   return router;
 }
@@ -141,7 +146,7 @@ async function sendSnapshot(
     'Cache-Control': 'no-store, no-transform',
   });
   try {
-    await pipeline(async function* whole() {
+    await pipeline(async function* chunks() {
       if (first.done) return;
       yield first.value;
       yield* { [Symbol.asyncIterator]: () => rest };

@@ -1,12 +1,14 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
 import {
+  APP_PATH,
   parseCreateAppRequest,
   readAppSubject,
 } from '@stateful-apps/backstage-plugin-common';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
+import { jsonRoutes } from '../lib/apiRoutes';
 import { untilClosed } from '../lib/eventStream';
-import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
+import { appRefFromPath, readQuery } from '../lib/http';
 import { deletionSchema, writeQuerySchema } from '../lib/schemas';
 import {
   AppCreationService,
@@ -14,17 +16,16 @@ import {
   UnparsedAppRequest,
 } from './AppCreationService';
 
-/** Pages of HTML are part of a request; a ConfigMap takes no more of them. */
+/** A request can contain HTML pages, and a ConfigMap holds at most 1 MiB. */
 const MAX_BODY = '1mb';
 
-/** The part of the API that creates and deletes apps, for users only. */
+/** The routes that create and delete apps, for users only. */
 export function createCreationRouter(options: {
   httpAuth: HttpAuthService;
   creator: AppCreationService;
 }): express.Router {
   const { httpAuth, creator } = options;
   const router = Router();
-  const json = express.json({ limit: MAX_BODY });
 
   async function callOf(
     request: Request,
@@ -36,62 +37,47 @@ export function createCreationRouter(options: {
     return { credentials, request, signal: untilClosed(response) };
   }
 
-  router.get('/create/options', async (request, response) => {
-    const call = await callOf(request, response);
-    sendUncached(response, await creator.createOptions({}, call));
-  });
+  const json = jsonRoutes(router, callOf);
 
-  router.post('/create/preflight', json, async (request, response) => {
-    const call = await callOf(request, response);
-    sendUncached(
-      response,
-      await creator.preflight(askedApp(request.body), call),
-    );
-  });
+  json('GET /create/options', (_, call) => creator.createOptions({}, call));
 
-  router.post('/create', json, async (request, response) => {
-    const call = await callOf(request, response);
-    const { dryRun } = readQuery(writeQuerySchema, request.query);
-    const asked = askedApp(request.body);
-    sendUncached(response, await creator.create({ ...asked, dryRun }, call));
-  });
+  json(
+    'POST /create/preflight',
+    (request, call) => creator.preflight(readAppRequest(request.body), call),
+    { maxBody: MAX_BODY },
+  );
 
-  router.post(
-    '/apps/:cluster/:namespace/:name/deletion',
-    json,
-    async (request, response) => {
-      const call = await callOf(request, response);
+  json(
+    'POST /create',
+    (request, call) => {
+      const { dryRun } = readQuery(writeQuerySchema, request.query);
+      return creator.create({ ...readAppRequest(request.body), dryRun }, call);
+    },
+    { maxBody: MAX_BODY },
+  );
+
+  json(
+    `POST ${APP_PATH}/deletion`,
+    (request, call) => {
       const ref = appRefFromPath(request);
       const { dryRun } = readQuery(writeQuerySchema, request.query);
       const choices = readQuery(deletionSchema, request.body);
-      sendUncached(
-        response,
-        await creator.delete({ ref, ...choices, dryRun }, call),
-      );
+      return creator.delete({ ref, ...choices, dryRun }, call);
     },
+    { maxBody: MAX_BODY },
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/consul-members',
-    async (request, response) => {
-      const call = await callOf(request, response);
-      const ref = appRefFromPath(request);
-      sendUncached(response, await creator.consulMembers(ref, call));
-    },
+  json(`GET ${APP_PATH}/consul-members`, (request, call) =>
+    creator.consulMembers(appRefFromPath(request), call),
   );
 
-  router.get(
-    '/apps/:cluster/:namespace/:name/consul-voters',
-    async (request, response) => {
-      const call = await callOf(request, response);
-      const ref = appRefFromPath(request);
-      sendUncached(response, await creator.consulVoters(ref, call));
-    },
+  json(`GET ${APP_PATH}/consul-voters`, (request, call) =>
+    creator.consulVoters(appRefFromPath(request), call),
   );
 
   return router;
 }
 
-function askedApp(body: unknown): UnparsedAppRequest {
+function readAppRequest(body: unknown): UnparsedAppRequest {
   return { ...readAppSubject(body), read: () => parseCreateAppRequest(body) };
 }

@@ -1,7 +1,7 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { InputError } from '@backstage/errors';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { Request, Response } from 'express';
+import { Request } from 'express';
 import { z } from 'zod';
 import { appRefSchema } from './schemas';
 
@@ -22,10 +22,6 @@ export function readQuery<T>(schema: z.ZodType<T>, input: unknown): T {
 /** The app that a path names. */
 export function appRefFromPath(request: Request): AppRef {
   return readQuery(appRefSchema, request.params);
-}
-
-export function sendUncached(response: Response, body: object): void {
-  response.set('Cache-Control', 'no-store').json(body);
 }
 
 /** Identifies a caller for per-user limits and caches. */

@@ -1,29 +1,31 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
+import { APP_PATH } from '@stateful-apps/backstage-plugin-common';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import express, { Request } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
-import { appRefFromPath, readQuery, sendUncached } from '../lib/http';
+import { addRoute, jsonRoutes } from '../lib/apiRoutes';
+import { appRefFromPath, readQuery } from '../lib/http';
 import { RepairCall, RepairService } from './RepairService';
 import { approvalSchema, repairQuerySchema } from './schemas';
 
 const MAX_BODY = '16kb';
 
 const repairIdSchema = z.object({
-  id: z.guid('must be the id of a repair'),
+  id: z.guid('must be the ID of a repair'),
 });
 
 const backupSchema = repairIdSchema.extend({
   file: z
     .string()
     .max(300)
-    .regex(/^[a-z0-9][a-z0-9.-]*$/, 'must be the name of a saved file'),
+    .regex(/^[a-z0-9][a-z0-9.-]*$/, 'must be the name of a repair backup file'),
 });
 
-const APP = '/apps/:cluster/:namespace/:name';
+const REPAIR = `${APP_PATH}/repairs/{id}` as const;
 
-/** The part of the API that plans repairs and carries them out, for users only. */
+/** The routes that plan and run repairs, for users only. */
 export function createRepairRouter(options: {
   httpAuth: HttpAuthService;
   repairer: RepairService;
@@ -38,81 +40,69 @@ export function createRepairRouter(options: {
     return { credentials, request };
   }
 
-  router.get(`${APP}/repair-plan`, async (request, response) => {
-    const call = await callOf(request);
-    const asked = readQuery(repairQuerySchema, planQueryOf(request));
-    sendUncached(
-      response,
-      await repairer.plan(appRefFromPath(request), asked, call),
-    );
+  const json = jsonRoutes(router, callOf);
+
+  json(`GET ${APP_PATH}/repair-plan`, (request, call) => {
+    const repair = readQuery(repairQuerySchema, planQueryOf(request));
+    return repairer.plan(appRefFromPath(request), repair, call);
   });
 
-  router.get(`${APP}/repairs`, async (request, response) => {
-    const call = await callOf(request);
-    sendUncached(response, await repairer.list(appRefFromPath(request), call));
-  });
-
-  router.post(
-    `${APP}/repairs`,
-    express.json({ limit: MAX_BODY }),
-    async (request, response) => {
-      const call = await callOf(request);
-      const approval = readQuery(approvalSchema, request.body);
-      const run = await repairer.start(appRefFromPath(request), approval, call);
-      sendUncached(response.status(202), run);
-    },
+  json(`GET ${APP_PATH}/repairs`, (request, call) =>
+    repairer.list(appRefFromPath(request), call),
   );
 
-  router.get(`${APP}/repairs/:id`, async (request, response) => {
-    const call = await callOf(request);
-    sendUncached(
-      response,
-      await repairer.get(appRefFromPath(request), idOf(request), call),
-    );
-  });
+  json(
+    `POST ${APP_PATH}/repairs`,
+    (request, call) => {
+      const approval = readQuery(approvalSchema, request.body);
+      return repairer.start(appRefFromPath(request), approval, call);
+    },
+    { status: 202, maxBody: MAX_BODY },
+  );
 
-  router.post(`${APP}/repairs/:id/cancel`, async (request, response) => {
-    const call = await callOf(request);
-    const run = await repairer.cancel(
-      appRefFromPath(request),
-      idOf(request),
-      call,
-    );
-    sendUncached(response.status(202), run);
-  });
+  json(`GET ${REPAIR}`, (request, call) =>
+    repairer.get(appRefFromPath(request), idOf(request), call),
+  );
 
-  router.get(`${APP}/repairs/:id/backups`, async (request, response) => {
-    const call = await callOf(request);
-    sendUncached(
-      response,
-      await repairer.listBackups(appRefFromPath(request), idOf(request), call),
-    );
-  });
+  json(
+    `POST ${REPAIR}/cancel`,
+    (request, call) =>
+      repairer.cancel(appRefFromPath(request), idOf(request), call),
+    { status: 202 },
+  );
 
-  router.get(`${APP}/repairs/:id/backups/:file`, async (request, response) => {
-    const call = await callOf(request);
-    const { id, file } = readQuery(backupSchema, request.params);
-    const bytes = await begun(
-      await repairer.readBackup(appRefFromPath(request), id, file, call),
-    );
-    response.type('application/octet-stream').set({
-      'Cache-Control': 'no-store',
-      'Content-Disposition': `attachment; filename="${file}"`,
-    });
-    // One that breaks off in the middle must not look whole.
-    await pipeline(Readable.from(bytes), response);
-  });
+  json(`GET ${REPAIR}/backups`, (request, call) =>
+    repairer.listBackups(appRefFromPath(request), idOf(request), call),
+  );
+
+  addRoute(
+    router,
+    `GET ${REPAIR}/backups/{file}`,
+    async (request, response) => {
+      const call = await callOf(request);
+      const { id, file } = readQuery(backupSchema, request.params);
+      const bytes = await prefetched(
+        await repairer.readBackup(appRefFromPath(request), id, file, call),
+      );
+      response.type('application/octet-stream').set({
+        'Cache-Control': 'no-store',
+        'Content-Disposition': `attachment; filename="${file}"`,
+      });
+      // On a read error, pipeline destroys the response, so a partial file does not look complete.
+      await pipeline(Readable.from(bytes), response);
+    },
+  );
 
   return router;
 }
 
-/** Reads the first piece: what cannot be read at all is an error, and no empty file. */
-async function begun(
+/** Reads the first chunk, so that an unreadable backup gives an error instead of an empty file. */
+async function prefetched(
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<AsyncIterable<Uint8Array>> {
   const rest = bytes[Symbol.asyncIterator]();
   const first = await rest.next();
-  return (async function* whole() {
+  return (async function* chunks() {
     if (first.done) return;
     yield first.value;
     yield* { [Symbol.asyncIterator]: () => rest };

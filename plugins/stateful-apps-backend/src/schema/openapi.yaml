@@ -6,10 +6,10 @@ info:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0.html
   description: >-
-    The live state of StatefulSets: identities, volumes and members. Instants
-    are ISO 8601, sizes are bytes. A field that is not known is left out.
-    Every request needs the credentials of a Backstage user or service and,
-    unless it says otherwise, the permission stateful-apps.app.read.
+    The live state of StatefulSets: replicas, volumes and members. Timestamps
+    are ISO 8601 and sizes are bytes. Unknown fields are omitted. Every request
+    requires the credentials of a Backstage user or service and, unless stated
+    otherwise, the permission stateful-apps.app.read.
 servers:
   - url: /
 security:
@@ -28,12 +28,14 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Part of a name, namespace, cluster or sentence; letter case does not count.
+          description: Text to find in the name, namespace, cluster or status message. Case-insensitive.
           schema: { type: string, maxLength: 100 }
         - name: entityRef
           in: query
           allowReserved: true
-          description: Only the apps that the annotations of this entity name, read as the caller may read it.
+          description: >-
+            Only the apps that this entity's annotations select. The entity is
+            read with the caller's permissions.
           example: component:default/consul
           schema: { type: string, minLength: 1, maxLength: 400 }
         - name: dataAtRisk
@@ -81,7 +83,7 @@ paths:
         - name: cursor
           in: query
           allowReserved: true
-          description: The nextCursor of the page before.
+          description: The nextCursor of the previous page.
           schema: { type: string, minLength: 1, maxLength: 2000 }
       responses:
         '200':
@@ -97,7 +99,7 @@ paths:
   /entities:
     get:
       operationId: ListEntities
-      summary: Components that StatefulSets created here describe, for the catalog
+      summary: Catalog components for the apps that this plugin created
       responses:
         '200':
           description: The components of the apps that the caller may read
@@ -116,10 +118,9 @@ paths:
       responses:
         '200':
           description: >-
-            Events without a name; the data of each is a FleetStreamMessage as
-            JSON, its id the revision. Nothing is sent for longer than 10 s: then
-            a heartbeat comes. Rows that changed within two minutes before
-            `after` may come again.
+            Unnamed events. The data is a FleetStreamMessage as JSON, and the ID
+            is the revision. A heartbeat follows 10 s without a message. Rows
+            that changed in the two minutes before `after` may be repeated.
           content:
             text/event-stream:
               schema: { $ref: '#/components/schemas/FleetStreamMessage' }
@@ -142,22 +143,24 @@ paths:
           schema: { type: string }
       responses:
         '200':
-          description: The present view
+          description: The current view
           headers:
             ETag:
-              description: Of the revision and the entities. Answers with the same differ in their clocks at most.
+              description: >-
+                Covers the revision and the entities. Responses with the same
+                ETag differ only in their timestamps.
               schema: { type: string }
             Stateful-Apps-As-Of:
-              description: The instant of the data, also with 304.
+              description: Timestamp of the data. Also sent with 304.
               schema: { type: string, format: date-time }
             Stateful-Apps-Sent-At:
-              description: The instant of the answer by the same clock, also with 304.
+              description: Timestamp of the response, by the same clock. Also sent with 304.
               schema: { type: string, format: date-time }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/AppView' }
         '304':
-          description: Nothing but time has passed
+          description: Only the timestamps have changed
           headers:
             ETag: { schema: { type: string } }
             Stateful-Apps-As-Of: { schema: { type: string, format: date-time } }
@@ -182,9 +185,9 @@ paths:
       responses:
         '200':
           description: >-
-            Events without a name; the data of each is an AppStreamMessage as
-            JSON, its id the revision. The present view comes first unless it is
-            the one named by `after`. Who reads slowly skips views.
+            Unnamed events. The data is an AppStreamMessage as JSON, and the ID
+            is the revision. The current view comes first unless its revision is
+            `after`. A slow reader skips views.
           content:
             text/event-stream:
               schema: { $ref: '#/components/schemas/AppStreamMessage' }
@@ -202,7 +205,7 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetHistory
-      summary: Pods of the app that gave way to others, newest first, at most 200
+      summary: The app's pod replacements, newest first, at most 200
       responses:
         '200':
           description: The history
@@ -222,10 +225,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetTimeline
-      summary: What happened to the app, newest first, also to one that is gone
+      summary: The app's timeline, newest first, also after the app is deleted
       description: >-
-        The field timeline of the app's view grows with each entry: whoever
-        follows the app asks again when it does.
+        The `timeline` field of the app's view increases with each entry.
+        Request the timeline again when it changes.
       parameters:
         - name: limit
           in: query
@@ -234,7 +237,7 @@ paths:
         - name: cursor
           in: query
           allowReserved: true
-          description: The nextCursor of the page before.
+          description: The nextCursor of the previous page.
           schema: { type: string, minLength: 1, maxLength: 200 }
       responses:
         '200':
@@ -281,10 +284,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetAdvice
-      summary: What would make the app bear more, the gravest first
+      summary: Recommendations for the app, most severe first
       responses:
         '200':
-          description: The advice
+          description: The recommendations
           content:
             application/json:
               schema: { $ref: '#/components/schemas/AdviceView' }
@@ -301,10 +304,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetServerViews
-      summary: What each Consul server says of the others and of raft, side by side
+      summary: Each Consul server's view of Raft and gossip
       responses:
         '200':
-          description: The views, empty where the app is no Consul
+          description: The views; empty if the app is not Consul
           content:
             application/json:
               schema: { $ref: '#/components/schemas/ServerViewsView' }
@@ -321,10 +324,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetRepairPlan
-      summary: How an app is repaired, or changed with the same care
+      summary: The plan for a repair, maintenance operation or restore
       description: >-
-        Reads and changes nothing. A plan that is refused says by which guard,
-        and has no steps. The parameters are the fields of RepairRequest.
+        Read-only. A refused plan names the failed precheck and has no steps.
+        The parameters are the fields of RepairRequest.
       parameters:
         - name: repair
           in: query
@@ -367,26 +370,26 @@ paths:
         - name: nodeId
           in: query
           allowReserved: true
-          description: Consul's id of the server that remove-peer takes out.
+          description: For remove-peer, the node ID of the server to remove.
           schema: { type: string, format: uuid }
         - name: member
           in: query
           allowReserved: true
-          description: Name of the member that force-leave takes out.
+          description: For force-leave, the name of the member to remove.
           schema: { type: string, maxLength: 253 }
         - name: ordinal
           in: query
           allowReserved: true
-          description: Of the pod or claim, for repairs of a single one.
+          description: For operations on one pod or PVC, its ordinal.
           schema: { $ref: '#/components/schemas/Count' }
         - name: replicas
           in: query
           allowReserved: true
-          description: How many are wanted, for scale.
+          description: For scale, the target number of replicas.
           schema: { type: integer, minimum: 0, maximum: 100 }
       responses:
         '200':
-          description: The guards and, where all of them pass, the steps
+          description: The prechecks and, if all pass, the steps
           content:
             application/json:
               schema: { $ref: '#/components/schemas/RepairPlanView' }
@@ -403,11 +406,11 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: ListRepairs
-      summary: The repairs of an app, the newest first, at most 20
+      summary: The app's repairs, newest first, at most 20
       description: For users only.
       responses:
         '200':
-          description: The repairs, and why the caller can start none
+          description: The repairs, and the reason if the caller cannot start one
           content:
             application/json:
               schema: { $ref: '#/components/schemas/RepairsView' }
@@ -416,14 +419,13 @@ paths:
         '403': { $ref: '#/components/responses/Error' }
     post:
       operationId: StartRepair
-      summary: Approves a plan, and has it carried out
+      summary: Approves a plan and starts the repair
       description: >-
-        For users only. Needs the permission stateful-apps.repair.execute. The
-        answer does not wait for the repair; ask for it again to follow it. 409
-        where the plan is another one by now, and while another repair of the
-        same StatefulSet runs, which error.repair names then. Where the answer
-        was lost, send the same approval with the same id again, and no second
-        repair begins.
+        For users only. Requires stateful-apps.repair.execute. Responds without
+        waiting; poll the repair to follow it. Responds with 409 if the plan has
+        changed or another repair of the StatefulSet is running; error.repair
+        identifies that repair. If the response is lost, repeat the approval
+        with the same id: no second repair starts.
       requestBody:
         required: true
         content:
@@ -431,7 +433,7 @@ paths:
             schema: { $ref: '#/components/schemas/RepairApproval' }
       responses:
         '202':
-          description: The repair that has begun, now or when this approval was sent first
+          description: The repair that this approval started, now or when it was first sent
           content:
             application/json:
               schema: { $ref: '#/components/schemas/RepairRun' }
@@ -450,7 +452,7 @@ paths:
       - { $ref: '#/components/parameters/repairId' }
     get:
       operationId: GetRepair
-      summary: One repair, and what it has done so far
+      summary: One repair and its progress
       description: For users only.
       responses:
         '200':
@@ -475,7 +477,7 @@ paths:
       description: For users only. Kept for at least a week.
       responses:
         '200':
-          description: The files, and why the caller can download none
+          description: The files, and the reason if the caller cannot download them
           content:
             application/json:
               schema: { $ref: '#/components/schemas/RepairBackupsView' }
@@ -493,16 +495,16 @@ paths:
       - name: file
         in: path
         required: true
-        description: As the list of them names it.
+        description: A name from the list of the repair's backups.
         schema: { type: string, maxLength: 300 }
         example: consul-0-data.tar.gz
     get:
       operationId: ReadRepairBackup
-      summary: What a repair saved of a server before it changed anything
+      summary: Downloads a file that a repair saved before it changed anything
       description: >-
-        For users only. Needs the permission stateful-apps.snapshot.download. It
-        is not encrypted any more, and holds all that the server knew. Kept for
-        a week.
+        For users only. Requires stateful-apps.snapshot.download. The file is
+        decrypted and contains all of the server's data. Kept for at least a
+        week.
       responses:
         '200':
           description: A gzipped tar archive
@@ -522,13 +524,13 @@ paths:
       - { $ref: '#/components/parameters/repairId' }
     post:
       operationId: CancelRepair
-      summary: Ends a repair before its next step
+      summary: Cancels a repair before its next step
       description: >-
-        For users only. Needs the permission stateful-apps.repair.execute. A
-        repair that is past the point of no return goes on.
+        For users only. Requires stateful-apps.repair.execute. A repair that is
+        past the point of no return continues.
       responses:
         '202':
-          description: The repair, which may still end the step that it is at
+          description: The repair, which may still finish its current step
           content:
             application/json:
               schema: { $ref: '#/components/schemas/RepairRun' }
@@ -727,9 +729,8 @@ paths:
       - { $ref: '#/components/parameters/name' }
     post:
       operationId: GetForecast
-      summary: What would happen to the app if ...
-      description: >-
-        Reads and changes nothing; needs the same permission as the app's view.
+      summary: Forecasts the effect of a failure or change
+      description: Read-only. Requires stateful-apps.app.read.
       requestBody:
         required: true
         content:
@@ -737,7 +738,7 @@ paths:
             schema: { $ref: '#/components/schemas/ForecastQuestion' }
       responses:
         '200':
-          description: Step by step, what would happen and how it would end
+          description: The expected steps and outcome
           content:
             application/json:
               schema: { $ref: '#/components/schemas/ForecastView' }
@@ -755,10 +756,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetDrainOrder
-      summary: In which order to drain the nodes that the app runs on
+      summary: The order in which to drain the app's nodes
       responses:
         '200':
-          description: The nodes, the first to drain first
+          description: The nodes, in drain order
           content:
             application/json:
               schema: { $ref: '#/components/schemas/DrainOrderView' }
@@ -775,10 +776,10 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetLogs
-      summary: The end of the logs of all containers of one app, by time
+      summary: The latest log lines of all of the app's containers, sorted by time
       description: >-
-        Needs the permission stateful-apps.diagnostics.read, and that
-        permissions are enabled. Logs may hold secrets.
+        Requires stateful-apps.diagnostics.read, and permission.enabled set to
+        true. Logs can contain secrets.
       parameters:
         - { $ref: '#/components/parameters/previous' }
       responses:
@@ -801,23 +802,22 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: WatchLogs
-      summary: What the containers of one app write, as server-sent events
+      summary: The logs of the app's containers, as server-sent events
       description: >-
-        Needs the permission stateful-apps.diagnostics.read, and that
-        permissions are enabled. Containers that come up join by themselves.
+        Requires stateful-apps.diagnostics.read, and permission.enabled set to
+        true. New containers are added automatically.
       parameters:
         - { $ref: '#/components/parameters/previous' }
         - name: after
           in: query
           allowReserved: true
-          description: The revision that the reader has. Left out, all comes that is kept.
+          description: The last revision that the client received. If omitted, all buffered lines are sent.
           schema: { type: integer, minimum: 0 }
       responses:
         '200':
           description: >-
-            Events without a name; the data of each is a LogStreamMessage as
-            JSON, its id the revision. Who reads slowly is told how many lines
-            were left out.
+            Unnamed events. The data is a LogStreamMessage as JSON, and the ID
+            is the revision. A slow reader gets the number of skipped lines.
           content:
             text/event-stream:
               schema: { $ref: '#/components/schemas/LogStreamMessage' }
@@ -835,10 +835,8 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetConsulMembers
-      summary: What consul members prints in a ready pod of an app that was created here
-      description: >-
-        For users only. Needs the permissions stateful-apps.app.create and
-        stateful-apps.app.read.
+      summary: The output of `consul members` in a ready pod of an app that this plugin created
+      description: For users only. Requires stateful-apps.app.create and stateful-apps.app.read.
       responses:
         '200':
           description: The table
@@ -858,14 +856,14 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: GetConsulVoters
-      summary: Who votes, as a ready pod of an app that was created here has it
+      summary: The Raft voters, read in a ready pod of an app that this plugin created
       description: >-
-        For users only. Needs the permissions stateful-apps.app.create and
-        stateful-apps.app.read. Answered with access control, too, as the pod
-        has a token.
+        For users only. Requires stateful-apps.app.create and
+        stateful-apps.app.read. Also works with ACLs, because the pod has a
+        token.
       responses:
         '200':
-          description: The servers that vote
+          description: The voters
           content:
             application/json:
               schema: { $ref: '#/components/schemas/ConsulVotersView' }
@@ -882,11 +880,11 @@ paths:
       - { $ref: '#/components/parameters/name' }
     post:
       operationId: DeleteApp
-      summary: Deletes an app that was created here
+      summary: Deletes an app that this plugin created
       description: >-
-        For users only. Needs the permission stateful-apps.app.delete. The
-        StatefulSet goes first, its pods end as they are told to; what is not
-        the app's own is never deleted.
+        For users only. Requires stateful-apps.app.delete. The StatefulSet is
+        deleted first, and its pods terminate gracefully. Objects that do not
+        belong to the app are never deleted.
       parameters:
         - { $ref: '#/components/parameters/dryRun' }
       requestBody:
@@ -896,7 +894,7 @@ paths:
             schema: { $ref: '#/components/schemas/DeletionChoices' }
       responses:
         '200':
-          description: What was deleted and what was kept, or where it ended and why
+          description: The deleted and kept objects, or the failure that stopped the deletion
           content:
             application/json:
               schema: { $ref: '#/components/schemas/DeleteAppResult' }
@@ -910,8 +908,8 @@ paths:
   /create/options:
     get:
       operationId: GetCreateOptions
-      summary: Where the caller may create apps, and of what the choices consist
-      description: For users only. Needs the permission stateful-apps.app.create.
+      summary: The clusters, namespaces and StorageClasses available for a new app
+      description: For users only. Requires stateful-apps.app.create.
       responses:
         '200':
           description: The choices, or why there are none
@@ -924,8 +922,8 @@ paths:
   /create/preflight:
     post:
       operationId: PreflightApp
-      summary: Everything that keeps an app from being created; writes nothing
-      description: For users only. Needs the permission stateful-apps.app.create.
+      summary: Checks whether an app can be created, without changing anything
+      description: For users only. Requires stateful-apps.app.create.
       requestBody:
         required: true
         content:
@@ -945,11 +943,11 @@ paths:
   /create:
     post:
       operationId: CreateApp
-      summary: Creates an app, or brings one that was created here to what is asked for
+      summary: Creates an app, or updates one that this plugin created
       description: >-
-        For users only. Needs the permission stateful-apps.app.create. Asked
-        again with the same body it changes nothing. A refusal of the preflight
-        and a write that fails are told in the answer.
+        For users only. Requires stateful-apps.app.create. Repeating a request
+        changes nothing. A failed preflight or write is reported in the result,
+        not as an error response.
       parameters:
         - { $ref: '#/components/parameters/dryRun' }
       requestBody:
@@ -959,7 +957,7 @@ paths:
             schema: { $ref: '#/components/schemas/CreateAppRequest' }
       responses:
         '200':
-          description: What was done to each object
+          description: The change to each object
           content:
             application/json:
               schema: { $ref: '#/components/schemas/CreateAppResult' }
@@ -981,7 +979,7 @@ components:
       name: cluster
       in: path
       required: true
-      description: Name of a cluster as plugin-kubernetes has it.
+      description: The cluster's name in the Kubernetes plugin.
       schema: { type: string, minLength: 1, maxLength: 253 }
     namespace:
       name: namespace
@@ -1008,25 +1006,25 @@ components:
       name: previous
       in: query
       allowReserved: true
-      description: Whether what was written before the last restart of each container is meant.
+      description: Reads the logs from before each container's last restart.
       schema: { enum: ['true', 'false'], default: 'false' }
     dryRun:
       name: dryRun
       in: query
       allowReserved: true
-      description: Whether the API server only says what it would do.
+      description: Runs a server-side dry run, which changes nothing.
       schema: { enum: ['true', 'false'], default: 'false' }
     after:
       name: after
       in: query
       allowReserved: true
-      description: The revision that the reader has.
+      description: The last revision that the client received.
       schema: { type: integer, minimum: 0 }
     clusters:
       name: cluster
       in: query
       allowReserved: true
-      description: May be given several times; so may the next three.
+      description: Repeatable, as are namespace, kind and state.
       schema: { type: array, maxItems: 50, items: { type: string } }
     namespaces:
       name: namespace
@@ -1050,7 +1048,7 @@ components:
 
   responses:
     Error:
-      description: What failed, on which object, why, and what to do next
+      description: The problem, its cause and the fix
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Error' }
@@ -1067,7 +1065,7 @@ components:
             name: { type: string }
             message: { type: string }
             repair:
-              description: The repair that keeps another one from beginning.
+              description: The running repair that blocks a new one.
               type: object
               additionalProperties: false
               required: [id, approvedBy, approvedAt, page]
@@ -1076,7 +1074,7 @@ components:
                 approvedBy: { type: string }
                 approvedAt: { $ref: '#/components/schemas/Instant' }
                 page:
-                  description: Where it can be followed, from the root of Backstage's app.
+                  description: Path of the repair's page in the Backstage app.
                   type: string
         request:
           type: object
@@ -1096,7 +1094,7 @@ components:
       description: From best to worst.
       enum: [healthy, healing, unknown, needs-person]
     Survival:
-      description: What a volume outlives.
+      description: Which failures the volume's data survives.
       enum:
         - survives-pod
         - dies-with-node
@@ -1125,7 +1123,9 @@ components:
         at: { $ref: '#/components/schemas/Instant' }
 
     NextStep:
-      description: What is expected next, of the cluster or of a person; since when it is under way, and by when it has mostly happened.
+      description: >-
+        The next expected step of the cluster or an operator, when it started,
+        and by when it usually finishes.
       type: object
       additionalProperties: false
       required: [sentence]
@@ -1134,7 +1134,7 @@ components:
         since: { $ref: '#/components/schemas/Instant' }
         by: { $ref: '#/components/schemas/Instant' }
         command:
-          description: A shell command with which a person does it, or sees more.
+          description: A shell command that performs the step or shows details.
           type: string
 
     Verdict:
@@ -1191,20 +1191,20 @@ components:
         kind: { $ref: '#/components/schemas/AppKindName' }
         state: { $ref: '#/components/schemas/HealthState' }
         sentence:
-          description: Left out where there is no more to say than that it is healthy, its identities ready, and what canLose says.
+          description: Omitted if the app is healthy, its replicas are ready, and canLose says the rest.
           type: string
         canLose: { $ref: '#/components/schemas/Count' }
         storage: { $ref: '#/components/schemas/Survival' }
         identities:
           description: >-
-            A letter for the state of each identity: h healthy, e healing,
-            u unknown, p needs-person. Ordinals count up from 0; where one is
-            not the next, it stands before its letter: hh7p are 0, 1 and 7.
+            One letter for each replica's state: h healthy, e healing, u
+            unknown, p needs-person. Ordinals count up from 0. After a gap, the
+            ordinal precedes its letter: hh7p means 0, 1 and 7.
           type: string
           pattern: '^(\d{0,10}[heup])*$'
           example: hhe
         entityRefs:
-          description: As in AppView; left out when there are none.
+          description: As in AppView. Omitted if empty.
           type: array
           minItems: 1
           items: { type: string }
@@ -1224,7 +1224,7 @@ components:
           items: { $ref: '#/components/schemas/AppSummary' }
         total: { $ref: '#/components/schemas/Count' }
         counts:
-          description: By state, over all that match the filters but the one on state.
+          description: Number of apps by state, with all filters applied except state.
           type: object
           additionalProperties: false
           required: [healthy, healing, unknown, needs-person]
@@ -1241,9 +1241,7 @@ components:
         asOf: { $ref: '#/components/schemas/Instant' }
         sentAt: { $ref: '#/components/schemas/Instant' }
         loading:
-          description: >-
-            There while clusters are still read for the first time: apps may be
-            missing.
+          description: Set during the first read of the clusters, when apps may be missing.
           type: boolean
         problems: { type: array, items: { type: string } }
 
@@ -1262,7 +1260,7 @@ components:
         deletionAt: { $ref: '#/components/schemas/Instant' }
         ip: { type: string }
         revision:
-          description: Left out where the StatefulSet has only one.
+          description: Omitted if the StatefulSet has only one revision.
           enum: [current, update, other]
         containers: { type: array, items: { type: string } }
 
@@ -1289,16 +1287,16 @@ components:
       required: [phase]
       properties:
         name:
-          description: Left out where it is that of the volume, a dash and the identity's.
+          description: Omitted if it is the volume's name, a dash and the pod's name.
           type: string
         uid: { type: string }
         phase: { enum: [Pending, Bound, Lost, Unknown, Missing] }
         why: { type: string }
         comesWithPod:
-          description: It is missing, and that is no fault, as Kubernetes makes it with the next pod.
+          description: The PVC is missing, which is expected, because Kubernetes creates it with the next pod.
           type: boolean
         requestedBytes:
-          description: Left out where it is what the claim has.
+          description: Omitted if it equals actualBytes.
           allOf: [{ $ref: '#/components/schemas/Count' }]
         actualBytes: { $ref: '#/components/schemas/Count' }
         storageClass: { type: string }
@@ -1310,9 +1308,8 @@ components:
 
     VolumeView:
       description: >-
-        A directory of the container itself, of source container, has no more
-        than its name, source and survival: it is the app's data directory, and
-        no volume covers it.
+        If no volume covers the app's data directory, that directory appears
+        with the source `container` and has only name, source and survival.
       type: object
       additionalProperties: false
       required: [name, source, survival]
@@ -1335,10 +1332,10 @@ components:
       required: [role, gossip]
       properties:
         name:
-          description: Left out where it is that of its identity.
+          description: Omitted if it equals the replica's name.
           type: string
         address:
-          description: Left out where it is that of the pod of its identity.
+          description: Omitted if it equals the pod's IP.
           type: string
         nodeId: { type: string }
         role: { enum: [server, client] }
@@ -1377,7 +1374,7 @@ components:
         at: { $ref: '#/components/schemas/Instant' }
         fromUid: { type: string }
         toUid:
-          description: Left out in an identity where it is the pod of now.
+          description: Omitted in a replica's view if it is the current pod.
           type: string
         claim: { enum: [same, new, none, unknown] }
         nodeId: { enum: [same, new, unknown] }
@@ -1395,18 +1392,16 @@ components:
         since: { $ref: '#/components/schemas/Instant' }
         next: { $ref: '#/components/schemas/NextStep' }
         role:
-          description: Left out for a replica.
+          description: Omitted for a regular replica.
           enum: [condemned]
         pod: { $ref: '#/components/schemas/PodView' }
         place: { $ref: '#/components/schemas/PlaceView' }
         dns:
-          description: Left out where its name can be resolved.
+          description: Omitted if the DNS name resolves.
           allOf: [{ $ref: '#/components/schemas/DnsView' }]
         waitsFor: { type: string }
         turn:
-          description: >-
-            Its place among the pods that a roll-out still has to update; the
-            first is next.
+          description: Position among the pods that the rollout has yet to update. The pod at 1 is next.
           type: object
           additionalProperties: false
           required: [at, of]
@@ -1434,10 +1429,10 @@ components:
         readyReplicas: { $ref: '#/components/schemas/Count' }
         startOrdinal: { $ref: '#/components/schemas/Count' }
         podManagementPolicy:
-          description: Left out where it is the default, OrderedReady.
+          description: Omitted for the default, OrderedReady.
           enum: [Parallel]
         updateStrategy:
-          description: Left out where it is the default, RollingUpdate.
+          description: Omitted for the default, RollingUpdate.
           enum: [OnDelete]
         partition: { $ref: '#/components/schemas/Count' }
         claimRetention:
@@ -1450,13 +1445,13 @@ components:
             whenScaled: { enum: [Retain, Delete] }
         currentRevision: { type: string }
         updateRevision:
-          description: Left out where it is the current one.
+          description: Omitted if it equals currentRevision.
           type: string
         rollout: { type: string }
         service: { type: string }
         serviceHeadless: { enum: ['yes', 'no', missing, unknown] }
         budgets:
-          description: Left out when there are none.
+          description: PodDisruptionBudgets. Omitted if empty.
           type: array
           minItems: 1
           items:
@@ -1468,8 +1463,8 @@ components:
               disruptionsAllowed: { $ref: '#/components/schemas/Count' }
         apart:
           description: >-
-            Whether one node may take several pods with it; left out for a single
-            pod, and where it is not known what keeps them apart.
+            Whether one node failure can take down several pods. Omitted for a
+            single pod, or if it is unknown what spreads the pods.
           type: object
           additionalProperties: false
           required: [verdict, sentence]
@@ -1498,8 +1493,8 @@ components:
         value: { type: string }
         source:
           description: >-
-            Where it was read: arguments, configuration, env or ports of the pod
-            template, or `server`, what the running servers say of their own.
+            Where the value was read, such as the args, config, env or ports of
+            the pod template. `server` means that the running servers report it.
           enum: [args, config, env, ports, image, default, server, annotation]
 
     AppView:
@@ -1527,22 +1522,22 @@ components:
           type: array
           items: { $ref: '#/components/schemas/IdentityView' }
         otherMembers:
-          description: Members without an identity; left out when there are none.
+          description: Members that match no replica. Omitted if empty.
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/MemberView' }
         leftoverClaims:
-          description: Claims of ordinals that no longer exist; left out when there are none.
+          description: PVCs of ordinals that no longer exist. Omitted if empty.
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/ClaimView' }
         settings:
-          description: Left out when there are none.
+          description: Omitted if empty.
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/DetectedSetting' }
         notLive:
-          description: Resources that are not live, and why; left out when all are.
+          description: Resources whose data is not live, with the reason. Omitted if empty.
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/ResourceFreshness' }
@@ -1550,27 +1545,27 @@ components:
         usageUnknown: { type: string }
         entityRefs:
           description: >-
-            Entities that claim it by their annotations, and those that the
-            StatefulSet points back at, as far as the catalog shows them to the
-            reader. Streams have the latter alone, whether they exist or not.
-            Left out when there are none.
+            Entities whose annotations select the app, and entities that the
+            StatefulSet is linked to, if the caller can read them in the
+            catalog. Streams have only the linked entities, whether or not they
+            exist. Omitted if empty.
           type: array
           minItems: 1
           items: { type: string }
         pointedAt:
           description: >-
-            Entities that the StatefulSet points back at, whether they exist or
-            not: only their owners are told of changes. Left out where these are
-            entityRefs.
+            Entities that the StatefulSet is linked to, whether or not they
+            exist. Only their owners are notified of changes. Omitted if equal
+            to entityRefs.
           type: array
           items: { type: string }
         timeline:
-          description: Number of the newest entry of its timeline.
+          description: Sequence number of the newest timeline entry.
           type: integer
           minimum: 0
         backup: { $ref: '#/components/schemas/BackupStatus' }
         advice:
-          description: How much is advised, by severity.
+          description: Number of recommendations by severity.
           type: object
           additionalProperties: false
           required: [high, medium, low]
@@ -1580,7 +1575,7 @@ components:
             low: { $ref: '#/components/schemas/Count' }
 
     AdviceReason:
-      description: What advice is given on; stable across versions.
+      description: The code of a recommendation, stable across versions.
       enum:
         - ManagedBySource
         - NoPersistence
@@ -1612,17 +1607,17 @@ components:
       properties:
         reason: { $ref: '#/components/schemas/AdviceReason' }
         severity: { enum: [high, medium, low] }
-        sentence: { type: string, description: What is the case. }
-        risk: { type: string, description: What it may cost. }
-        remedy: { type: string, description: What to do about it. }
+        sentence: { type: string, description: The finding. }
+        risk: { type: string, description: What can go wrong. }
+        remedy: { type: string, description: How to fix it. }
         evidence:
           type: array
           items: { $ref: '#/components/schemas/Evidence' }
         where:
           type: string
-          description: Where the change is made, in the object or in the source that it comes from.
+          description: Where to make the change, in the object or in its source.
         patch:
-          description: Left out where the change cannot be told exactly.
+          description: Omitted if the exact change cannot be determined.
           type: object
           additionalProperties: false
           required: [type, object, yaml, remakes]
@@ -1631,10 +1626,10 @@ components:
             object: { $ref: '#/components/schemas/ObjectRef' }
             yaml: { type: string }
             remakes:
-              description: Whether the object has to be made anew, as Kubernetes refuses the change.
+              description: The object must be recreated, because Kubernetes rejects the change.
               type: boolean
         commands:
-          description: Shell commands that do it; with a patch, they expect it in advice.yaml.
+          description: Shell commands that apply the fix. They expect the patch, if any, in advice.yaml.
           type: array
           items: { type: string }
 
@@ -1647,7 +1642,7 @@ components:
           type: array
           items: { $ref: '#/components/schemas/AdviceItem' }
         notChecked:
-          description: What could not be looked at, and why.
+          description: Skipped checks, with the reason.
           type: array
           items:
             type: object
@@ -1657,7 +1652,7 @@ components:
               reason: { $ref: '#/components/schemas/AdviceReason' }
               why: { type: string }
         source:
-          description: What the objects are made from, where a mark tells it.
+          description: The tool that manages the objects, if a label or annotation shows it.
           type: object
           additionalProperties: false
           required: [tool, name]
@@ -1670,8 +1665,8 @@ components:
       oneOf:
         - type: object
           description: >-
-            Pods end together: at once and without leaving (a crash, a forced
-            deletion), or deleted, as they are told to.
+            Several pods stop at once. With lose-pods they crash or are
+            force-deleted; with delete-pods they terminate gracefully.
           additionalProperties: false
           required: [type, ordinals]
           properties:
@@ -1682,7 +1677,7 @@ components:
               maxItems: 100
               items: { $ref: '#/components/schemas/Count' }
         - type: object
-          description: A machine is gone for good, or is drained with kubectl drain.
+          description: A node is lost permanently, or drained with kubectl drain.
           additionalProperties: false
           required: [type, node]
           properties:
@@ -1702,7 +1697,7 @@ components:
             type: { const: roll-out }
 
     ForecastOutcome:
-      description: How it would go, from best to worst.
+      description: From best to worst.
       enum:
         - unaffected
         - continues
@@ -1724,21 +1719,21 @@ components:
           items: { type: string }
         sentence: { type: string }
         seconds:
-          description: How long it usually takes, from and to.
+          description: The usual minimum and maximum duration.
           type: array
           minItems: 2
           maxItems: 2
           items: { type: number, minimum: 0 }
         quorum: { $ref: '#/components/schemas/QuorumView' }
         writes:
-          description: Whether writes go on while it happens; left out for apps without a quorum.
+          description: Whether writes continue during the step. Omitted for apps without a quorum.
           enum: ['yes', 'no', unknown]
         lost:
-          description: What would be lost for good.
+          description: What would be lost permanently.
           type: array
           items: { type: string }
         blockers:
-          description: What keeps it from going on, and what ends that.
+          description: What blocks the step, and how to unblock it.
           type: array
           items:
             type: object
@@ -1765,15 +1760,15 @@ components:
       required: [outcome, sentence, steps, notKnown]
       properties:
         outcome: { $ref: '#/components/schemas/ForecastOutcome' }
-        sentence: { type: string, description: How it ends. }
+        sentence: { type: string, description: The outcome in words. }
         verdict:
-          description: Reason of the verdict that the app would then have.
+          description: The reason code that the app would have afterwards.
           type: string
         steps:
           type: array
           items: { $ref: '#/components/schemas/ForecastStep' }
         notKnown:
-          description: What is not known; the steps take it at its worst.
+          description: Unknown facts. The steps assume the worst for each.
           type: array
           items: { type: string }
 
@@ -1792,9 +1787,10 @@ components:
       additionalProperties: false
       required: [sentence, nodes, asOf]
       properties:
-        sentence: { type: string, description: What to heed on the way. }
+        sentence:
+          { type: string, description: What to watch for while draining. }
         nodes:
-          description: Those that have pods of the app, the first to drain first.
+          description: The nodes that run the app's pods, in drain order.
           type: array
           items:
             type: object
@@ -1807,19 +1803,19 @@ components:
                 type: array
                 items: { type: string }
               leads:
-                description: Whether Consul's leader is on it.
+                description: Whether Consul's leader runs on the node.
                 type: boolean
               forecast:
                 unevaluatedProperties: false
                 allOf: [{ $ref: '#/components/schemas/Forecast' }]
         otherNodes:
-          description: How many others there are; left out where nodes may not be read.
+          description: Number of other nodes. Omitted without permission to read nodes.
           type: integer
           minimum: 0
         asOf: { $ref: '#/components/schemas/Instant' }
 
     GossipSight:
-      description: What one server says of one member of the gossip.
+      description: One server's view of one gossip member.
       type: object
       additionalProperties: false
       required: [name, status]
@@ -1827,11 +1823,11 @@ components:
         name: { type: string }
         status: { enum: [alive, leaving, left, failed, unknown, absent] }
         address:
-          description: Where the server knows it, if its pod has another address by now.
+          description: The address that the server has for the member, if it differs from the pod's current IP.
           type: string
 
     ServerAnswers:
-      description: What one server says from its own knowledge; what it did not tell is left out.
+      description: One server's own view. Fields that it did not report are omitted.
       type: object
       additionalProperties: false
       required: [ordinal, name]
@@ -1840,18 +1836,18 @@ components:
         name: { type: string }
         at: { $ref: '#/components/schemas/Instant' }
         members:
-          description: Whom it sees; one for each of the members.
+          description: One entry for each name in the view's `members`.
           type: array
           items: { $ref: '#/components/schemas/GossipSight' }
         state: { enum: [leader, follower, candidate, shutdown, unknown] }
         leader:
-          description: Name of the leader that it knows; empty where it knows none.
+          description: The leader that the server knows. Empty if it knows none.
           type: string
         term: { $ref: '#/components/schemas/Count' }
         lastIndex: { $ref: '#/components/schemas/Count' }
         lastTerm: { $ref: '#/components/schemas/Count' }
         peers:
-          description: The servers in raft as it has them.
+          description: The server's Raft configuration.
           type: array
           items:
             type: object
@@ -1860,7 +1856,7 @@ components:
             properties:
               name: { type: string }
               voter:
-                description: Left out where only addresses are told.
+                description: Omitted if the server reports only addresses.
                 type: boolean
 
     ServerDifference:
@@ -1881,15 +1877,15 @@ components:
             - KnownElsewhere
             - SeenDifferently
         servers:
-          description: Ordinals of the servers that stand out.
+          description: Ordinals of the servers that differ.
           type: array
           items: { $ref: '#/components/schemas/Count' }
         fields:
-          description: In which of their answers.
+          description: The fields that differ.
           type: array
           items: { enum: [members, state, leader, term, log, peers] }
         member:
-          description: Of which member, where it is about what they see.
+          description: The member concerned, for a difference in gossip.
           type: string
         sentence: { type: string, description: What differs. }
         explanation:
@@ -1911,26 +1907,27 @@ components:
         - BackupCompatible
 
     RepairRequest:
-      description: What is to be repaired, or changed with the same care.
+      description: A repair, maintenance operation or restore.
       oneOf:
         - type: object
           description: >-
-            The servers that are left go on alone, and new ones join them; a
-            roll-out that a broken pod holds up goes on; all pods are replaced;
-            the revision before comes back.
+            `quorum` recovers from quorum loss with the surviving servers, which
+            new servers then join. `free-rollout` unblocks a rollout that a
+            broken pod holds up. `restart` replaces all pods. `roll-back`
+            returns to the previous revision.
           additionalProperties: false
           required: [repair]
           properties:
             repair: { enum: [quorum, free-rollout, restart, roll-back] }
         - type: object
-          description: A voter that no longer exists is taken out of raft.
+          description: Removes a stale Raft peer.
           additionalProperties: false
           required: [repair, nodeId]
           properties:
             repair: { const: remove-peer }
             nodeId: { type: string, format: uuid }
         - type: object
-          description: A failed member is taken out of the gossip.
+          description: Removes a failed member from gossip.
           additionalProperties: false
           required: [repair, member]
           properties:
@@ -1938,8 +1935,10 @@ components:
             member: { type: string, maxLength: 253 }
         - type: object
           description: >-
-            One pod is replaced; one server starts anew on an empty claim; a pod
-            that a lost node holds is let go; a claim that is gone is made anew.
+            `restart-pod` replaces one pod. `refresh-volume` deletes one
+            server's data and resyncs it on an empty PVC. `release-pod`
+            force-deletes a pod on a lost node. `recreate-claim` recreates a
+            lost PVC.
           additionalProperties: false
           required: [repair, ordinal]
           properties:
@@ -1976,7 +1975,7 @@ components:
       required: [guards, survivors, steps, untouched, madeAt, expiresAt]
       properties:
         guards:
-          description: What has to hold before anything is done, in its order.
+          description: The prechecks, in order.
           type: array
           items:
             type: object
@@ -1994,7 +1993,7 @@ components:
         strategy: { enum: [restart-in-place, save-and-rebuild] }
         why: { type: string }
         survivors:
-          description: The servers that have data, the furthest ahead first.
+          description: The servers that have data, most up to date first.
           type: array
           items:
             type: object
@@ -2026,12 +2025,12 @@ components:
               description: The restore uses a backup of another app or owner.
               type: boolean
             isSurvivorStale:
-              description: A later leader wrote what no server that is left has.
+              description: A later leader wrote entries that no surviving server has.
               type: boolean
             openServices:
               description: >-
-                Services through which clients write while a cluster is rebuilt,
-                which is lost; none where no Service is known.
+                Services through which clients can write during a rebuild. Those
+                writes are lost. Empty if no Service is known.
               type: array
               items: { type: string }
         steps:
@@ -2048,17 +2047,17 @@ components:
               expects: { type: string }
               isPointOfNoReturn: { type: boolean }
               action:
-                description: The same as the plugin does it; left out where only a person can.
+                description: The step in the form that the plugin runs. Omitted for a manual step.
                 type: object
                 required: [type]
         untouched:
           type: array
           items: { type: string }
         revision:
-          description: Of the StatefulSet; of another one it would be another plan.
+          description: The StatefulSet revision that the plan is valid for.
           type: string
         leftOut:
-          description: Ids of the servers that are left out; one that shows up again ends the repair.
+          description: Node IDs of the excluded servers. The repair stops if one reappears.
           type: array
           items: { type: string }
         backup:
@@ -2076,7 +2075,7 @@ components:
           required: [id, asOf]
           properties:
             id:
-              description: The same as long as the plan rests on the same facts.
+              description: Stays the same while the plan's facts are unchanged.
               type: string
             asOf: { $ref: '#/components/schemas/Instant' }
 
@@ -2087,32 +2086,31 @@ components:
       properties:
         id:
           description: >-
-            Of the repair that begins; the backend makes one where it is left
-            out. The same approval with the same id gives the same repair.
+            ID of the new repair. Generated if omitted. Repeating an approval
+            with the same ID returns the same repair.
           type: string
           format: uuid
         request: { $ref: '#/components/schemas/RepairRequest' }
         planId:
-          description: Of the plan that was read; another one is not carried out.
+          description: ID of the reviewed plan. No other plan is run.
           type: string
         expiresAt:
           description: >-
-            Of that plan, which has to be read again after this instant. One that
-            is further ahead than a plan is valid for is refused.
+            Expiry of the reviewed plan; request the plan again after this time.
+            A value beyond a plan's maximum lifetime is refused.
           type: string
           format: date-time
         name:
-          description: Name of the StatefulSet, typed by the person who approves.
+          description: Name of the StatefulSet, typed by the approver.
           type: string
           maxLength: 253
         acceptsLoss:
-          description: Whether that person accepts what the plan says is lost. Nothing begins unless they do.
+          description: Accepts the data loss that the plan describes. Must be true.
           type: boolean
         acceptsStaleSurvivor:
           description: >-
-            Whether that person accepts that a later leader wrote what no server
-            that is left has. Where the plan has loss.isSurvivorStale, nothing
-            begins unless they do.
+            Accepts that a later leader wrote entries that no surviving server
+            has. Required if the plan has loss.isSurvivorStale.
           type: boolean
         acceptsForeignBackup:
           description: Confirms a backup of another app or owner. Required if the plan has loss.isForeignBackup.
@@ -2335,7 +2333,7 @@ components:
               bytes: { type: integer, minimum: 0 }
               sha256: { type: string, pattern: '^[0-9a-f]{64}$' }
         off:
-          description: Why the caller can download none, and what to change.
+          description: Why the caller cannot download the files, and how to fix that.
           type: string
 
     RepairRun:
@@ -2363,7 +2361,7 @@ components:
           allOf: [{ $ref: '#/components/schemas/RepairPlan' }]
         state: { enum: [running, done, stopped, needs-person] }
         why:
-          description: How it ended, or what it waits for.
+          description: Why the repair ended, or what it is waiting for.
           type: string
         steps:
           description: One for each step of the plan.
@@ -2376,7 +2374,9 @@ components:
               startedAt: { $ref: '#/components/schemas/Instant' }
               endedAt: { $ref: '#/components/schemas/Instant' }
               outcome:
-                description: Of one that is unfinished the last note says what is left to a person; nothing waits for it.
+                description: >-
+                  For `unfinished`, the last note says what you must do
+                  manually. The repair does not wait for that.
                 enum: [done, failed, unfinished]
               notes:
                 type: array
@@ -2397,7 +2397,7 @@ components:
                       description: With `restore-sent`, the highest Raft index known before the restore.
                       type: integer
                     isLoss:
-                      description: It tells of data that are lost by the step.
+                      description: The note reports data that the step lost.
                       const: true
         approvedBy: { type: string }
         reason: { type: string }
@@ -2427,12 +2427,10 @@ components:
           type: array
           items: { $ref: '#/components/schemas/RepairRun' }
         off:
-          description: Why the caller can start none, and what to change.
+          description: Why the caller cannot start a repair, and how to fix that.
           type: string
         isOffForAll:
-          description: >-
-            Whether nobody else can start one either, as repairs of this app are
-            off; left out with off.
+          description: Repairs of this app are disabled for everyone. Omitted if `off` is.
           type: boolean
 
     ServerViewsView:
@@ -2445,16 +2443,20 @@ components:
           maxItems: 50
           items: { $ref: '#/components/schemas/ServerAnswers' }
         members:
-          description: Names of all servers that any of them knows, and of the client agents that they see differently.
+          description: >-
+            Names of all servers that any server knows, and of the client agents
+            on which the servers disagree.
           type: array
           maxItems: 50
           items: { type: string }
         otherClients:
-          description: How many client agents all of them see alike.
+          description: Number of client agents on which all servers agree.
           type: integer
           minimum: 0
         comparedWith:
-          description: The server whose raft the others are held against; left out where fewer than two have answered.
+          description: >-
+            The server whose Raft state the others are compared with. Omitted if
+            fewer than two servers responded.
           type: object
           additionalProperties: false
           required: [name, leads]
@@ -2465,7 +2467,7 @@ components:
           type: array
           items: { $ref: '#/components/schemas/ServerDifference' }
         notTold:
-          description: What was not told, and why.
+          description: What the servers did not report, and why.
           type: array
           items:
             type: object
@@ -2501,7 +2503,7 @@ components:
       properties:
         at: { $ref: '#/components/schemas/Instant' }
         lane:
-          description: What it is about.
+          description: The subject of the entry.
           enum: [verdict, identity, member, claim, cluster, action]
         ordinal: { $ref: '#/components/schemas/Count' }
         reason: { type: string }
@@ -2509,7 +2511,7 @@ components:
         state: { $ref: '#/components/schemas/HealthState' }
         was: { $ref: '#/components/schemas/HealthState' }
         initiator:
-          description: Reference of the user who asked for it.
+          description: Entity reference of the user who requested the action.
           type: string
         evidence:
           type: array
@@ -2628,7 +2630,7 @@ components:
         sentAt: { $ref: '#/components/schemas/Instant' }
 
     StreamError:
-      description: The stream ends, and why.
+      description: The stream ends with this error.
       type: object
       additionalProperties: false
       required: [type, revision, message]
@@ -2647,7 +2649,7 @@ components:
             revision: { $ref: '#/components/schemas/Count' }
             view: { $ref: '#/components/schemas/AppView' }
         - $ref: '#/components/schemas/Heartbeat'
-        - description: The StatefulSet is gone; the stream ends.
+        - description: The StatefulSet was deleted; the stream ends.
           type: object
           additionalProperties: false
           required: [type, revision, reason]
@@ -2670,12 +2672,13 @@ components:
         container: { type: string }
         text:
           description: >-
-            Without terminal sequences and control characters; what was longer
-            ends in an ellipsis. Of a note, why the container ended.
+            The line without terminal sequences and control characters. A
+            truncated line ends in an ellipsis. For a note, why the container
+            exited.
           type: string
           maxLength: 4096
         note:
-          description: What became of the container; left out where it is a line of its log.
+          description: Marks a container start or exit. Omitted for a log line.
           enum: [started, ended]
 
     LogSourceView:
@@ -2687,7 +2690,7 @@ components:
         container: { type: string }
         state: { enum: [opening, open, ended, failed] }
         message:
-          description: Why it cannot be read, and what to do.
+          description: Why the log cannot be read, and how to fix that.
           type: string
 
     LogsView:
@@ -2712,25 +2715,25 @@ components:
             type: { const: entries }
             revision: { $ref: '#/components/schemas/Count' }
             entries:
-              description: Nearly by time; who was away for a while may come later.
+              description: Roughly sorted by time. Lines from a container that was unreachable may arrive later.
               type: array
               items: { $ref: '#/components/schemas/LogEntry' }
             leftOut:
-              description: Entries before these that came faster than they were read.
+              description: Number of earlier entries that were skipped because the client read too slowly.
               type: integer
               minimum: 1
             sources:
-              description: All of them, where one changed.
+              description: All sources, sent when one changes.
               type: array
               items: { $ref: '#/components/schemas/LogSourceView' }
-        - description: Nothing was written.
+        - description: No new lines.
           type: object
           additionalProperties: false
           required: [type, revision]
           properties:
             type: { const: heartbeat }
             revision: { $ref: '#/components/schemas/Count' }
-        - description: Ask for the logs again.
+        - description: Request the logs again.
           type: object
           additionalProperties: false
           required: [type, revision, reason]
@@ -2738,7 +2741,7 @@ components:
             type: { const: resync }
             revision: { $ref: '#/components/schemas/Count' }
             reason: { type: string }
-        - description: The StatefulSet is gone; the stream ends.
+        - description: The StatefulSet was deleted; the stream ends.
           type: object
           additionalProperties: false
           required: [type, revision, reason]
@@ -2769,7 +2772,7 @@ components:
               items: { $ref: '#/components/schemas/ClusterStatusView' }
             problems: { type: array, items: { type: string } }
         - $ref: '#/components/schemas/Heartbeat'
-        - description: Ask for the list again.
+        - description: Request the list again.
           type: object
           additionalProperties: false
           required: [type, revision, reason]
@@ -2815,7 +2818,7 @@ components:
       properties:
         type: { const: claim }
         storageClass:
-          description: Left out, the cluster's default class.
+          description: Defaults to the cluster's default StorageClass.
           type: string
           maxLength: 253
           format: dns-subdomain
@@ -2919,7 +2922,7 @@ components:
         resources: { $ref: '#/components/schemas/ResourceOptions' }
 
     EntityDescription:
-      description: How the catalog describes a component that no file describes.
+      description: Catalog fields for a component that has no catalog-info.yaml.
       type: object
       additionalProperties: false
       required: [owner]
@@ -2947,10 +2950,9 @@ components:
               createdAt: { type: string, format: date-time }
         complete:
           description: >-
-            Whether these are all that there are. Where it is false, some may be
-            missing: a cluster in which apps are created is not listed or not
-            read as a whole, an app has just been found, or the caller may not
-            read every app.
+            If false, items may be missing: a cluster with app creation enabled
+            is not listed or not fully read, an app was just discovered, or the
+            caller cannot read every app.
           type: boolean
         clusters:
           type: array
@@ -2964,7 +2966,7 @@ components:
       properties:
         ref: { $ref: '#/components/schemas/AppRef' }
         entityRef:
-          description: The catalog entity that the StatefulSet points back at.
+          description: The catalog entity to link the StatefulSet to.
           type: string
           example: component:default/web
         expectedOwner:
@@ -3027,12 +3029,12 @@ components:
         object: { $ref: '#/components/schemas/ObjectRef' }
         change: { enum: [created, changed, unchanged, deleted, kept] }
         diff:
-          description: Lines of YAML that begin with +, - or a blank; never the value of a Secret.
+          description: YAML lines that start with +, - or a space. Never contains a Secret's value.
           type: array
           items: { type: string }
 
     WriteFailure:
-      description: Where it ended, why, and how to go on or remove what exists.
+      description: The object that failed, the cause, and how to continue or clean up.
       type: object
       additionalProperties: false
       required: [object, message, next]
@@ -3061,7 +3063,7 @@ components:
       required: [deleteClaims, deleteSecrets]
       properties:
         deleteClaims:
-          description: Whether the claims go too, and the data on their volumes with them.
+          description: Also deletes the PVCs, and with them the data on their volumes.
           type: boolean
         deleteSecrets: { type: boolean }
 
@@ -3100,20 +3102,18 @@ components:
                   properties:
                     name: { type: string }
                     exists:
-                      description: >-
-                        False where it is made along with the app; left out
-                        where it is not known.
+                      description: False if the namespace will be created with the app. Omitted if unknown.
                       type: boolean
               namespacePatterns:
                 description: Patterns such as team-*. Any matching namespace can be entered.
                 type: array
                 items: { type: string }
               schedulableNodes:
-                description: Left out where nodes cannot be read.
+                description: Omitted if nodes cannot be read.
                 type: integer
                 minimum: 0
               storageClasses:
-                description: Left out where classes cannot be read.
+                description: Omitted if StorageClasses cannot be read.
                 type: array
                 items:
                   type: object
@@ -3127,7 +3127,7 @@ components:
                     bindingMode: { enum: [Immediate, WaitForFirstConsumer] }
                     reclaimPolicy: { type: string }
         message:
-          description: Why there is no cluster to choose, and what to change.
+          description: Why no cluster is available, and how to fix that.
           type: string
 
     ConsulMembersView:

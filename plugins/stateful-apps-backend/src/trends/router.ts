@@ -1,7 +1,9 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
+import { APP_PATH } from '@stateful-apps/backstage-plugin-common';
 import express from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
+import { jsonRoutes } from '../lib/apiRoutes';
 import { appRefFromPath, readQuery } from '../lib/http';
 import { TrendsService } from './TrendsService';
 
@@ -23,21 +25,12 @@ export function createTrendsRouter(options: {
 }): express.Router {
   const { httpAuth, trends } = options;
   const router = Router();
-  router.get(
-    '/apps/:cluster/:namespace/:name/trends',
-    async (request, response) => {
-      const credentials = await httpAuth.credentials(request, {
-        allow: ['user', 'service'],
-      });
-      const { range } = readQuery(querySchema, request.query);
-      const caller = { credentials, request };
-      const view = await trends.get(appRefFromPath(request), range, caller);
-      // `response.json` indents in development, with one line for each sample.
-      response
-        .set('Cache-Control', 'no-store')
-        .type('json')
-        .send(JSON.stringify(view));
-    },
+  const json = jsonRoutes(router, request =>
+    httpAuth.credentials(request, { allow: ['user', 'service'] }),
   );
+  json(`GET ${APP_PATH}/trends`, (request, credentials) => {
+    const { range } = readQuery(querySchema, request.query);
+    return trends.get(appRefFromPath(request), range, { credentials, request });
+  });
   return router;
 }

@@ -5,13 +5,15 @@ import { GatewayError } from './GatewayError';
 export interface GatewayCluster {
   name: string;
   title?: string;
-  /** Whether it can be read with a credential of the server's own. */
+  /** Whether the cluster has a server-side credential to read it with. */
   readable: boolean;
-  /** Why not, and what to change. */
+  /** Why the cluster is not readable, and how to fix that. */
   message?: string;
-  /** Whether members may be probed: with a probe credential of their own, or with the reading one. */
+  /**
+   * The credential that probes use: a dedicated one, or the read credential.
+   */
   probe: 'own-credential' | 'reading-credential';
-  /** Whether {@link Gateway.nodeStats} is switched on for it. */
+  /** Whether {@link Gateway.nodeStats} is enabled for the cluster. */
   nodeStats?: boolean;
   /** The StatefulSets that have a `snapshotToken`, as `namespace/name`. Absent if none has. */
   snapshotTokenApps?: string[];
@@ -27,7 +29,7 @@ export interface GatewayListOptions {
   resourceVersion?: string;
   resourceVersionMatch?: 'NotOlderThan' | 'Exact';
   signal?: AbortSignal;
-  /** Told the size of the answer's JSON text, in bytes, once it is there. */
+  /** Called with the size of the JSON response, in bytes. */
   onSize?: (bytes: number) => void;
 }
 
@@ -35,18 +37,18 @@ export interface GatewayListOptions {
 export interface GatewayWatchOptions {
   namespace?: string;
   resourceVersion: string;
-  /** After this time the API server ends the watch by itself. */
+  /** The API server closes the watch after this time. */
   timeoutSeconds: number;
   signal: AbortSignal;
   /** Called once the API server has accepted the watch. */
   onOpen?: () => void;
-  /** Called for each line that is too long to be taken; it is left out. */
+  /** Called for each line that is skipped because it is too long. */
   onSkippedLine?: (bytes: number) => void;
 }
 
 /**
- * The HTTP requests that members may be asked, by name. No caller can name a
- * path of its own.
+ * The allowed HTTP requests to members. Callers choose by name and cannot add
+ * others.
  *
  * @public
  */
@@ -64,24 +66,27 @@ export type MemberOperation =
 export interface MemberRequest {
   cluster: string;
   namespace: string;
-  /** StatefulSet of the pod; by it the configuration names single apps. */
+  /** The pod's StatefulSet, which selects per-app settings. */
   app: string;
   pod: string;
-  /** The pod that is meant; another one of this name gets no token. */
+  /** UID of the pod. Another pod with the same name is sent no token. */
   uid: string;
   scheme: 'http' | 'https';
   port: number;
-  /** Port at which the same is served by TLS, where the app's manifest tells one. */
+  /** The TLS port of the same API, if the app's manifest has one. */
   tlsPort?: number;
-  /** The name that the member's certificate has to have, where the manifest tells it. */
+  /**
+   * The name that the member's certificate must contain, if the manifest has
+   * one.
+   */
   serverName?: string;
   /** The path that `web-page` requests. Default: `/`. */
   path?: string;
-  /** Asked all at once. */
+  /** Requested concurrently. */
   operations: readonly MemberOperation[];
-  /** Milliseconds after which whatever has not been answered is given up. */
+  /** Requests that are still open after this time are aborted. */
   timeoutMs: number;
-  /** Bytes after which an answer is given up, each by itself. */
+  /** Size limit of each response. */
   maxBytes: number;
   signal?: AbortSignal;
 }
@@ -93,25 +98,36 @@ export interface MemberResponse {
   body: Uint8Array;
 }
 
-/** What became of one question: the member's answer, or what kept it from giving one. @public */
+/**
+ * The result of one operation: the member's response, or the error that
+ * prevented it.
+ *
+ * @public
+ */
 export type MemberOutcome = MemberResponse | GatewayError;
 
-/** Which lines of which container's log. @public */
+/** Selects lines of a container's log. @public */
 export interface PodLogRequest {
   cluster: string;
   namespace: string;
   pod: string;
   container: string;
-  /** Of the container that ran before the last restart. */
+  /** Reads the log from before the last restart. */
   previous?: boolean;
-  /** Whether lines go on coming as they are written, until the container ends. */
+  /** Streams new lines until the container exits. */
   follow: boolean;
-  /** Only so many of the last lines, and then those that follow. */
+  /** The number of existing lines to start with. */
   tailLines: number;
-  /** Only lines of this instant and later, ISO 8601. API servers know whole seconds only. */
+  /**
+   * Only lines from this time on, in ISO 8601. The API server uses whole
+   * seconds.
+   */
   sinceTime?: string;
   signal: AbortSignal;
-  /** Called once the log is open. Before Kubernetes 1.33 that is with its first line. */
+  /**
+   * Called once the log is open. Before Kubernetes 1.33, that happens with its
+   * first line.
+   */
   onOpen?: () => void;
 }
 
@@ -133,12 +149,12 @@ export type WritableResource =
 export interface GatewayObjectRef {
   cluster: string;
   resource: WritableResource;
-  /** Left out for namespaces. */
+  /** Absent for namespaces. */
   namespace?: string;
   name: string;
 }
 
-/** A right, as a SelfSubjectAccessReview names it. @public */
+/** An RBAC permission, in the form of a SelfSubjectAccessReview. @public */
 export interface AccessAttributes {
   verb: string;
   /** `''` for the core group. */
@@ -146,11 +162,16 @@ export interface AccessAttributes {
   resource: string;
   subresource?: string;
   namespace?: string;
-  /** Left out for the right to all of them. */
+  /** Absent for a permission on all objects of the resource. */
   name?: string;
 }
 
-/** Commands that may be run in a container, by name. No caller can give words of its own. @public */
+/**
+ * The allowed commands in a container. Callers choose by name and cannot pass
+ * arguments.
+ *
+ * @public
+ */
 export type ContainerOperation = 'consul-members' | 'consul-raft-peers';
 
 /** @public */
@@ -158,7 +179,7 @@ export interface ContainerRequest {
   cluster: string;
   namespace: string;
   pod: string;
-  /** The pod that is meant; another one of this name is not touched. */
+  /** UID of the pod. Nothing runs in another pod with the same name. */
   uid: string;
   container: string;
   operation: ContainerOperation;
@@ -175,15 +196,15 @@ export interface ContainerResult {
 }
 
 /**
- * The part of the road that creates and deletes apps. It goes with the
- * credential of `statefulApps.create.clusters`, and only into the namespaces
- * that are named there; elsewhere it is `forbidden`. A write is sent once: where
- * the connection breaks, the error says that nobody knows whether it was done.
+ * The part of the gateway that creates and deletes apps. It uses the credential
+ * of `statefulApps.create.clusters`; namespaces that are not listed there are
+ * `forbidden`. Writes are never retried: if the connection breaks, the error
+ * says that the outcome is unknown.
  *
  * @public
  */
 export interface CreateGateway {
-  /** The object as the API server has it; `undefined` where there is none. */
+  /** The object from the API server; `undefined` if it does not exist. */
   getObject(
     ref: GatewayObjectRef,
     options?: { signal?: AbortSignal },
@@ -201,11 +222,11 @@ export interface CreateGateway {
   ): Promise<unknown[]>;
 
   /**
-   * Server-side apply with the field manager `stateful-apps`, never forced.
-   * Fields of another manager are a `conflict`, an object that the API server
-   * does not take is `invalid`, both in its own words.
+   * Server-side apply with the field manager `stateful-apps`, never forced. A
+   * field of another manager gives `conflict` and a rejected object `invalid`,
+   * both with the API server's message.
    *
-   * @returns the object as it is afterwards, or in a dry run would be.
+   * @returns the object as it is stored, or as it would be in a dry run.
    */
   applyObject(
     ref: GatewayObjectRef,
@@ -214,15 +235,15 @@ export interface CreateGateway {
   ): Promise<unknown>;
 
   /**
-   * Deletes the object with this uid and none other; dependents follow in the
-   * background. Another uid is a `conflict`. Namespaces are not deleted.
+   * Deletes the object with background propagation. A different UID gives
+   * `conflict`. Namespaces are never deleted.
    */
   deleteObject(
     ref: GatewayObjectRef,
     options: { uid: string; dryRun: boolean; signal?: AbortSignal },
   ): Promise<void>;
 
-  /** Whether the create credential has this right. */
+  /** Whether the create credential has this permission. */
   reviewAccess(
     cluster: string,
     attributes: AccessAttributes,
@@ -248,16 +269,16 @@ export interface CreateGateway {
   ): Promise<{ problem?: string }>;
 
   /**
-   * Runs one of the known commands and waits for its end. An exit code other
-   * than 0 is an answer, not an error. Another pod of this name is a
-   * `conflict`, a container that does not run `unreachable`.
+   * Runs an allowed command and waits for it to exit. A non-zero exit code is a
+   * result, not an error. A different pod UID gives `conflict`, and a container
+   * that is not running `unreachable`.
    */
   runInContainer(request: ContainerRequest): Promise<ContainerResult>;
 }
 
 /**
- * The one road to clusters. The implementation speaks HTTP to the gateway
- * module inside plugin-kubernetes.
+ * The backend's only access to clusters. The implementation calls the gateway
+ * module in the Kubernetes plugin over HTTP.
  *
  * Failures are thrown as {@link GatewayError}.
  *
@@ -266,14 +287,17 @@ export interface CreateGateway {
 export interface Gateway {
   listClusters(options?: { signal?: AbortSignal }): Promise<GatewayCluster[]>;
 
-  /** One page, as the API server gave it (a Kubernetes `List`), parsed from JSON and no more. */
+  /** One page of a Kubernetes `List`, parsed from JSON but not validated. */
   list(
     cluster: string,
     resource: ResourceName,
     options?: GatewayListOptions,
   ): Promise<unknown>;
 
-  /** Lines of the watch stream, each a JSON text of one watch event, not parsed. Ends when the server ends the watch. */
+  /**
+   * The unparsed lines of a watch, one JSON event each. Ends when the API
+   * server closes the watch.
+   */
   watch(
     cluster: string,
     resource: ResourceName,
@@ -281,31 +305,35 @@ export interface Gateway {
   ): AsyncIterable<string>;
 
   /**
-   * Asks one member, and tells of each operation what became of it, in their
-   * order. A status that is not 2xx is an answer, not an error. A member that
-   * the API server cannot reach is `unreachable`, with the API server's words
-   * and status; one that does not prove who it is, where it is to be given a
-   * token, is `untrusted`, and nothing was said to it. Thrown is only what keeps
-   * it from being asked at all.
+   * Sends the operations to one member and returns their outcomes in the same
+   * order. A non-2xx status is a response, not an error. A member that the API
+   * server cannot reach is `unreachable`, with the API server's message and
+   * status. A member that requires a token and fails TLS verification is
+   * `untrusted` and is sent nothing. Throws only if no operation can be
+   * attempted.
    */
   askMember(request: MemberRequest): Promise<MemberOutcome[]>;
 
   /**
-   * Lines of a container's log, each after its instant and a space, as
-   * `kubectl logs --timestamps` prints them. Of a line that no person reads to
-   * its end only the beginning comes. Ends with the container, and when
-   * `signal` is aborted.
+   * The lines of a container's log, as `kubectl logs --timestamps` prints them.
+   * Very long lines are truncated. Ends when the container exits or `signal` is
+   * aborted.
    */
   podLog(request: PodLogRequest): AsyncIterable<string>;
 
-  /** The Lease by which the kubelet of one node says that it lives, as the API server has it; `undefined` where there is none. */
+  /**
+   * The heartbeat Lease of a node's kubelet; `undefined` if it does not exist.
+   */
   nodeLease(
     cluster: string,
     node: string,
     options?: { signal?: AbortSignal },
   ): Promise<unknown | undefined>;
 
-  /** The kubelet's `stats/summary` of one node, parsed from JSON and no more. */
+  /**
+   * The kubelet's `stats/summary` of one node, parsed from JSON but not
+   * validated.
+   */
   nodeStats(
     cluster: string,
     node: string,

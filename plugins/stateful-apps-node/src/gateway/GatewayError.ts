@@ -1,20 +1,20 @@
 /**
- * What kept the gateway from answering.
+ * Why a gateway request failed.
  *
  * - `unauthorized`: the API server rejects the credential (401).
- * - `forbidden`: the credential lacks a right (403).
- * - `not-found`: no such object or pod (404); of a deletion only where the API server names the object.
+ * - `forbidden`: the credential lacks an RBAC permission (403).
+ * - `not-found`: the object or pod does not exist (404). For a deletion, only if the API server's response names the object.
  * - `gone`: the resource version is too old (410).
- * - `throttled`: 429; `retryAfterMs` tells when to come back.
- * - `timeout`, `too-large`: limits of the request.
- * - `unreachable`: no connection to the API server, or it broke, or somebody else answers a deletion in its place.
- * - `untrusted`: a member does not prove who it is, or the way to it or to the API server is not safe for a token (no status).
+ * - `throttled`: 429; retry after `retryAfterMs`.
+ * - `timeout`, `too-large`: the request exceeded a limit.
+ * - `unreachable`: the connection to the API server failed or broke, or a proxy answered a deletion in its place.
+ * - `untrusted`: a member failed TLS verification, or the connection to it or to the API server is not safe for a token (no status).
  * - `gateway-missing`: the gateway module is not installed or not reachable.
- * - `unreadable`: there is no cluster of this name, or more than one, or it has no credential of the server's own.
- * - `server-error`: 5xx of the API server.
- * - `conflict`: fields belong to another manager, or the object is not the one that was meant (409).
- * - `invalid`: the API server does not take the object (400, 422), or a container not what it was given.
- * - `malformed`: an answer that cannot be read.
+ * - `unreadable`: the cluster name is unknown or ambiguous, or the cluster has no server-side credential.
+ * - `server-error`: 5xx from the API server.
+ * - `conflict`: another manager owns a field, or the object is not the expected one (409).
+ * - `invalid`: the API server rejects the object (400, 422), or a container rejects its input.
+ * - `malformed`: the response cannot be parsed.
  *
  * @public
  */
@@ -38,7 +38,7 @@ export type GatewayErrorReason =
 /** @public */
 export class GatewayError extends Error {
   readonly reason: GatewayErrorReason;
-  /** HTTP status of the API server, where there was one. */
+  /** HTTP status from the API server, if it responded. */
   readonly status?: number;
   readonly retryAfterMs?: number;
 
@@ -55,7 +55,7 @@ export class GatewayError extends Error {
   }
 }
 
-/** Failures after which a write may have been done all the same. */
+/** Failures after which a write may still have been applied. */
 const REASONS: ReadonlySet<GatewayErrorReason> = new Set([
   'timeout',
   'unreachable',
@@ -65,13 +65,13 @@ const REASONS: ReadonlySet<GatewayErrorReason> = new Set([
   'too-large',
 ]);
 
-/** What is raised before a byte of the request is sent. */
+/** Error codes that occur before any byte of the request is sent. */
 const NOT_SENT =
   /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$|CERT|SELF_SIGNED|ALTNAME|UNABLE_TO_(GET|VERIFY)/;
 
 /**
- * Says of a failed write that it may have been done, where that is so. No
- * write is sent twice: whoever asked has to look first.
+ * Adds a warning to the error of a write that may still have been applied.
+ * Writes are never retried, so the caller must check first.
  *
  * @internal
  */
@@ -84,7 +84,7 @@ export function outcomeUnknown(error: GatewayError): GatewayError {
     `${error.message.replace(
       /[.]?$/,
       '.',
-    )} Whether it was done all the same is not known; look before you try again.`,
+    )} The change may still have been applied. Check before you retry.`,
     {
       status: error.status,
       retryAfterMs: error.retryAfterMs,
@@ -93,7 +93,7 @@ export function outcomeUnknown(error: GatewayError): GatewayError {
   );
 }
 
-/** The code of an error, or of the error below it: `fetch` wraps them. */
+/** The code of an error or of its cause, because `fetch` wraps errors. */
 function codeOf(error: unknown): string {
   if (typeof error !== 'object' || !error) return '';
   if ('code' in error && typeof error.code === 'string') return error.code;

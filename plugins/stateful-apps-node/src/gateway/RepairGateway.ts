@@ -1,26 +1,34 @@
 import { ConsulRight, RaftPeer } from '@stateful-apps/backstage-plugin-common';
 import { AccessAttributes, ContainerResult } from './Gateway';
 
-/** The container in which something is done; another pod or container of these names is a `conflict`. @public */
+/**
+ * The container to act on. Another pod or container with the same name gives
+ * `conflict`.
+ *
+ * @public
+ */
 export interface RepairTarget {
   cluster: string;
   namespace: string;
   pod: string;
   podUid: string;
   container: string;
-  /** `containerStatuses[].containerID`; left out where any of this pod's will do. */
+  /**
+   * `containerStatuses[].containerID`. If absent, any instance of the container
+   * in this pod is accepted.
+   */
   containerId?: string;
   /** Where Consul keeps its data, as an absolute path in the container. */
   dataPath: string;
-  /** Of Consul's HTTP API; `http` if left out. */
+  /** Scheme of Consul's HTTP API. Default: `http`. */
   scheme?: 'http' | 'https';
-  /** Of the same; 8500 if left out. */
+  /** Port of Consul's HTTP API. Default: 8500. */
   port?: number;
-  /** Port at which the same is served by TLS, where that is known. */
+  /** The TLS port of the same API, if known. */
   tlsPort?: number;
-  /** The name in its certificate, where that is known. */
+  /** The name in the server's certificate, if known. */
   serverName?: string;
-  /** Its StatefulSet, by which the configuration has a token for it. */
+  /** The pod's StatefulSet, which selects the configured token. */
   app?: string;
   /** `snapshot`: commands use the app's `snapshotToken`, if it has one, instead of its `repairToken`. */
   credential?: 'snapshot';
@@ -63,47 +71,50 @@ export interface RestoreFacts {
   };
 }
 
-/** How `check-rights` ends where the configuration has no token for a server. @public */
+/**
+ * Exit code of `check-rights` if no token is configured for the server.
+ *
+ * @public
+ */
 export const NO_TOKEN = 2;
 
 /**
- * What may be run in a Consul server's container to repair it, by name. Values
- * are checked by the gateway and never read by a shell.
+ * The allowed repair commands in a Consul server's container. The gateway
+ * validates their values, and no shell interprets them.
  *
- * What has a `fence` is refused where an executor with a higher one has been. Its
- * numbers have to grow as long as the data live, whatever becomes of our database.
+ * A command with a `fence` is refused once an executor with a higher fence has
+ * acted on the server. Fences must increase for as long as the server's data
+ * exists, even if Backstage's database is lost.
  *
- * - `stage-peers`: puts `raft/peers.json` in place at once and whole, and reads
- *   it back. Refused where `raft/peers.info` is missing.
- * - `unstage-peers`: takes it away again.
- * - `read-peers`: prints it, and nothing where there is none: Consul deletes it
- *   once it has read it, and before it takes part in anything.
- * - `restart-server`: ends Consul's process, which does not leave its cluster;
- *   Kubernetes starts it again in the same pod. Does nothing where there is no
- *   `raft/peers.json` to be read.
- * - `read-disk`: prints what `df -Pk` has of the disk under the data, and then
- *   how much of it they take, as `du -sk` does.
- * - `write-marker`: a key of our own, written with the consent of a quorum;
- *   `read-marker` fails unless both a leader that a quorum still follows and this
- *   server itself have this value; `delete-marker` leaves nothing behind. The
- *   marker `restored` is another key: it is written into what is to be restored
- *   alone, so that whoever has it has that.
- * - `digest-records`: digests of what this server itself has, each on a line such
- *   as `nodes: 17 a94a8fe5`, with the index of the last change before it. Two
- *   servers that print the same line had the same at that index. Of keys and
- *   values, the marker included, there is one line at once, and one for each
- *   change in the next two seconds. Where Consul does not tell all of a kind, its
- *   line ends with the colon.
- * - `count-keys`: the number of keys that a quorum has, or `marked` where the
- *   marker `restored` is among them.
- * - `remove-peer`, `force-leave`, `transfer-leader`: as Consul's operator
- *   commands of these names.
- * - `delete-node`: takes one node out of the catalog, by its id; one that is not
- *   there is no failure.
- * - `check-rights`: fails unless the configuration has a token for this server
- *   that has them, and says what is missing; with exit code {@link NO_TOKEN}
- *   where there is none at all.
- * - `read-pid`: prints the ID of the process that `restart-server` would end.
+ * - `stage-peers`: writes `raft/peers.json` atomically and reads it back.
+ *   Refused if `raft/peers.info` is missing.
+ * - `unstage-peers`: removes `raft/peers.json`.
+ * - `read-peers`: prints `raft/peers.json`, or nothing if it is missing. Consul
+ *   deletes the file after reading it and before it takes part in Raft.
+ * - `restart-server`: stops Consul's process without leaving the cluster, and
+ *   Kubernetes restarts it in the same pod. Does nothing without an unread
+ *   `raft/peers.json`.
+ * - `read-disk`: prints `df -Pk` for the data's disk, then `du -sk` for the data.
+ * - `write-marker`: writes a marker key, which requires a quorum. `read-marker`
+ *   fails unless both a leader with a quorum and this server have the value.
+ *   `delete-marker` removes the key. The marker `restored` is a separate key
+ *   that is written only into the data to restore, so it identifies that data.
+ * - `digest-records`: prints digests of this server's own state, each on a line
+ *   such as `nodes: 17 a94a8fe5`, after the index of the last change. Two
+ *   servers that print the same line had the same data at that index. The KV
+ *   store, including the marker, gets one line at once and one for each change
+ *   in the next two seconds. A line ends at the colon if Consul does not return
+ *   all records of that kind.
+ * - `count-keys`: prints the number of keys from a consistent read, or `marked`
+ *   if the marker `restored` is among them.
+ * - `remove-peer`, `force-leave`, `transfer-leader`: Consul's commands with
+ *   these names.
+ * - `delete-node`: removes a node from the catalog by ID. Succeeds if the node
+ *   does not exist.
+ * - `check-rights`: fails, and prints what is missing, unless the token that is
+ *   configured for this server has these ACL permissions. Exits with
+ *   {@link NO_TOKEN} if no token is configured.
+ * - `read-pid`: prints the ID of the process that `restart-server` would stop.
  * - `read-restore-facts`: changes nothing. Fails unless the route that `load`
  *   takes reaches Consul, the temp directory is writable and, with ACLs, the
  *   `snapshotToken` is a management token ({@link NO_TOKEN} if there is none).
@@ -114,9 +125,8 @@ export const NO_TOKEN = 2;
  * - `join-agents`: joins these gossip addresses and prints how many answered.
  * - `read-agents`: prints a JSON list of {@link RegisteredAgent}.
  *
- * Where the configuration has such a token, Consul is asked with it, by verified
- * TLS; so it is without one where the configuration has an authority or a
- * certificate alone. Else it is asked by its own program in the container.
+ * If a token, a CA or a client certificate is configured, the gateway calls
+ * Consul over verified TLS. Otherwise it runs the `consul` CLI in the container.
  *
  * @public
  */
@@ -144,8 +154,8 @@ export type ServerCommand =
 
 /**
  * - `data`: `raft` and `node-id`, as a gzipped tar archive.
- * - `snapshot`: Consul's own, consistent where there is a leader.
- * - `stale-snapshot`: what this server alone has applied.
+ * - `snapshot`: a Consul snapshot, consistent if there is a leader.
+ * - `stale-snapshot`: a snapshot of what this server has applied.
  * - `license`: the Consul Enterprise license; empty if the server has none.
  *
  * Snapshots use the `snapshotToken` of the target's `app`, if it has one.
@@ -155,9 +165,9 @@ export type ServerCommand =
 export type ServerContent = 'data' | 'snapshot' | 'stale-snapshot' | 'license';
 
 /**
- * The resources of which a repair touches single objects: only claims and pods
- * are deleted, and only Leases and pods created. A pod that is created has its
- * image and emptyDirs, and nothing of its namespace: no Secret, claim or token.
+ * The resources whose objects a repair can access. Only PVCs and pods are
+ * deleted, and only Leases and pods are created. A created pod has only its
+ * image and emptyDir volumes: no Secret, PVC or token.
  *
  * @public
  */
@@ -178,31 +188,37 @@ export interface RepairObjectRef {
 }
 
 /**
- * The part of the road that repairs apps. It goes with the credential of
- * `statefulApps.repair.clusters`, and only into the namespaces that are named
- * there; elsewhere it is `forbidden`. A write is sent once: where the
- * connection breaks, the error says that nobody knows whether it was done.
+ * The part of the gateway that repairs apps. It uses the credential of
+ * `statefulApps.repair.clusters`; namespaces that are not listed there are
+ * `forbidden`. Writes are never retried: if the connection breaks, the error
+ * says that the outcome is unknown.
  *
  * Failures are thrown as {@link GatewayError}.
  *
  * @public
  */
 export interface RepairGateway {
-  /** Whether the repair credential has this right in the namespace. */
+  /** Whether the repair credential has this permission in the namespace. */
   reviewAccess(
     where: { cluster: string; namespace: string },
     attributes: Omit<AccessAttributes, 'namespace'>,
     options?: { signal?: AbortSignal },
   ): Promise<{ allowed: boolean; reason?: string }>;
 
-  /** Runs it and waits for its end. An exit code other than 0 is an answer, not an error. */
+  /**
+   * Runs the command and waits for it to exit. A non-zero exit code is a
+   * result, not an error.
+   */
   run(
     target: RepairTarget,
     command: ServerCommand,
     options?: { signal?: AbortSignal },
   ): Promise<ContainerResult>;
 
-  /** The content as it comes; throws at its end unless it is whole. What the server refuses to give is `invalid`, in its own words. */
+  /**
+   * Streams the content, and throws at the end if it is incomplete. A refusal
+   * by the server gives `invalid`, with the server's message.
+   */
   save(
     target: RepairTarget,
     content: ServerContent,
@@ -210,9 +226,10 @@ export interface RepairGateway {
   ): AsyncIterable<Uint8Array>;
 
   /**
-   * Puts `data` or a `license` into an empty server that does not run yet, or restores a
-   * `snapshot` through a leader. Nothing is taken of content that breaks off;
-   * what the server does not take is `invalid`, in its own words.
+   * Loads `data` or a `license` into an empty server that has not started yet,
+   * or restores a `snapshot` through the leader. Incomplete content is
+   * discarded. A refusal by the server gives `invalid`, with the server's
+   * message.
    */
   load(
     target: RepairTarget,
@@ -221,27 +238,33 @@ export interface RepairGateway {
     options?: { signal?: AbortSignal },
   ): Promise<void>;
 
-  /** The object as the API server has it; `undefined` where there is none. */
+  /** The object from the API server; `undefined` if it does not exist. */
   getObject(
     ref: RepairObjectRef,
     options?: { signal?: AbortSignal },
   ): Promise<unknown | undefined>;
 
-  /** One that exists already is a `conflict`. */
+  /** An existing object gives `conflict`. */
   createObject(
     ref: RepairObjectRef,
     object: object,
     options?: { signal?: AbortSignal },
   ): Promise<unknown>;
 
-  /** A JSON merge patch; `metadata.resourceVersion` or `metadata.uid` in it are preconditions, and else a `conflict`. */
+  /**
+   * Applies a JSON merge patch. Its `metadata.resourceVersion` and
+   * `metadata.uid` are preconditions; a mismatch gives `conflict`.
+   */
   patchObject(
     ref: RepairObjectRef,
     patch: object,
     options?: { signal?: AbortSignal },
   ): Promise<unknown>;
 
-  /** Deletes the object with this uid and none other; one that is gone is `not-found`, another uid a `conflict`. */
+  /**
+   * Deletes the object with this UID. A missing object gives `not-found`, and a
+   * different UID `conflict`.
+   */
   deleteObject(
     ref: RepairObjectRef,
     options: {

@@ -12,20 +12,17 @@ async function all(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(list);
 }
 
-describe('a sealed stream', () => {
+describe('a stream with a checksum', () => {
   const content = Buffer.from('the data of a server, '.repeat(20));
 
-  it.each([1, 7, 32, 1000])(
-    'is read as it was, in chunks of %i',
-    async size => {
-      for (const bytes of [content, Buffer.alloc(0)]) {
-        const sent = await all(sealed(chunksOf(bytes, size)));
-        expect(await all(unsealed(chunksOf(sent, size)))).toEqual(bytes);
-      }
-    },
-  );
+  it.each([1, 7, 32, 1000])('is read unchanged in chunks of %i', async size => {
+    for (const bytes of [content, Buffer.alloc(0)]) {
+      const sent = await all(sealed(chunksOf(bytes, size)));
+      expect(await all(unsealed(chunksOf(sent, size)))).toEqual(bytes);
+    }
+  });
 
-  it('is never taken for whole where anything is missing or other', async () => {
+  it('is rejected if it is truncated or altered', async () => {
     const sent = await all(sealed(chunksOf(content, 50)));
     const other = Buffer.from(sent);
     other[9] += 1;
@@ -34,7 +31,7 @@ describe('a sealed stream', () => {
       ...Array.from({ length: sent.length }, (_, end) => sent.subarray(0, end)),
     ]) {
       await expect(all(unsealed(chunksOf(broken, 50)))).rejects.toThrow(
-        /broke off/,
+        /closed before all data/,
       );
     }
   });

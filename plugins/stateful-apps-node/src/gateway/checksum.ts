@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { GatewayError } from './GatewayError';
 
 /**
- * The bytes, with a digest of them behind. Not every proxy tells an answer that
- * broke off from one that ended; whoever reads it with `unsealed` does.
+ * Appends a SHA-256 checksum to the bytes. Some proxies make a truncated
+ * response look complete; `unsealed` detects that.
  *
  * @internal
  */
@@ -20,7 +20,12 @@ export async function* sealed(
 
 const DIGEST_BYTES = 32;
 
-/** What `sealed` was given; throws at its end unless it is whole. @internal */
+/**
+ * Removes and verifies the checksum of `sealed`. Throws at the end if it does
+ * not match.
+ *
+ * @internal
+ */
 export async function* unsealed(
   bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -38,7 +43,7 @@ export async function* unsealed(
   if (!hash.digest().equals(last)) {
     throw new GatewayError(
       'unreachable',
-      'The connection broke off before all data had come.',
+      'The connection closed before all data was received.',
     );
   }
 }

@@ -14,7 +14,7 @@ describe('packed outcomes', () => {
   ];
   const packed = packOutcomes(outcomes);
 
-  it('are read as they were, answers and failures', () => {
+  it('preserve responses and errors', () => {
     const read = unpackOutcomes(packed, 4).map(outcome =>
       outcome instanceof GatewayError
         ? outcome
@@ -25,16 +25,20 @@ describe('packed outcomes', () => {
   });
 
   it.each([
-    ['fewer than were asked for', packed, 5],
-    ['cut off', packed.subarray(0, -1), 4],
-    ['longer than they say', Buffer.concat([packed, body('x')]), 4],
-    ['no list', body('{}\n'), 1],
-    ['no JSON', body('<html>\n'), 1],
+    ['fewer than requested', packed, 5],
+    ['truncated', packed.subarray(0, -1), 4],
+    ['longer than declared', Buffer.concat([packed, body('x')]), 4],
+    ['not a list', body('{}\n'), 1],
+    ['not JSON', body('<html>\n'), 1],
     ['nothing', body(''), 0],
     ['empty', body('[null]\n'), 1],
     ['of a negative size', body('[{"status":200,"bytes":-1}]\n'), 1],
-    ['a failure of no known reason', body('[{"error":{"reason":"x"}}]\n'), 1],
-  ])('are not taken where they are %s', (_, bytes, count) => {
-    expect(() => unpackOutcomes(bytes, count)).toThrow(/another form/);
+    [
+      'an error with an unknown reason',
+      body('[{"error":{"reason":"x"}}]\n'),
+      1,
+    ],
+  ])('are rejected if they are %s', (_, bytes, count) => {
+    expect(() => unpackOutcomes(bytes, count)).toThrow(/unexpected format/);
   });
 });

@@ -2,7 +2,7 @@ import { MemberOutcome } from './Gateway';
 import { GatewayError, GatewayErrorReason } from './GatewayError';
 import { GatewayErrorBody } from './protocol';
 
-/** What the gateway says of a failure; `gatewayErrorOf` reads it. @internal */
+/** The response body for a failure. `gatewayErrorOf` parses it. @internal */
 export function gatewayErrorBody(failure: GatewayError): GatewayErrorBody {
   const { reason, message, status, retryAfterMs } = failure;
   return { error: { reason, message, status, retryAfterMs } };
@@ -26,7 +26,7 @@ const REASONS: Readonly<Record<GatewayErrorReason, true>> = {
   malformed: true,
 };
 
-/** The failure that `error` of a `GatewayErrorBody` tells; undefined for everything else. @internal */
+/** Parses the `error` of a `GatewayErrorBody`; `undefined` for any other value. @internal */
 export function gatewayErrorOf(error: unknown): GatewayError | undefined {
   if (typeof error !== 'object' || !error) return undefined;
   const { reason, message, status, retryAfterMs } = error as Record<
@@ -50,9 +50,9 @@ function numberOrUndefined(value: unknown): number | undefined {
 }
 
 /**
- * One line of JSON that tells of each outcome the status, the type and the
- * size, or the failure; behind it the answers' bodies as they are, one after the
- * other. `unpackOutcomes` reads it.
+ * Serializes outcomes: one JSON line with each outcome's status, content type
+ * and size, or its error, followed by the concatenated response bodies.
+ * `unpackOutcomes` parses the result.
  *
  * @internal
  */
@@ -69,7 +69,7 @@ export function packOutcomes(outcomes: readonly MemberOutcome[]): Uint8Array {
 
 const LINE_END = 10;
 
-/** What `packOutcomes` was given; throws `malformed` unless these are `count` whole outcomes. @internal */
+/** Reverses `packOutcomes`. Throws `malformed` unless there are `count` complete outcomes. @internal */
 export function unpackOutcomes(
   packed: Uint8Array,
   count: number,
@@ -98,7 +98,7 @@ function parseList(line: Uint8Array): Array<Record<string, unknown> | null> {
     const list = JSON.parse(Buffer.from(line).toString('utf8'));
     if (Array.isArray(list)) return list;
   } catch {
-    // Told below, as is every other form.
+    // Reported below, like any other malformed input.
   }
   throw malformed();
 }
@@ -110,6 +110,6 @@ function isSize(value: unknown): value is number {
 function malformed(): GatewayError {
   return new GatewayError(
     'malformed',
-    'The gateway answers in another form; check that it runs the same version as this backend.',
+    'The gateway response has an unexpected format. Check that the gateway module and this backend have the same version.',
   );
 }

@@ -2,7 +2,7 @@ import { GatewayErrorReason } from './GatewayError';
 
 /**
  * The HTTP protocol between the backend plugin and the gateway module. Paths
- * are below the base URL of plugin-kubernetes. The module answers nobody but
+ * are relative to the Kubernetes plugin's base URL. The module serves only
  * the service principal `plugin:stateful-apps`.
  *
  * - `GET  {base}/clusters`: `{ clusters: GatewayCluster[] }`
@@ -11,24 +11,24 @@ import { GatewayErrorReason } from './GatewayError';
  *   server's list, passed through.
  * - `GET  {base}/clusters/:cluster/resources/:resource/watch` with
  *   `namespace`, `resourceVersion`, `timeoutSeconds`: newline-separated watch
- *   events, passed through, never compressed, bookmarks asked for.
+ *   events, passed through, never compressed, with bookmarks.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/member` with
  *   `operations` (separated by commas), `app`, `uid`, `scheme`, `port`,
- *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `maxBytes`: what became of each
+ *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `maxBytes`: the outcome of each
  *   operation, in the form of {@link packOutcomes}.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/containers/:container/log`
  *   with `follow`, `previous` (`true` or `false`), `tailLines`, `sinceTime`:
- *   lines with their instants, passed through, never compressed.
+ *   lines with timestamps, passed through, never compressed.
  * - `GET  {base}/clusters/:cluster/nodes/:node/lease`: `{ object }`, the Lease of
- *   its kubelet, or `{}` where there is none.
+ *   its kubelet, or `{}` if there is none.
  * - `GET  {base}/clusters/:cluster/nodes/:node/stats`: the kubelet's summary.
  *
- * Below `{base}/clusters/:cluster/create` everything goes with the credential
+ * Below `{base}/clusters/:cluster/create` requests use the credential
  * of `statefulApps.create.clusters`, for the resources of
- * {@link WRITABLE_RESOURCES} and the namespaces that are named there:
+ * {@link WRITABLE_RESOURCES} and the namespaces listed there:
  *
  * - `GET    objects/:resource/:name` with `namespace`: `{ object }`, or `{}`
- *   where there is none.
+ *   if there is none.
  * - `GET    objects/:resource` with `namespace` and `labelSelector`
  *   (`key=value`, separated by commas): `{ objects }`.
  * - `PATCH  objects/:resource/:name` with `namespace`, `dryRun` (`true` or
@@ -43,22 +43,22 @@ import { GatewayErrorReason } from './GatewayError';
  * - `GET    namespaces/:namespace/apps/:app/backup-check` with `tls` and `acls`:
  *   `{ problem? }`, determined with the backup credential.
  *
- * Below `{base}/clusters/:cluster/repair/namespaces/:namespace` everything goes
- * with the credential of `statefulApps.repair.clusters`, in the namespaces that
- * are named there, for the resources of {@link REPAIR_RESOURCES}:
+ * Below `{base}/clusters/:cluster/repair/namespaces/:namespace` requests use
+ * the credential of `statefulApps.repair.clusters`, in the namespaces
+ * listed there, for the resources of {@link REPAIR_RESOURCES}:
  *
  * - `POST   access-reviews` as above, for this namespace.
- * - `GET    objects/:resource/:name`: `{ object }`, or `{}` where there is none.
+ * - `GET    objects/:resource/:name`: `{ object }`, or `{}` if there is none.
  * - `PUT    objects/:resource/:name` with the object as JSON: creates it, and
- *   answers `{ object }`.
+ *   returns `{ object }`.
  * - `PATCH  objects/:resource/:name` with a JSON merge patch: `{ object }`.
  * - `DELETE objects/:resource/:name` with `uid`, `gracePeriodSeconds`: `{}`.
  * - `PUT    pods/:pod/containers/:container/command` with `podUid`,
  *   `containerId`, `dataPath` and a {@link ServerCommand} as JSON: a
  *   {@link ContainerResult}.
  * - `GET    pods/:pod/containers/:container/content/:content` with the same
- *   parameters: the bytes of a {@link ServerContent}, and a SHA-256 digest of
- *   them behind.
+ *   parameters: the bytes of a {@link ServerContent}, followed by their
+ *   SHA-256 digest.
  * - `PUT    pods/:pod/containers/:container/content/:content`, where the body
  *   has the same form: `{}`.
  *
@@ -72,8 +72,8 @@ import { GatewayErrorReason } from './GatewayError';
  *   SHA-256 digest.
  *
  * Every failure has the body {@link GatewayErrorBody} and the header
- * {@link GATEWAY_HEADER}, by which a client tells the gateway's own answers
- * from those of a router that does not know it.
+ * {@link GATEWAY_HEADER}, which distinguishes the gateway's errors from those
+ * of a backend without the gateway module.
  *
  * @internal
  */

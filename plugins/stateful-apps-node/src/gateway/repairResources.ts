@@ -1,9 +1,9 @@
 import { RepairResource } from './RepairGateway';
 
-/** What a repair may do to objects of a resource. @internal */
+/** An operation that a repair can perform on a resource. @internal */
 export type RepairResourceVerb = 'get' | 'create' | 'patch' | 'delete';
 
-/** Where a resource is served, what its objects are called and what may be done to them. @internal */
+/** A resource's API group, version, kind and allowed verbs. @internal */
 export interface RepairResourceDefinition {
   name: RepairResource;
   kind: string;
@@ -13,7 +13,7 @@ export interface RepairResourceDefinition {
   verbs: readonly RepairResourceVerb[];
 }
 
-/** Every resource of `RepairGateway`; `docs/rbac/repair.yaml` gives the same rights. @internal */
+/** The resources of `RepairGateway`. `docs/rbac/repair.yaml` grants the same verbs. @internal */
 export const REPAIR_RESOURCES: Readonly<
   Record<RepairResource, RepairResourceDefinition>
 > = {

@@ -1,9 +1,9 @@
 import { WritableResource } from './Gateway';
 
-/** What may be done to objects of a resource when apps are created and deleted. @public */
+/** An operation that creating or deleting an app can perform on a resource. @public */
 export type WritableResourceVerb = 'get' | 'list' | 'apply' | 'delete';
 
-/** Where a writable resource is served, what its objects are called and what may be done to them. @public */
+/** A writable resource's API group, version, kind and allowed verbs. @public */
 export interface WritableResourceDefinition {
   name: WritableResource;
   kind: string;
@@ -17,9 +17,9 @@ export interface WritableResourceDefinition {
 const ALL: readonly WritableResourceVerb[] = ['get', 'list', 'apply', 'delete'];
 
 /**
- * Every resource of {@link CreateGateway}. A namespace is never deleted, as
- * that deletes what others put into it; claims are made by Kubernetes itself.
- * Pods are listed, to find those of somebody else with the label of a new app.
+ * The resources of {@link CreateGateway}. A namespace is never deleted, because
+ * it can contain other objects. Kubernetes creates the PVCs. Pods are listed to
+ * find unrelated pods that have a new app's label.
  *
  * @public
  */

@@ -58,25 +58,25 @@ export interface BackupsService {
   ): Promise<Rehearsal>;
 }
 
-/** Which apps to list. Values of one field are alternatives; fields narrow each other. @public */
+/** Filters for listing apps. An app must match every field, and any one value of a field. @public */
 export interface ListAppsQuery {
   cluster?: string[];
   namespace?: string[];
   kind?: AppKindName[];
   state?: HealthState[];
-  /** Part of a name, namespace, cluster or sentence. */
+  /** Text to find in the name, namespace, cluster or status message. */
   search?: string;
-  /** Only the apps that the annotations of this entity name. */
+  /** Only the apps that this entity's annotations select. */
   entityRef?: string;
-  /** Rows of one page, 1 to 200, 50 if left out. */
+  /** Page size, 1 to 200. Default: 50. */
   limit?: number;
-  /** `nextCursor` of the page before. */
+  /** The `nextCursor` of the previous page. */
   cursor?: string;
 }
 
 /**
- * The stateful apps as other backend plugins see them, on behalf of whoever
- * the credentials belong to. Failures are `ResponseError`s.
+ * The stateful apps API for other backend plugins. Each call acts on behalf of
+ * its credentials. An error response is thrown as a `ResponseError`.
  *
  * @public
  */
@@ -90,33 +90,32 @@ export interface StatefulAppsService {
     options: { credentials: BackstageCredentials },
   ): Promise<AppListView>;
 
-  /** The present view of one app. */
+  /** The current view of one app. */
   getApp(
     ref: AppRef,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<AppView>;
 
-  /** The components that StatefulSets describe, for a catalog where no file in a repository does. */
+  /** The catalog components that StatefulSets describe, for apps without a catalog-info.yaml. */
   listEntities(options: {
     credentials: BackstageCredentials;
     signal?: AbortSignal;
   }): Promise<DescribedEntitiesView>;
 
-  /** Where the caller may create apps, and of what the choices consist. */
+  /** The clusters, namespaces and StorageClasses that the caller can use for a new app. */
   getCreateOptions(options: {
     credentials: BackstageCredentials;
   }): Promise<CreateOptionsView>;
 
-  /** Everything that would keep the app from being created; writes nothing. */
+  /** Checks whether the app can be created, without changing anything. */
   preflight(
     request: CreateAppRequest,
     options: { credentials: BackstageCredentials },
   ): Promise<PreflightReport>;
 
   /**
-   * Creates the app or brings it to what is asked for; again with the same
-   * request it changes nothing. A refusal of the preflight and a write that
-   * fails are results, not errors.
+   * Creates or updates the app. Repeating a request changes nothing. A failed
+   * preflight or write is reported in the result, not thrown.
    */
   createApp(
     request: CreateAppRequest,
@@ -127,7 +126,7 @@ export interface StatefulAppsService {
     },
   ): Promise<CreateAppResult>;
 
-  /** Deletes an app that was created through here. */
+  /** Deletes an app that this plugin created. */
   deleteApp(
     request: DeleteAppRequest,
     options: {
@@ -137,46 +136,49 @@ export interface StatefulAppsService {
     },
   ): Promise<DeleteAppResult>;
 
-  /** What `consul members` prints in a pod of an app that was created through here. */
+  /** The output of `consul members` in a pod of an app that this plugin created. */
   getConsulMembers(
     ref: AppRef,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<ConsulMembersView>;
 
-  /** Who votes in a Consul cluster that was created through here, as one of its pods has it. */
+  /** The Raft voters, read in a pod of a Consul cluster that this plugin created. */
   getConsulVoters(
     ref: AppRef,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<ConsulVotersView>;
 
-  /** How an app would be repaired, or changed with the same care. Changes nothing. For users only, as all that follows. */
+  /**
+   * The plan for a repair, maintenance operation or restore. Changes nothing.
+   * All repair methods are for users only.
+   */
   getRepairPlan(
     ref: AppRef,
     request: RepairRequest,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<RepairPlanView>;
 
-  /** Begins the repair whose plan was read, and does not wait for its end. */
+  /** Approves a plan and starts the repair, without waiting for it to finish. */
   approveRepair(
     ref: AppRef,
     approval: RepairApproval,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<RepairRun>;
 
-  /** The repairs of an app, the newest first, and why none can be started, where that is so. */
+  /** The app's repairs, newest first, and the reason if the caller cannot start one. */
   getRepairs(
     ref: AppRef,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<RepairsView>;
 
-  /** How far one repair is. */
+  /** The progress of one repair. */
   getRepair(
     ref: AppRef,
     id: string,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<RepairRun>;
 
-  /** Asks a repair to end before its next step. */
+  /** Cancels a repair before its next step. */
   cancelRepair(
     ref: AppRef,
     id: string,

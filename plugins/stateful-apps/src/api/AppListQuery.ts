@@ -4,11 +4,7 @@ import {
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
 
-/**
- * Which apps to list. Filters that are left out do not restrict.
- *
- * @public
- */
+/** Filters, order and paging for listing apps. All fields are optional. @public */
 export interface AppListQuery {
   /** Only the apps of this entity. */
   entityRef?: string;
@@ -26,8 +22,8 @@ export interface AppListQuery {
   sort?: AppSortKey;
   /** Default: `asc`. `appSortValue` defines which values come first. */
   order?: 'asc' | 'desc';
-  /** `nextCursor` of the page before. */
+  /** The `nextCursor` of the previous page. */
   cursor?: string;
-  /** How many apps a page may have. */
+  /** Page size. */
   limit?: number;
 }

@@ -34,28 +34,28 @@ export interface RequestOptions {
 
 /** Options of a stream. @public */
 export interface StreamOptions extends RequestOptions {
-  /** The revision that the caller already has; only what came after it is sent. */
+  /** The last revision that the caller received. Only later revisions are sent. */
   after?: number;
 }
 
-/** Which entries of a timeline are asked for. @public */
+/** Selects one page of a timeline. @public */
 export interface TimelinePage {
-  /** At most so many, 1 to 200. */
+  /** Page size, 1 to 200. */
   limit: number;
-  /** The `nextCursor` of the page before. */
+  /** The `nextCursor` of the previous page. */
   cursor?: string;
 }
 
-/** Which logs of an app are meant. @public */
+/** Selects the logs of an app. @public */
 export interface LogsOptions extends RequestOptions {
-  /** What its containers wrote before their last restart. */
+  /** Reads the logs from before each container's last restart. */
   previous?: boolean;
 }
 
 /**
- * What the UI asks of the `stateful-apps` backend. Every method rejects with a
- * `ResponseError` when the backend refuses, and with the network's own error
- * when it cannot be reached.
+ * The frontend's API of the `stateful-apps` backend. Methods reject with a
+ * `ResponseError` for an error response, and with the network error if the
+ * backend is unreachable.
  *
  * @public
  */
@@ -73,58 +73,58 @@ export interface StatefulAppsApi {
   /** One page of the apps that the user may read, worst first. */
   listApps(query: AppListQuery, options?: RequestOptions): Promise<AppListView>;
 
-  /** Everything that is known of one app. */
+  /** The current view of one app. */
   getApp(ref: AppRef, options?: RequestOptions): Promise<AppView>;
 
-  /** One page of what happened to one app, newest first. */
+  /** One page of an app's timeline, newest first. */
   getTimeline(
     ref: AppRef,
     page: TimelinePage,
     options?: RequestOptions,
   ): Promise<TimelineView>;
 
-  /** What would make one app bear more, the gravest first. */
+  /** The recommendations for an app, most severe first. */
   getAdvice(ref: AppRef, options?: RequestOptions): Promise<AdviceView>;
 
-  /** What would be done to repair one app; changes nothing. */
+  /** The plan for a repair, maintenance operation or restore. Changes nothing. */
   getRepairPlan(
     ref: AppRef,
     request: RepairRequest,
     options?: RequestOptions,
   ): Promise<RepairPlanView>;
 
-  /** Has a plan carried out that the user has read; the backend goes on with it by itself. */
+  /** Approves a plan and starts the repair, which the backend runs on its own. */
   approveRepair(
     ref: AppRef,
     approval: RepairApproval,
     options?: RequestOptions,
   ): Promise<RepairRun>;
 
-  /** The repairs of one app, the newest first, and whether the user may start one. */
+  /** An app's repairs, newest first, and whether the user can start one. */
   getRepairs(ref: AppRef, options?: RequestOptions): Promise<RepairsView>;
 
-  /** How far one repair is. */
+  /** The progress of one repair. */
   getRepair(
     ref: AppRef,
     id: string,
     options?: RequestOptions,
   ): Promise<RepairRun>;
 
-  /** Asks a repair to end before its next step. */
+  /** Cancels a repair before its next step. */
   cancelRepair(
     ref: AppRef,
     id: string,
     options?: RequestOptions,
   ): Promise<RepairRun>;
 
-  /** What one repair saved before it changed anything, and whether the user may download it. */
+  /** The files that a repair saved before it changed anything, and whether the user can download them. */
   getRepairBackups(
     ref: AppRef,
     id: string,
     options?: RequestOptions,
   ): Promise<RepairBackupsView>;
 
-  /** One of these files: all that a server knew, unencrypted. */
+  /** Downloads a repair backup file. It contains all of a server's data, unencrypted. */
   readRepairBackup(
     ref: AppRef,
     id: string,
@@ -132,26 +132,26 @@ export interface StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<Blob>;
 
-  /** What each server of one app says of the others and of raft, side by side. */
+  /** Each Consul server's view of Raft and gossip. */
   getServerViews(
     ref: AppRef,
     options?: RequestOptions,
   ): Promise<ServerViewsView>;
 
-  /** What would happen to one app if ...; changes nothing. */
+  /** Forecasts the effect of a failure or change. Changes nothing. */
   getForecast(
     ref: AppRef,
     question: ForecastQuestion,
     options?: RequestOptions,
   ): Promise<ForecastView>;
 
-  /** In which order to drain the nodes that one app runs on. */
+  /** The order in which to drain the app's nodes. */
   getDrainOrder(ref: AppRef, options?: RequestOptions): Promise<DrainOrderView>;
 
-  /** The end of the logs of all containers of one app, by time. */
+  /** The latest log lines of all of an app's containers, sorted by time. */
   getLogs(ref: AppRef, options?: LogsOptions): Promise<LogsView>;
 
-  /** What the containers of one app write, as they write it. */
+  /** Streams new log lines of all of an app's containers. */
   streamLogs(
     ref: AppRef,
     options?: LogsOptions & StreamOptions,
@@ -166,10 +166,10 @@ export interface StatefulAppsApi {
   /** The changes of all apps that the user may read. */
   streamFleet(options?: StreamOptions): AsyncIterable<FleetStreamMessage>;
 
-  /** Where the user may create apps, and of what the choices consist. */
+  /** The clusters, namespaces and StorageClasses that the user can use for a new app. */
   getCreateOptions(options?: RequestOptions): Promise<CreateOptionsView>;
 
-  /** Everything that would keep an app from being created; writes nothing. */
+  /** Checks whether an app can be created, without changing anything. */
   preflight(
     request: CreateAppRequest,
     options?: RequestOptions,

@@ -35,7 +35,7 @@ describe('StatefulAppsClient', () => {
     return all;
   }
 
-  it('asks for a list by the filters that are set, and no others', async () => {
+  it('sends only the list filters that are set', async () => {
     let query = '';
     server.use(
       http.get(`${BASE}/apps`, ({ request }) => {
@@ -47,7 +47,7 @@ describe('StatefulAppsClient', () => {
     expect(query).toBe('?namespace=a+b');
   });
 
-  it('names an app in the address whatever its cluster is called', async () => {
+  it('encodes the cluster name in the path', async () => {
     const view = appView(1);
     server.use(
       http.get(`${BASE}/apps/east%2F1/course/store`, () =>
@@ -57,7 +57,7 @@ describe('StatefulAppsClient', () => {
     await expect(client.getApp(ref)).resolves.toEqual(view);
   });
 
-  it('believes the headers of an answer about its age, as the body may be from a cache', async () => {
+  it('takes timestamps from the headers, because the body may be cached', async () => {
     const asOf = '2026-11-22T12:00:00.000Z';
     const sentAt = '2026-11-22T12:00:01.000Z';
     server.use(
@@ -77,7 +77,7 @@ describe('StatefulAppsClient', () => {
     });
   });
 
-  it('has the whole view, though what follows from the rest is not sent', async () => {
+  it('restores the fields that the backend omits from a view', async () => {
     const view = consulView(3);
     const data = JSON.stringify({
       type: 'view',
@@ -98,7 +98,7 @@ describe('StatefulAppsClient', () => {
     ]);
   });
 
-  it('rejects with what the backend said', async () => {
+  it('rejects with the error from the backend', async () => {
     const error = {
       name: 'NotAllowedError',
       message: 'stateful-apps.app.read',
@@ -117,7 +117,7 @@ describe('StatefulAppsClient', () => {
     });
   });
 
-  it('reads messages that arrive in pieces, and passes comments over', async () => {
+  it('reads messages that span chunks, and skips comments', async () => {
     let query = '';
     server.use(
       http.get(`${BASE}/events`, ({ request }) => {
@@ -139,14 +139,14 @@ describe('StatefulAppsClient', () => {
 
   it.each([
     ['is not JSON', 'data: <html>\n\n'],
-    ['is no message', 'data: {"hello":"world"}\n\n'],
+    ['is not a message', 'data: {"hello":"world"}\n\n'],
     ['never ends', `data: ${'x'.repeat(2_100_000)}`],
   ])('rejects a stream that %s', async (_name, chunk) => {
     server.use(http.get(`${BASE}/events`, () => streamOf(chunk)));
     await expect(collect(client.streamFleet())).rejects.toThrow();
   });
 
-  it('lets go of the connection when the reader leaves', async () => {
+  it('closes the connection when the reader stops', async () => {
     const cancel = jest.fn();
     const body = new ReadableStream<Uint8Array>({
       start: controller =>

@@ -1,7 +1,11 @@
 import { DiscoveryApi, FetchApi } from '@backstage/core-plugin-api';
-import { ResponseError } from '@backstage/errors';
 import {
   AdviceView,
+  ApiClient,
+  ApiRequest,
+  ApiResponse,
+  ApiRouteOf,
+  APP_PATH,
   AppListView,
   AppRef,
   AppStreamMessage,
@@ -17,6 +21,7 @@ import {
   PreflightReport,
   RepairApproval,
   RepairBackupsView,
+  repairPlanQuery,
   RepairPlanView,
   RepairRequest,
   RepairRun,
@@ -31,7 +36,6 @@ import { AppListQuery } from './AppListQuery';
 import { BackupsApi } from './BackupsApi';
 import { isStreamMessage } from './isStreamMessage';
 import { readEventStream } from './readEventStream';
-import { repairQuery } from './repairQuery';
 import {
   LogsOptions,
   RequestOptions,
@@ -40,42 +44,46 @@ import {
   TimelinePage,
 } from './StatefulAppsApi';
 
+const BACKUP = `${APP_PATH}/backups/{id}` as const;
+const REPAIR = `${APP_PATH}/repairs/{id}` as const;
+
 /**
- * Talks to the `stateful-apps` backend as the signed-in user.
+ * Calls the `stateful-apps` backend as the signed-in user.
  *
  * @public
  */
 export class StatefulAppsClient implements StatefulAppsApi {
-  readonly #discoveryApi: DiscoveryApi;
-  readonly #fetchApi: FetchApi;
+  readonly #api: ApiClient;
 
   /** {@inheritDoc StatefulAppsApi.backups} */
   readonly backups: BackupsApi = {
-    list: ref => this.#getJson(`${appPath(ref)}/backups`),
-    create: ref => this.#postJson(`${appPath(ref)}/backups`, {}),
-    upload: async (ref, snapshot) => {
-      const response = await this.#request(`${appPath(ref)}/backups/upload`, {
-        method: 'POST',
+    list: path => this.#api.json(`GET ${APP_PATH}/backups`, { path }),
+    create: path => this.#api.json(`POST ${APP_PATH}/backups`, { path }),
+    upload: (path, body) =>
+      this.#api.json(`POST ${APP_PATH}/backups/upload`, {
+        path,
+        body,
         headers: { 'Content-Type': 'application/octet-stream' },
-        body: snapshot,
-      });
-      return response.json();
-    },
+      }),
     download: async (ref, id) => {
-      const path = `${backupPath(ref, id)}/download`;
-      return (await this.#request(path, {})).blob();
+      const path = { ...ref, id };
+      return (await this.#api.send(`GET ${BACKUP}/download`, { path })).blob();
     },
-    diff: (ref, id, { prefix, values } = {}) => {
-      const query = parametersOf({ prefix, values: values || undefined });
-      return this.#getJson(`${backupPath(ref, id)}/diff?${query}`);
-    },
+    diff: (ref, id, { prefix, values } = {}) =>
+      this.#api.json(`GET ${BACKUP}/diff`, {
+        path: { ...ref, id },
+        query: withoutEmpty({ prefix, values: values || undefined }),
+      }),
     rehearse: (ref, id) =>
-      this.#postJson(`${backupPath(ref, id)}/rehearsals`, {}),
+      this.#api.json(`POST ${BACKUP}/rehearsals`, { path: { ...ref, id } }),
   };
 
   constructor(options: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) {
-    this.#discoveryApi = options.discoveryApi;
-    this.#fetchApi = options.fetchApi;
+    const { discoveryApi, fetchApi } = options;
+    this.#api = new ApiClient(async (path, init) => {
+      const baseUrl = await discoveryApi.getBaseUrl('stateful-apps');
+      return fetchApi.fetch(`${baseUrl}${path}`, init);
+    });
   }
 
   /** {@inheritDoc StatefulAppsApi.listApps} */
@@ -83,16 +91,18 @@ export class StatefulAppsClient implements StatefulAppsApi {
     query: AppListQuery,
     options?: RequestOptions,
   ): Promise<AppListView> {
-    return this.#getJson(`/apps?${parametersOf({ ...query })}`, options);
+    return this.#json('GET /apps', { query: withoutEmpty(query) }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getApp} */
   async getApp(ref: AppRef, options?: RequestOptions): Promise<AppView> {
     const { signal } = options ?? {};
-    const response = await this.#request(appPath(ref), { signal });
+    const response = await this.#api.send(`GET ${APP_PATH}`, {
+      path: ref,
+      signal,
+    });
     const view = wholeView(await response.json());
-    // Where the browser's cache has the answer and the backend said that it
-    // still holds, the body is the old one; only the headers are new.
+    // After a 304 the body comes from the browser's cache; only the headers are new.
     return {
       ...view,
       asOf: response.headers.get('Stateful-Apps-As-Of') ?? view.asOf,
@@ -106,8 +116,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
     page: TimelinePage,
     options?: RequestOptions,
   ): Promise<TimelineView> {
-    return this.#getJson(
-      `${appPath(ref)}/timeline?${parametersOf({ ...page })}`,
+    const query = withoutEmpty(page);
+    return this.#json(
+      `GET ${APP_PATH}/timeline`,
+      { path: ref, query },
       options,
     );
   }
@@ -118,13 +130,13 @@ export class StatefulAppsClient implements StatefulAppsApi {
     range: TrendRange,
     options?: RequestOptions,
   ): Promise<TrendsView> {
-    const query = parametersOf({ range });
-    return this.#getJson(`${appPath(ref)}/trends?${query}`, options);
+    const query = { range };
+    return this.#json(`GET ${APP_PATH}/trends`, { path: ref, query }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getAdvice} */
   async getAdvice(ref: AppRef, options?: RequestOptions): Promise<AdviceView> {
-    return this.#getJson(`${appPath(ref)}/advice`, options);
+    return this.#json(`GET ${APP_PATH}/advice`, { path: ref }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepairPlan} */
@@ -133,8 +145,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
     request: RepairRequest,
     options?: RequestOptions,
   ): Promise<RepairPlanView> {
-    return this.#getJson(
-      `${appPath(ref)}/repair-plan?${repairQuery(request)}`,
+    const query = withoutEmpty(repairPlanQuery(request));
+    return this.#json(
+      `GET ${APP_PATH}/repair-plan`,
+      { path: ref, query },
       options,
     );
   }
@@ -145,7 +159,11 @@ export class StatefulAppsClient implements StatefulAppsApi {
     approval: RepairApproval,
     options?: RequestOptions,
   ): Promise<RepairRun> {
-    return this.#postJson(`${appPath(ref)}/repairs`, approval, options);
+    return this.#json(
+      `POST ${APP_PATH}/repairs`,
+      { path: ref, body: approval },
+      options,
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepairs} */
@@ -153,7 +171,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options?: RequestOptions,
   ): Promise<RepairsView> {
-    return this.#getJson(`${appPath(ref)}/repairs`, options);
+    return this.#json(`GET ${APP_PATH}/repairs`, { path: ref }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepair} */
@@ -162,7 +180,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     id: string,
     options?: RequestOptions,
   ): Promise<RepairRun> {
-    return this.#getJson(repairPath(ref, id), options);
+    return this.#json(`GET ${REPAIR}`, { path: { ...ref, id } }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.cancelRepair} */
@@ -171,7 +189,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     id: string,
     options?: RequestOptions,
   ): Promise<RepairRun> {
-    return this.#postJson(`${repairPath(ref, id)}/cancel`, {}, options);
+    const path = { ...ref, id };
+    return this.#json(`POST ${REPAIR}/cancel`, { path }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepairBackups} */
@@ -180,7 +199,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     id: string,
     options?: RequestOptions,
   ): Promise<RepairBackupsView> {
-    return this.#getJson(`${repairPath(ref, id)}/backups`, options);
+    const path = { ...ref, id };
+    return this.#json(`GET ${REPAIR}/backups`, { path }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.readRepairBackup} */
@@ -190,8 +210,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
     name: string,
     options: RequestOptions = {},
   ): Promise<Blob> {
-    const path = `${repairPath(ref, id)}/backups/${encodeURIComponent(name)}`;
-    const response = await this.#request(path, { signal: options.signal });
+    const response = await this.#api.send(`GET ${REPAIR}/backups/{file}`, {
+      path: { ...ref, id, file: name },
+      signal: options.signal,
+    });
     return response.blob();
   }
 
@@ -200,7 +222,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options?: RequestOptions,
   ): Promise<ServerViewsView> {
-    return this.#getJson(`${appPath(ref)}/server-views`, options);
+    return this.#json(`GET ${APP_PATH}/server-views`, { path: ref }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getForecast} */
@@ -209,7 +231,11 @@ export class StatefulAppsClient implements StatefulAppsApi {
     question: ForecastQuestion,
     options?: RequestOptions,
   ): Promise<ForecastView> {
-    return this.#postJson(`${appPath(ref)}/forecast`, question, options);
+    return this.#json(
+      `POST ${APP_PATH}/forecast`,
+      { path: ref, body: question },
+      options,
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getDrainOrder} */
@@ -217,13 +243,13 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options?: RequestOptions,
   ): Promise<DrainOrderView> {
-    return this.#getJson(`${appPath(ref)}/drain-order`, options);
+    return this.#json(`GET ${APP_PATH}/drain-order`, { path: ref }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getLogs} */
   async getLogs(ref: AppRef, options: LogsOptions = {}): Promise<LogsView> {
-    const { previous = false } = options;
-    return this.#getJson(`${appPath(ref)}/logs?previous=${previous}`, options);
+    const query = { previous: options.previous ?? false };
+    return this.#json(`GET ${APP_PATH}/logs`, { path: ref, query }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.streamLogs} */
@@ -231,11 +257,12 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options: LogsOptions & StreamOptions = {},
   ): AsyncIterable<LogStreamMessage> {
-    const { previous = false } = options;
-    return this.#stream<LogStreamMessage>(
-      `${appPath(ref)}/logs/events?previous=${previous}`,
-      options,
-    );
+    const { previous = false, after, signal } = options;
+    return this.#stream(`GET ${APP_PATH}/logs/events`, {
+      path: ref,
+      query: { previous, after },
+      signal,
+    });
   }
 
   /** {@inheritDoc StatefulAppsApi.streamApp} */
@@ -243,10 +270,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options?: StreamOptions,
   ): AsyncIterable<AppStreamMessage> {
-    const messages = this.#stream<AppStreamMessage>(
-      `${appPath(ref)}/events`,
-      options,
-    );
+    const messages = this.#stream(`GET ${APP_PATH}/events`, {
+      path: ref,
+      ...resume(options),
+    });
     for await (const message of messages) {
       yield message.type === 'view'
         ? { ...message, view: wholeView(message.view) }
@@ -256,12 +283,12 @@ export class StatefulAppsClient implements StatefulAppsApi {
 
   /** {@inheritDoc StatefulAppsApi.streamFleet} */
   streamFleet(options?: StreamOptions): AsyncIterable<FleetStreamMessage> {
-    return this.#stream<FleetStreamMessage>('/events', options);
+    return this.#stream('GET /events', resume(options));
   }
 
   /** {@inheritDoc StatefulAppsApi.getCreateOptions} */
   async getCreateOptions(options?: RequestOptions): Promise<CreateOptionsView> {
-    return this.#getJson('/create/options', options);
+    return this.#json('GET /create/options', {}, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.preflight} */
@@ -269,80 +296,40 @@ export class StatefulAppsClient implements StatefulAppsApi {
     request: CreateAppRequest,
     options?: RequestOptions,
   ): Promise<PreflightReport> {
-    return this.#postJson('/create/preflight', request, options);
+    return this.#json('POST /create/preflight', { body: request }, options);
   }
 
-  async *#stream<TMessage extends { type: string; revision: number }>(
-    path: string,
-    options: StreamOptions = {},
-  ): AsyncGenerator<TMessage> {
-    const { after, signal } = options;
-    const joint = path.includes('?') ? '&' : '?';
-    const query = after === undefined ? '' : `${joint}after=${after}`;
-    const response = await this.#request(`${path}${query}`, {
-      signal,
-      headers: { Accept: 'text/event-stream' },
-    });
+  #json<R extends ApiRouteOf<'application/json'>>(
+    route: R,
+    request: ApiRequest<R>,
+    options?: RequestOptions,
+  ): Promise<ApiResponse<R>> {
+    return this.#api.json(route, { ...request, signal: options?.signal });
+  }
+
+  async *#stream<R extends ApiRouteOf<'text/event-stream'>>(
+    route: R,
+    request: ApiRequest<R> & RequestOptions,
+  ): AsyncGenerator<ApiResponse<R>> {
+    const headers: Record<string, string> = { Accept: 'text/event-stream' };
+    const response = await this.#api.send(route, { ...request, headers });
     for await (const message of readEventStream(response)) {
       if (!isStreamMessage(message)) {
         throw new Error(
-          `The event stream ${path} sent something that is no message`,
+          `The event stream of ${response.url} sent an invalid message`,
         );
       }
-      yield message as TMessage;
+      yield message as ApiResponse<R>;
     }
   }
-
-  async #getJson<TBody>(
-    path: string,
-    options: RequestOptions = {},
-  ): Promise<TBody> {
-    const response = await this.#request(path, { signal: options.signal });
-    return response.json();
-  }
-
-  async #postJson<TBody>(
-    path: string,
-    body: object,
-    options: RequestOptions = {},
-  ): Promise<TBody> {
-    const response = await this.#request(path, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify(body),
-      signal: options.signal,
-    });
-    return response.json();
-  }
-
-  async #request(path: string, init: RequestInit): Promise<Response> {
-    const baseUrl = await this.#discoveryApi.getBaseUrl('stateful-apps');
-    const response = await this.#fetchApi.fetch(`${baseUrl}${path}`, init);
-    if (!response.ok) throw await ResponseError.fromResponse(response);
-    return response;
-  }
 }
 
-function parametersOf(query: Record<string, unknown>): URLSearchParams {
-  const parameters = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== '') {
-      parameters.set(name, String(value));
-    }
-  }
-  return parameters;
+function resume({ after, signal }: StreamOptions = {}) {
+  return { query: after === undefined ? undefined : { after }, signal };
 }
 
-function appPath({ cluster, namespace, name }: AppRef): string {
-  return `/apps/${[cluster, namespace, name]
-    .map(encodeURIComponent)
-    .join('/')}`;
-}
-
-function backupPath(ref: AppRef, id: string): string {
-  return `${appPath(ref)}/backups/${encodeURIComponent(id)}`;
-}
-
-function repairPath(ref: AppRef, id: string): string {
-  return `${appPath(ref)}/repairs/${encodeURIComponent(id)}`;
+/** An empty form field means "not set", so it is not sent. */
+function withoutEmpty<T extends object>(query: T): T {
+  const entries = Object.entries(query).filter(([, value]) => value !== '');
+  return Object.fromEntries(entries) as T;
 }

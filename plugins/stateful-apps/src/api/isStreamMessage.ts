@@ -1,4 +1,4 @@
-/** Whether a value has what every message of a stream has; a type that is not known is for the reader to pass over. */
+/** Checks the fields that all stream messages have. Readers ignore unknown message types. */
 export function isStreamMessage(
   value: unknown,
 ): value is { type: string; revision: number } {

@@ -1,4 +1,4 @@
-/** A UUID of random digits. `crypto.randomUUID` is not there for pages that come without TLS. */
+/** A random UUID. `crypto.randomUUID` is unavailable on pages served without TLS. */
 export function randomUuid(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(30));
   const digits = Array.from(bytes, byte => (byte % 16).toString(16));

@@ -1,11 +1,11 @@
 import { createParser } from 'eventsource-parser';
 
-/** Longest event that is accepted, in characters; a view of 50 identities is about a tenth of it. */
+/** Size limit of one event. A view of 50 replicas is about a tenth of it. */
 const MAX_EVENT_LENGTH = 2_000_000;
 
 /**
- * The JSON values of a response with server-sent events, in order. Rejects
- * when an event is not JSON or longer than any view can be.
+ * Parses the server-sent events of a response as JSON. Rejects if an event is
+ * not JSON or exceeds the size limit.
  */
 export async function* readEventStream(
   response: Response,
@@ -32,7 +32,7 @@ export async function* readEventStream(
       for (const data of received.splice(0)) yield JSON.parse(data);
     }
   } finally {
-    // Not awaited: nobody is left to whom it matters when the connection is closed.
+    // Not awaited: the caller has stopped reading and does not need the result.
     reader.cancel().catch(() => undefined);
   }
 }

@@ -2,8 +2,8 @@ import { ResponseError } from '@backstage/errors';
 import { KubernetesApi } from '@backstage/plugin-kubernetes-react';
 
 /**
- * Reads a path of a cluster's API through the Kubernetes plugin's proxy. Fails
- * with the API server's own words where it gives some.
+ * Reads a Kubernetes API path through the Kubernetes plugin's proxy. Rejects
+ * with the API server's message if there is one.
  */
 export async function readThroughKubernetes(
   kubernetesApi: KubernetesApi,

@@ -1,4 +1,4 @@
-/** Id of the repair that keeps another one from beginning, where that is why the backend refuses it. */
+/** The ID of the running repair, if that is why the backend refused a new one. */
 export function repairInTheWay(error: Error): string | undefined {
   const { cause } = error as { cause?: { repair?: { id?: unknown } } };
   const id = cause?.repair?.id;

@@ -1,4 +1,4 @@
-/** The backend's own words, which a `ResponseError` keeps in its cause; else those of the error. */
+/** The backend's message, which a `ResponseError` keeps in its cause, or else the error's message. */
 export function saidBy(error: Error): string {
   const { cause } = error as { cause?: unknown };
   return cause instanceof Error ? cause.message : error.message;

@@ -10,11 +10,11 @@ import { NotFoundError } from '@backstage/errors';
 import { statefulAppsServiceRef } from './StatefulAppsHttpClient';
 import { StatefulAppsService } from './StatefulAppsService';
 
-// A whole backend starts.
+// Starting a backend takes seconds.
 jest.setTimeout(60_000);
 
 describe('statefulAppsServiceRef', () => {
-  const asked: Array<{ url: string; user: unknown }> = [];
+  const requests: Array<{ url: string; user: unknown }> = [];
   let apps: StatefulAppsService;
   let stop: () => Promise<void>;
 
@@ -32,7 +32,7 @@ describe('statefulAppsServiceRef', () => {
               async init({ httpAuth, httpRouter }) {
                 httpRouter.use(async (request, response, next) => {
                   const { principal } = await httpAuth.credentials(request);
-                  asked.push({ url: request.url, user: principal });
+                  requests.push({ url: request.url, user: principal });
                   if (request.url.endsWith('/none')) {
                     next(new NotFoundError('There is no StatefulSet none.'));
                   } else {
@@ -63,7 +63,7 @@ describe('statefulAppsServiceRef', () => {
 
   const credentials = mockCredentials.user('user:default/anna');
 
-  it('asks on behalf of the user, with every value of the query', async () => {
+  it('sends every query value on behalf of the user', async () => {
     await apps.listApps(
       { state: ['healing', 'unknown'], search: 'a&b', limit: 5 },
       { credentials },
@@ -79,20 +79,20 @@ describe('statefulAppsServiceRef', () => {
       { credentials },
     );
     await apps.cancelRepair(ref, 'a/b', { credentials });
-    expect(asked.map(it => it.url)).toEqual([
+    expect(requests.map(it => it.url)).toEqual([
       '/apps?state=healing&state=unknown&search=a%26b&limit=5',
       '/apps/a%2Fb/course/consul',
       '/apps/one/course/consul/repair-plan?repair=restart-pod&ordinal=1',
       '/apps/one/course/consul/repairs/a%2Fb/cancel',
     ]);
-    for (const { user } of asked) {
+    for (const { user } of requests) {
       expect(user).toMatchObject({ userEntityRef: 'user:default/anna' });
     }
   });
 
   it('calls the backup routes, and names each key of a restore separately', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
-    const before = asked.length;
+    const before = requests.length;
     await apps.backups.list(ref, { credentials });
     await apps.backups.create(ref, { credentials });
     await apps.backups.getRun(ref, 'a/b', { credentials });
@@ -107,7 +107,7 @@ describe('statefulAppsServiceRef', () => {
       },
       { credentials },
     );
-    expect(asked.slice(before).map(it => it.url)).toEqual([
+    expect(requests.slice(before).map(it => it.url)).toEqual([
       '/apps/one/course/consul/backups',
       '/apps/one/course/consul/backups',
       '/apps/one/course/consul/backups/runs/a%2Fb',
@@ -116,7 +116,7 @@ describe('statefulAppsServiceRef', () => {
     ]);
   });
 
-  it('fails with what the plugin said', async () => {
+  it('rejects with the error from the plugin', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'none' };
     await expect(apps.getApp(ref, { credentials })).rejects.toMatchObject({
       name: 'ResponseError',

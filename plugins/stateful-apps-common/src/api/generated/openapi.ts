@@ -1,0 +1,2140 @@
+// Generated from plugins/stateful-apps-backend/src/schema/openapi.yaml.
+// Do not edit. Run `yarn openapi:generate`.
+/* eslint-disable */
+import type * as model from '../../index';
+import type { Conforming, SentAppStreamMessage } from '../routes';
+
+export interface paths {
+    "/apps": {
+        parameters: {
+        };
+        get: operations["ListApps"];
+    };
+    "/entities": {
+        parameters: {
+        };
+        get: operations["ListEntities"];
+    };
+    "/events": {
+        parameters: {
+        };
+        get: operations["WatchFleet"];
+    };
+    "/apps/{cluster}/{namespace}/{name}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetApp"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/events": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["WatchApp"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/history": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetHistory"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/timeline": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetTimeline"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/trends": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetTrends"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/advice": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetAdvice"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/server-views": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetServerViews"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repair-plan": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetRepairPlan"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repairs": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["ListRepairs"];
+        post: operations["StartRepair"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repairs/{id}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        get: operations["GetRepair"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repairs/{id}/backups": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        get: operations["ListRepairBackups"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repairs/{id}/backups/{file}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+                file: string;
+            };
+        };
+        get: operations["ReadRepairBackup"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/repairs/{id}/cancel": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        post: operations["CancelRepair"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["ListBackups"];
+        post: operations["CreateBackup"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups/runs/{runId}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                runId: string;
+            };
+        };
+        get: operations["GetBackupRun"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups/upload": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        post: operations["UploadBackup"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups/{id}/download": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        get: operations["DownloadBackup"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups/{id}/diff": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        get: operations["GetBackupDiff"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/backups/{id}/rehearsals": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        post: operations["RehearseBackup"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/forecast": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        post: operations["GetForecast"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/drain-order": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetDrainOrder"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/logs": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetLogs"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/logs/events": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["WatchLogs"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/consul-members": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetConsulMembers"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/consul-voters": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetConsulVoters"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/deletion": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        post: operations["DeleteApp"];
+    };
+    "/create/options": {
+        parameters: {
+        };
+        get: operations["GetCreateOptions"];
+    };
+    "/create/preflight": {
+        parameters: {
+        };
+        post: operations["PreflightApp"];
+    };
+    "/create": {
+        parameters: {
+        };
+        post: operations["CreateApp"];
+    };
+}
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        Error: {
+            error: {
+                name: string;
+                message: string;
+                repair?: {
+                    id: string;
+                    approvedBy: string;
+                    approvedAt: components["schemas"]["Instant"];
+                    page: string;
+                };
+            };
+            request?: {
+                method?: string;
+                url?: string;
+            };
+            response: {
+                statusCode: number;
+            };
+        };
+        Instant: string;
+        Count: number;
+        AppKindName: "consul" | "web" | "other";
+        HealthState: "healthy" | "healing" | "unknown" | "needs-person";
+        Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
+        AppRef: {
+            cluster: string;
+            namespace: string;
+            name: string;
+        };
+        Evidence: {
+            object: string;
+            field: string;
+            value: string;
+            at?: components["schemas"]["Instant"];
+        };
+        NextStep: {
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            by?: components["schemas"]["Instant"];
+            command?: string;
+        };
+        Verdict: {
+            state: components["schemas"]["HealthState"];
+            reason: string;
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            next?: components["schemas"]["NextStep"];
+            evidence: components["schemas"]["Evidence"][];
+        };
+        ResourceFreshness: {
+            resource: string;
+            state: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
+            since: components["schemas"]["Instant"];
+            message?: string;
+            missingVerb?: "list" | "watch";
+        };
+        ClusterStatusView: {
+            name: string;
+            title?: string;
+            state: "live" | "partial" | "stale" | "failed" | "loading";
+            configProblems?: string[];
+            message?: string;
+            notLive: components["schemas"]["ResourceFreshness"][];
+        };
+        AppSummary: {
+            id: string;
+            kind: components["schemas"]["AppKindName"];
+            state: components["schemas"]["HealthState"];
+            sentence?: string;
+            canLose?: components["schemas"]["Count"];
+            storage: components["schemas"]["Survival"];
+            identities: string;
+            entityRefs?: string[];
+            backup?: components["schemas"]["BackupStatus"];
+            changedAt?: components["schemas"]["Instant"];
+        };
+        AppListView: {
+            items: components["schemas"]["AppSummary"][];
+            total: components["schemas"]["Count"];
+            counts: {
+                healthy: components["schemas"]["Count"];
+                healing: components["schemas"]["Count"];
+                unknown: components["schemas"]["Count"];
+                "needs-person": components["schemas"]["Count"];
+            };
+            clusters: components["schemas"]["ClusterStatusView"][];
+            nextCursor?: string;
+            revision: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+            loading?: boolean;
+            problems?: string[];
+        };
+        PodView: {
+            uid: string;
+            phase: string;
+            reason?: string;
+            message?: string;
+            ready: boolean;
+            restarts: components["schemas"]["Count"];
+            createdAt?: components["schemas"]["Instant"];
+            deletionAt?: components["schemas"]["Instant"];
+            ip?: string;
+            revision?: "current" | "update" | "other";
+            containers: string[];
+        };
+        PlaceView: {
+            node: string;
+            zone?: string;
+            nodeReady?: "True" | "False" | "Unknown";
+        };
+        DnsView: {
+            resolvable: "no" | "unknown";
+            why?: string;
+        };
+        ClaimView: {
+            name?: string;
+            uid?: string;
+            phase: "Pending" | "Bound" | "Lost" | "Unknown" | "Missing";
+            why?: string;
+            comesWithPod?: boolean;
+            requestedBytes?: components["schemas"]["Count"];
+            actualBytes?: components["schemas"]["Count"];
+            storageClass?: string;
+            accessModes?: string[];
+            reclaimPolicy?: string;
+            volume?: string;
+            pinnedTo?: string[];
+            deletionAt?: components["schemas"]["Instant"];
+        };
+        VolumeView: {
+            name: string;
+            mountPath?: string;
+            source: string;
+            survival: components["schemas"]["Survival"];
+            sentence?: string;
+            claim?: components["schemas"]["ClaimView"];
+            usedBytes?: components["schemas"]["Count"];
+            capacityBytes?: components["schemas"]["Count"];
+            inodesUsed?: components["schemas"]["Count"];
+            inodes?: components["schemas"]["Count"];
+            holdsData?: boolean;
+        };
+        MemberView: {
+            name?: string;
+            address?: string;
+            nodeId?: string;
+            role: "server" | "client";
+            gossip: "alive" | "leaving" | "left" | "failed" | "unknown";
+            raft?: "leader" | "follower" | "candidate" | "none" | "unknown";
+            voter?: boolean;
+            lastIndex?: components["schemas"]["Count"];
+            lastTerm?: components["schemas"]["Count"];
+            lastContactMs?: number;
+            build?: string;
+            seenAliveBy?: components["schemas"]["Count"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        PageView: {
+            path?: string;
+            status?: number;
+            title?: string;
+            sha256?: string;
+            bytes?: components["schemas"]["Count"];
+            sibling?: "same" | "different";
+            sameAs?: components["schemas"]["Count"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        ReplacementView: {
+            at: components["schemas"]["Instant"];
+            fromUid: string;
+            toUid?: string;
+            claim: "same" | "new" | "none" | "unknown";
+            nodeId: "same" | "new" | "unknown";
+        };
+        IdentityView: {
+            ordinal: components["schemas"]["Count"];
+            name: string;
+            state: components["schemas"]["HealthState"];
+            reason: string;
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            next?: components["schemas"]["NextStep"];
+            role?: "condemned";
+            pod?: components["schemas"]["PodView"];
+            place?: components["schemas"]["PlaceView"];
+            dns?: components["schemas"]["DnsView"];
+            waitsFor?: string;
+            turn?: {
+                at: number;
+                of: number;
+            };
+            volumes: components["schemas"]["VolumeView"][];
+            member?: components["schemas"]["MemberView"];
+            page?: components["schemas"]["PageView"];
+            replaced?: components["schemas"]["ReplacementView"];
+        };
+        SetView: {
+            replicas: components["schemas"]["Count"];
+            readyReplicas: components["schemas"]["Count"];
+            startOrdinal: components["schemas"]["Count"];
+            podManagementPolicy?: "Parallel";
+            updateStrategy?: "OnDelete";
+            partition?: components["schemas"]["Count"];
+            claimRetention?: {
+                whenDeleted: "Retain" | "Delete";
+                whenScaled: "Retain" | "Delete";
+            };
+            currentRevision?: string;
+            updateRevision?: string;
+            rollout?: string;
+            service: string;
+            serviceHeadless: "yes" | "no" | "missing" | "unknown";
+            budgets?: {
+                name: string;
+                disruptionsAllowed: components["schemas"]["Count"];
+            }[];
+            apart?: {
+                verdict: "kept" | "by-chance" | "shared";
+                sentence: string;
+            };
+        };
+        QuorumView: {
+            leader?: string;
+            voters?: components["schemas"]["Count"];
+            aliveVoters?: components["schemas"]["Count"];
+            needed?: components["schemas"]["Count"];
+            canLose?: components["schemas"]["Count"];
+            sentence: string;
+        };
+        DetectedSetting: {
+            name: string;
+            value: string;
+            source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
+        };
+        AppView: {
+            ref: components["schemas"]["AppRef"];
+            kind: components["schemas"]["AppKindName"];
+            revision: number;
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+            verdict: components["schemas"]["Verdict"];
+            set: components["schemas"]["SetView"];
+            quorum?: components["schemas"]["QuorumView"];
+            identities: components["schemas"]["IdentityView"][];
+            otherMembers?: components["schemas"]["MemberView"][];
+            leftoverClaims?: components["schemas"]["ClaimView"][];
+            settings?: components["schemas"]["DetectedSetting"][];
+            notLive?: components["schemas"]["ResourceFreshness"][];
+            probingOff?: string;
+            usageUnknown?: string;
+            entityRefs?: string[];
+            pointedAt?: string[];
+            timeline?: number;
+            backup?: components["schemas"]["BackupStatus"];
+            advice?: {
+                high: components["schemas"]["Count"];
+                medium: components["schemas"]["Count"];
+                low: components["schemas"]["Count"];
+            };
+        };
+        AdviceReason: "ManagedBySource" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceItem: {
+            reason: components["schemas"]["AdviceReason"];
+            severity: "high" | "medium" | "low";
+            sentence: string;
+            risk: string;
+            remedy: string;
+            evidence: components["schemas"]["Evidence"][];
+            where: string;
+            patch?: {
+                type: "strategic" | "json" | "create";
+                object: components["schemas"]["ObjectRef"];
+                yaml: string;
+                remakes: boolean;
+            };
+            commands?: string[];
+        };
+        AdviceView: {
+            items: components["schemas"]["AdviceItem"][];
+            notChecked: {
+                reason: components["schemas"]["AdviceReason"];
+                why: string;
+            }[];
+            source?: {
+                tool: "Argo CD" | "Flux" | "Helm" | "Operator";
+                name: string;
+            };
+            asOf: components["schemas"]["Instant"];
+        };
+        ForecastQuestion: {
+            type: "lose-pods" | "delete-pods";
+            ordinals: components["schemas"]["Count"][];
+        } | {
+            type: "lose-node" | "drain-node";
+            node: string;
+        } | {
+            type: "scale";
+            replicas: number;
+        } | {
+            type: "roll-out";
+        };
+        ForecastOutcome: "unaffected" | "continues" | "interrupted" | "reduced" | "at-risk" | "blocked" | "unknown" | "quorum-lost" | "data-lost";
+        ForecastStep: {
+            identities: string[];
+            sentence: string;
+            seconds?: number[];
+            quorum?: components["schemas"]["QuorumView"];
+            writes?: "yes" | "no" | "unknown";
+            lost: string[];
+            blockers: {
+                reason: "DisruptionBudget" | "AntiAffinity" | "PinnedVolume" | "NoNode" | "NodeLost" | "EmptyDir" | "OrderedReady" | "NotReady" | "OnDelete" | "Partition";
+                object: string;
+                sentence: string;
+            }[];
+        };
+        Forecast: {
+            outcome: components["schemas"]["ForecastOutcome"];
+            sentence: string;
+            verdict?: string;
+            steps: components["schemas"]["ForecastStep"][];
+            notKnown: string[];
+        };
+        ForecastView: components["schemas"]["Forecast"] & {
+            question: components["schemas"]["ForecastQuestion"];
+            asOf: components["schemas"]["Instant"];
+        };
+        DrainOrderView: {
+            sentence: string;
+            nodes: {
+                node: string;
+                zone?: string;
+                identities: string[];
+                leads: boolean;
+                forecast: components["schemas"]["Forecast"];
+            }[];
+            otherNodes?: number;
+            asOf: components["schemas"]["Instant"];
+        };
+        GossipSight: {
+            name: string;
+            status: "alive" | "leaving" | "left" | "failed" | "unknown" | "absent";
+            address?: string;
+        };
+        ServerAnswers: {
+            ordinal: components["schemas"]["Count"];
+            name: string;
+            at?: components["schemas"]["Instant"];
+            members?: components["schemas"]["GossipSight"][];
+            state?: "leader" | "follower" | "candidate" | "shutdown" | "unknown";
+            leader?: string;
+            term?: components["schemas"]["Count"];
+            lastIndex?: components["schemas"]["Count"];
+            lastTerm?: components["schemas"]["Count"];
+            peers?: {
+                name: string;
+                voter?: boolean;
+            }[];
+        };
+        ServerDifference: {
+            reason: "TwoLeaders" | "ViewsDisagree" | "LeaderUnheard" | "Empty" | "VoterUnseen" | "OtherPeers" | "OtherTerm" | "LogBehind" | "KnownElsewhere" | "SeenDifferently";
+            servers: components["schemas"]["Count"][];
+            fields: ("members" | "state" | "leader" | "term" | "log" | "peers")[];
+            member?: string;
+            sentence: string;
+            explanation: string;
+        };
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "OthersHaveData" | "QuorumKept" | "BackupCompatible";
+        RepairRequest: {
+            repair: "quorum" | "free-rollout" | "restart" | "roll-back";
+        } | {
+            repair: "remove-peer";
+            nodeId: string;
+        } | {
+            repair: "force-leave";
+            member: string;
+        } | {
+            repair: "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim";
+            ordinal: components["schemas"]["Count"];
+        } | {
+            repair: "scale";
+            replicas: number;
+        } | {
+            repair: "restore";
+            backup: string;
+            keys?: string[];
+            prefix?: string;
+            safetyBackup?: "skip";
+        };
+        RepairPlan: {
+            guards: {
+                guard: components["schemas"]["RepairGuard"];
+                outcome: "pass" | "fail" | "unknown";
+                sentence: string;
+                evidence: components["schemas"]["Evidence"][];
+                command?: string;
+            }[];
+            refusedBy?: components["schemas"]["RepairGuard"];
+            strategy?: "restart-in-place" | "save-and-rebuild";
+            why?: string;
+            survivors: {
+                name: string;
+                nodeId: string;
+                lastTerm: components["schemas"]["Count"];
+                lastIndex: components["schemas"]["Count"];
+            }[];
+            loss?: {
+                sentence: string;
+                atLeast: components["schemas"]["Count"];
+                replicas?: string[];
+                hasOtherCopy?: boolean;
+                highest?: Record<string, unknown>;
+                isForeignBackup?: boolean;
+                isSurvivorStale?: boolean;
+                openServices?: string[];
+            };
+            steps: {
+                sentence: string;
+                commands: string[];
+                expects: string;
+                isPointOfNoReturn?: boolean;
+                action?: Record<string, unknown>;
+            }[];
+            untouched: string[];
+            revision?: string;
+            leftOut?: string[];
+            backup?: Record<string, unknown>;
+            madeAt: components["schemas"]["Instant"];
+            expiresAt: components["schemas"]["Instant"];
+        };
+        RepairPlanView: components["schemas"]["RepairPlan"] & {
+            id: string;
+            asOf: components["schemas"]["Instant"];
+        };
+        RepairApproval: {
+            id?: string;
+            request: components["schemas"]["RepairRequest"];
+            planId: string;
+            expiresAt: string;
+            name: string;
+            acceptsLoss: boolean;
+            acceptsStaleSurvivor?: boolean;
+            acceptsForeignBackup?: boolean;
+            reason: string;
+        };
+        BackupTrigger: "manual" | "schedule" | "after-repair" | "quorum-lost" | "safety" | "upload";
+        SnapshotCounts: {
+            [key: string]: components["schemas"]["Count"];
+        };
+        BackupStatus: {
+            state: "ok" | "failed" | "overdue" | "none";
+            lastAt?: components["schemas"]["Instant"];
+        };
+        Rehearsal: {
+            id: string;
+            backupId: string;
+            state: "running" | "passed" | "failed";
+            startedAt: components["schemas"]["Instant"];
+            startedBy?: string;
+            finishedAt?: components["schemas"]["Instant"];
+            restoreMs?: number;
+            counts?: components["schemas"]["SnapshotCounts"];
+            error?: string;
+        };
+        BackupView: {
+            format: 1;
+            id: string;
+            app: components["schemas"]["AppRef"];
+            setUid: string;
+            owners: string[];
+            trigger: components["schemas"]["BackupTrigger"];
+            createdBy?: string;
+            createdAt: components["schemas"]["Instant"];
+            verifiedAt: components["schemas"]["Instant"];
+            consul: {
+                index: components["schemas"]["Count"];
+                term: components["schemas"]["Count"];
+                version?: string;
+                edition?: "community" | "enterprise";
+                datacenter?: string;
+                acl?: boolean;
+                nodeIds?: string[];
+            };
+            snapshot: {
+                bytes: components["schemas"]["Count"];
+                sha256: string;
+            };
+            file: {
+                bytes: components["schemas"]["Count"];
+                sha256: string;
+                recipient: string;
+            };
+            counts?: components["schemas"]["SnapshotCounts"];
+            afterLossAt?: components["schemas"]["Instant"];
+            rehearsal?: components["schemas"]["Rehearsal"];
+            isForeign?: boolean;
+        };
+        BackupRun: {
+            id: string;
+            trigger: components["schemas"]["BackupTrigger"];
+            state: "running" | "succeeded" | "failed";
+            startedAt: components["schemas"]["Instant"];
+            finishedAt?: components["schemas"]["Instant"];
+            backupId?: string;
+            bytes?: components["schemas"]["Count"];
+            error?: string;
+        };
+        BackupsView: {
+            items: components["schemas"]["BackupView"][];
+            runs: components["schemas"]["BackupRun"][];
+            status: components["schemas"]["BackupStatus"];
+            disabled?: string;
+            schedule?: {
+                text: string;
+                source: "annotation" | "config";
+                nextAt?: components["schemas"]["Instant"];
+                error?: string;
+            };
+            warnings: string[];
+            denied: {
+                create?: string;
+                upload?: string;
+                download?: string;
+                restore?: string;
+                rehearse?: string;
+            };
+            recovery?: {
+                backupId: string;
+                lostAt: components["schemas"]["Instant"];
+                message: string;
+            };
+        };
+        KeyChange: {
+            key: string;
+            change: "added" | "changed" | "removed";
+            values?: {
+                backup?: string;
+                live?: string;
+                isTruncated?: boolean;
+            };
+        };
+        BackupDiff: {
+            backupId: string;
+            asOf: components["schemas"]["Instant"];
+            totals: {
+                added: components["schemas"]["Count"];
+                changed: components["schemas"]["Count"];
+                removed: components["schemas"]["Count"];
+                unchanged: components["schemas"]["Count"];
+            };
+            items: components["schemas"]["KeyChange"][];
+            isTruncated: boolean;
+            counts: {
+                backup: components["schemas"]["SnapshotCounts"];
+                live: components["schemas"]["SnapshotCounts"];
+            };
+        };
+        RepairBackupsView: {
+            backups: {
+                name: string;
+                bytes: number;
+                sha256: string;
+            }[];
+            off?: string;
+        };
+        RepairRun: {
+            id: string;
+            ref: components["schemas"]["AppRef"];
+            setUid: string;
+            request: components["schemas"]["RepairRequest"];
+            plan: components["schemas"]["RepairPlan"];
+            state: "running" | "done" | "stopped" | "needs-person";
+            why?: string;
+            steps: {
+                startedAt?: components["schemas"]["Instant"];
+                endedAt?: components["schemas"]["Instant"];
+                outcome?: "done" | "failed" | "unfinished";
+                notes: {
+                    at: components["schemas"]["Instant"];
+                    text: string;
+                    code?: string;
+                    backup?: string;
+                    index?: number;
+                    isLoss?: true;
+                }[];
+            }[];
+            approvedBy: string;
+            reason: string;
+            approvedAt: components["schemas"]["Instant"];
+            endedAt?: components["schemas"]["Instant"];
+            isCancelled: boolean;
+            safetyBackup?: string;
+            isSafetyBackupFailed?: true;
+            isBackupRefused?: true;
+        };
+        Bytes: string;
+        RepairsView: {
+            repairs: components["schemas"]["RepairRun"][];
+            off?: string;
+            isOffForAll?: boolean;
+        };
+        ServerViewsView: {
+            servers: components["schemas"]["ServerAnswers"][];
+            members: string[];
+            otherClients: number;
+            comparedWith?: {
+                name: string;
+                leads: boolean;
+            };
+            differences: components["schemas"]["ServerDifference"][];
+            notTold: {
+                servers: string[];
+                why: string;
+            }[];
+            asOf: components["schemas"]["Instant"];
+        };
+        HistoryView: {
+            items: (components["schemas"]["ReplacementView"] & {
+                ordinal: components["schemas"]["Count"];
+            })[];
+        };
+        TimelineEntry: {
+            at: components["schemas"]["Instant"];
+            lane: "verdict" | "identity" | "member" | "claim" | "cluster" | "action";
+            ordinal?: components["schemas"]["Count"];
+            reason: string;
+            sentence: string;
+            state?: components["schemas"]["HealthState"];
+            was?: components["schemas"]["HealthState"];
+            initiator?: string;
+            evidence: components["schemas"]["Evidence"][];
+        };
+        TimelineView: {
+            asOf: components["schemas"]["Instant"];
+            items: components["schemas"]["TimelineEntry"][];
+            nextCursor?: string;
+        };
+        TrendsView: {
+            range: "1h" | "24h" | "7d";
+            from: components["schemas"]["Instant"];
+            asOf: components["schemas"]["Instant"];
+            stepMs: components["schemas"]["Count"];
+            lanes: {
+                ordinal?: components["schemas"]["Count"];
+                spans: {
+                    from: components["schemas"]["Instant"];
+                    to: components["schemas"]["Instant"];
+                    state: components["schemas"]["HealthState"];
+                    isLeader?: true;
+                }[];
+            }[];
+            events: {
+                at: components["schemas"]["Instant"];
+                type: "replacement" | "repair" | "backup" | "backup-failed";
+                ordinal?: components["schemas"]["Count"];
+                message?: string;
+            }[];
+            replicationLag: components["schemas"]["TrendMetric"];
+            writeRate: components["schemas"]["TrendMetric"];
+            volumeUsage: components["schemas"]["TrendMetric"];
+            backupSize: components["schemas"]["TrendMetric"];
+        };
+        TrendMetric: {
+            series: {
+                name: string;
+                values: (number | null)[];
+            }[];
+            total: components["schemas"]["Count"];
+        };
+        Heartbeat: {
+            type: "heartbeat";
+            revision: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+        };
+        StreamError: {
+            type: "error";
+            revision: components["schemas"]["Count"];
+            message: string;
+        };
+        AppStreamMessage: {
+            type: "view";
+            revision: components["schemas"]["Count"];
+            view: components["schemas"]["AppView"];
+        } | components["schemas"]["Heartbeat"] | {
+            type: "gone";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | components["schemas"]["StreamError"];
+        LogEntry: {
+            time: string;
+            pod: string;
+            container: string;
+            text: string;
+            note?: "started" | "ended";
+        };
+        LogSourceView: {
+            pod: string;
+            container: string;
+            state: "opening" | "open" | "ended" | "failed";
+            message?: string;
+        };
+        LogsView: {
+            revision: components["schemas"]["Count"];
+            sources: components["schemas"]["LogSourceView"][];
+            entries: components["schemas"]["LogEntry"][];
+        };
+        LogStreamMessage: {
+            type: "entries";
+            revision: components["schemas"]["Count"];
+            entries: components["schemas"]["LogEntry"][];
+            leftOut?: number;
+            sources?: components["schemas"]["LogSourceView"][];
+        } | {
+            type: "heartbeat";
+            revision: components["schemas"]["Count"];
+        } | {
+            type: "resync";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | {
+            type: "gone";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | components["schemas"]["StreamError"];
+        FleetStreamMessage: {
+            type: "changes";
+            revision: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+            changed: components["schemas"]["AppSummary"][];
+            removed: components["schemas"]["AppRef"][];
+            clusters?: components["schemas"]["ClusterStatusView"][];
+            problems?: string[];
+        } | components["schemas"]["Heartbeat"] | {
+            type: "resync";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | components["schemas"]["StreamError"];
+        ResourceAmounts: {
+            cpu?: string;
+            memory?: string;
+        };
+        ResourceOptions: {
+            requests?: components["schemas"]["ResourceAmounts"];
+            limits?: components["schemas"]["ResourceAmounts"];
+        };
+        NoPersistence: {
+            type: "none";
+        };
+        EmptyDirPersistence: {
+            type: "emptyDir";
+        };
+        ClaimPersistence: {
+            type: "claim";
+            storageClass?: string;
+            size: string;
+            accessMode: "ReadWriteOnce" | "ReadWriteOncePod" | "ReadWriteMany";
+        };
+        ConsulOptions: {
+            kind: "consul";
+            preset: "course" | "recommended";
+            servers: 1 | 3 | 5 | 7 | 9;
+            backupSchedule?: string;
+            podSecurity?: "restricted" | "arbitrary-uid";
+            image: string;
+            persistence: components["schemas"]["NoPersistence"] | components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
+            antiAffinity: {
+                type: "required" | "preferred" | "off";
+                topologyKey: string;
+            };
+            leave: {
+                enabled: boolean;
+                gracePeriodSeconds: number;
+            };
+            gossipEncryption: boolean;
+            tls: boolean;
+            acls: boolean;
+            resources: components["schemas"]["ResourceOptions"];
+            readinessProbe: boolean;
+            podManagementPolicy: "OrderedReady" | "Parallel";
+            publishNotReadyAddresses: boolean;
+            minQuorum: number;
+        };
+        HtmlOptions: {
+            source: "generated";
+        } | {
+            source: "inline";
+            pages: {
+                [key: string]: string;
+            };
+        } | {
+            source: "git";
+            repository: string;
+            ref?: string;
+            image: string;
+        };
+        NginxOptions: {
+            podSecurity?: "restricted" | "arbitrary-uid";
+            kind: "nginx";
+            replicas: number;
+            image: string;
+            html: components["schemas"]["HtmlOptions"];
+            volume: components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
+            resources: components["schemas"]["ResourceOptions"];
+        };
+        EntityDescription: {
+            owner: string;
+            title?: string;
+            description?: string;
+            system?: string;
+        };
+        DescribedEntitiesView: {
+            items: {
+                ref: components["schemas"]["AppRef"];
+                entityRef: string;
+                description: components["schemas"]["EntityDescription"];
+                createdAt?: string;
+            }[];
+            complete: boolean;
+            clusters: components["schemas"]["ClusterStatusView"][];
+        };
+        CreateAppRequest: {
+            ref: components["schemas"]["AppRef"];
+            entityRef?: string;
+            expectedOwner?: string;
+            entity?: components["schemas"]["EntityDescription"];
+            options: components["schemas"]["ConsulOptions"] | components["schemas"]["NginxOptions"];
+        };
+        ObjectRef: {
+            apiVersion: string;
+            kind: string;
+            namespace?: string;
+            name: string;
+        };
+        PreflightReport: {
+            findings: {
+                check: "cluster" | "namespace" | "rights" | "names" | "entity" | "change" | "image" | "nodes" | "storage" | "secrets" | "admission" | "backups";
+                level: "pass" | "warning" | "unknown" | "refusal";
+                sentence: string;
+                next?: string;
+            }[];
+            allowed: boolean;
+        };
+        ObjectChange: {
+            object: components["schemas"]["ObjectRef"];
+            change: "created" | "changed" | "unchanged" | "deleted" | "kept";
+            diff: string[];
+        };
+        WriteFailure: {
+            object: components["schemas"]["ObjectRef"];
+            message: string;
+            next: string;
+        };
+        CreateAppResult: {
+            dryRun: boolean;
+            outcome: "done" | "refused" | "failed";
+            preflight: components["schemas"]["PreflightReport"];
+            changes: components["schemas"]["ObjectChange"][];
+            notes: string[];
+            failure?: components["schemas"]["WriteFailure"];
+        };
+        DeletionChoices: {
+            deleteClaims: boolean;
+            deleteSecrets: boolean;
+        };
+        DeleteAppResult: {
+            dryRun: boolean;
+            outcome: "done" | "failed";
+            changes: components["schemas"]["ObjectChange"][];
+            failure?: components["schemas"]["WriteFailure"];
+        };
+        CreateOptionsView: {
+            clusters: {
+                name: string;
+                title?: string;
+                namespaces: {
+                    name: string;
+                    exists?: boolean;
+                }[];
+                namespacePatterns?: string[];
+                schedulableNodes?: number;
+                storageClasses?: {
+                    name: string;
+                    isDefault: boolean;
+                    provisioner: string;
+                    bindingMode: "Immediate" | "WaitForFirstConsumer";
+                    reclaimPolicy: string;
+                }[];
+            }[];
+            message?: string;
+        };
+        ConsulMembersView: {
+            text: string;
+            pod: string;
+        };
+        ConsulVotersView: {
+            voters: string[];
+            pod: string;
+        };
+    };
+    responses: {
+        Error: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+            };
+        };
+    };
+    parameters: {
+        cluster: string;
+        namespace: string;
+        name: string;
+        repairId: string;
+        backupId: string;
+        previous: "true" | "false";
+        dryRun: "true" | "false";
+        after: number;
+        clusters: string[];
+        namespaces: string[];
+        kinds: components["schemas"]["AppKindName"][];
+        states: components["schemas"]["HealthState"][];
+    };
+    requestBodies: never;
+    headers: never;
+    pathItems: never;
+}
+export type $defs = Record<string, never>;
+export interface operations {
+    ListApps: {
+        parameters: {
+            query?: {
+                cluster?: components["parameters"]["clusters"];
+                namespace?: components["parameters"]["namespaces"];
+                kind?: components["parameters"]["kinds"];
+                state?: components["parameters"]["states"];
+                search?: string;
+                entityRef?: string;
+                dataAtRisk?: boolean;
+                noRecentBackup?: boolean;
+                sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "backup" | "changed";
+                order?: "asc" | "desc";
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.AppListView, components["schemas"]["AppListView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    ListEntities: {
+        parameters: {
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.DescribedEntitiesView, components["schemas"]["DescribedEntitiesView"]>;
+                };
+            };
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+        };
+    };
+    WatchFleet: {
+        parameters: {
+            query?: {
+                after?: components["parameters"]["after"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/event-stream": Conforming<model.FleetStreamMessage, components["schemas"]["FleetStreamMessage"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+        };
+    };
+    GetApp: {
+        parameters: {
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    ETag?: string;
+                    "Stateful-Apps-As-Of"?: string;
+                    "Stateful-Apps-Sent-At"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": model.SentAppView;
+                };
+            };
+            304: {
+                headers: {
+                    ETag?: string;
+                    "Stateful-Apps-As-Of"?: string;
+                    "Stateful-Apps-Sent-At"?: string;
+                    [name: string]: unknown;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    WatchApp: {
+        parameters: {
+            query?: {
+                after?: components["parameters"]["after"];
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/event-stream": SentAppStreamMessage;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetHistory: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.HistoryView, components["schemas"]["HistoryView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetTimeline: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.TimelineView, components["schemas"]["TimelineView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetTrends: {
+        parameters: {
+            query?: {
+                range?: "1h" | "24h" | "7d";
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.TrendsView, components["schemas"]["TrendsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetAdvice: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.AdviceView, components["schemas"]["AdviceView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetServerViews: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ServerViewsView, components["schemas"]["ServerViewsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetRepairPlan: {
+        parameters: {
+            query?: {
+                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "restore";
+                backup?: string;
+                key?: string[];
+                prefix?: string;
+                safetyBackup?: "skip";
+                nodeId?: string;
+                member?: string;
+                ordinal?: components["schemas"]["Count"];
+                replicas?: number;
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairPlanView, components["schemas"]["RepairPlanView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    ListRepairs: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairsView, components["schemas"]["RepairsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+        };
+    };
+    StartRepair: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.RepairApproval, components["schemas"]["RepairApproval"]>;
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairRun, components["schemas"]["RepairRun"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetRepair: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairRun, components["schemas"]["RepairRun"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    ListRepairBackups: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairBackupsView, components["schemas"]["RepairBackupsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    ReadRepairBackup: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+                file: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": Blob;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    CancelRepair: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["repairId"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RepairRun, components["schemas"]["RepairRun"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    ListBackups: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.BackupsView, components["schemas"]["BackupsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    CreateBackup: {
+        parameters: {
+            query?: {
+                wait?: "true" | "false";
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.BackupRun, components["schemas"]["BackupRun"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetBackupRun: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                runId: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.BackupRun, components["schemas"]["BackupRun"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    UploadBackup: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": Blob;
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.BackupView, components["schemas"]["BackupView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            413: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    DownloadBackup: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": Blob;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetBackupDiff: {
+        parameters: {
+            query?: {
+                prefix?: string;
+                values?: "true" | "false";
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.BackupDiff, components["schemas"]["BackupDiff"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    RehearseBackup: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["backupId"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.Rehearsal, components["schemas"]["Rehearsal"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+        };
+    };
+    GetForecast: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.ForecastQuestion, components["schemas"]["ForecastQuestion"]>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ForecastView, components["schemas"]["ForecastView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            413: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetDrainOrder: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.DrainOrderView, components["schemas"]["DrainOrderView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetLogs: {
+        parameters: {
+            query?: {
+                previous?: components["parameters"]["previous"];
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.LogsView, components["schemas"]["LogsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    WatchLogs: {
+        parameters: {
+            query?: {
+                previous?: components["parameters"]["previous"];
+                after?: number;
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/event-stream": Conforming<model.LogStreamMessage, components["schemas"]["LogStreamMessage"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            429: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetConsulMembers: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ConsulMembersView, components["schemas"]["ConsulMembersView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetConsulVoters: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ConsulVotersView, components["schemas"]["ConsulVotersView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    DeleteApp: {
+        parameters: {
+            query?: {
+                dryRun?: components["parameters"]["dryRun"];
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Omit<model.DeleteAppRequest, 'ref'>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.DeleteAppResult, components["schemas"]["DeleteAppResult"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetCreateOptions: {
+        parameters: {
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.CreateOptionsView, components["schemas"]["CreateOptionsView"]>;
+                };
+            };
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+        };
+    };
+    PreflightApp: {
+        parameters: {
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.CreateAppRequest, components["schemas"]["CreateAppRequest"]>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.PreflightReport, components["schemas"]["PreflightReport"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            413: components["responses"]["Error"];
+        };
+    };
+    CreateApp: {
+        parameters: {
+            query?: {
+                dryRun?: components["parameters"]["dryRun"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.CreateAppRequest, components["schemas"]["CreateAppRequest"]>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.CreateAppResult, components["schemas"]["CreateAppResult"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            413: components["responses"]["Error"];
+        };
+    };
+}
