@@ -158,7 +158,7 @@ describe('lossBeforeBackup', () => {
     ).toBe(expected);
   });
 
-  it('ends with a restore that only the status has seen', () => {
+  it('ends with a restore that only the status detected', () => {
     const inputs = inputsOf('new', young);
     const facts = { inputs, snapshot: fresh, backups: [flagged] };
     inputs.raft.restoredAt = at(10);
@@ -167,7 +167,7 @@ describe('lossBeforeBackup', () => {
     expect(lossBeforeBackup(facts)).toBeUndefined();
   });
 
-  it('ends with a restore by hand', () => {
+  it('ends with a manual restore', () => {
     const { inputs, probes } = consulInputs();
     const nodeIds = probes.map(({ nodeId }) => nodeId);
     const facts = {
@@ -200,7 +200,7 @@ describe('recoveryOffer', () => {
     });
   });
 
-  it('is made for AllLost, and for no other status', () => {
+  it('is offered for AllLost, and for no other status', () => {
     const inputs = inputsOf('old');
     const backups = [backup(10)];
     expect(
@@ -266,7 +266,7 @@ describe('survivingServers', () => {
     expect(survivingServers(inputs).map(it => it.ordinal)).toEqual([2, 0]);
   });
 
-  it('puts the longest log first and leaves out new servers', () => {
+  it('puts the longest log first and omits new servers', () => {
     const { inputs, probes } = consulInputs();
     inputs.raft = nextRaftRecord(undefined, inputs);
     probes[1].raft!.lastLogIndex! += 10;

@@ -85,9 +85,10 @@ function isRestoredByHand(inputs: AppInputs, since: BackupManifest): boolean {
 }
 
 /**
- * Servers that hold the cluster's data, the most up-to-date first. A new, empty
- * server is none. A server that does not answer probes comes last, with the
- * remembered end of the log: it may only be too slow for a probe's timeout.
+ * Servers that hold the cluster's data, the most up-to-date first. New, empty
+ * servers are not included. A server that does not answer probes comes last,
+ * with the remembered end of the log: it may only be too slow for a probe's
+ * timeout.
  *
  * @internal
  */

@@ -87,7 +87,7 @@ export function parseBackupSchedule(input: string): BackupSchedule {
     text
       .replace(/^@?every (?=[a-oq-z])/, '1 ')
       .replace(/^@?every /, '')
-      .replace(/([a-z])(?:,| and )/g, '$1 '),
+      .replace(/([a-z]) and /g, '$1,'),
   );
   if (ms === undefined) {
     return text.split(' ').length === 5
@@ -136,13 +136,18 @@ function parseInterval(text: string): number | undefined {
   // In ISO 8601, M means minutes only after the T.
   const iso = /^p((?:\d+[wd])*)(?:t((?:\d+[hms])+))?$/.exec(text);
   const terms = iso ? `${iso[1]}${iso[2] ?? ''}` : text;
-  if (!/^(\d+(\.\d+)? ?[a-z]+ ?)+$/.test(terms)) return undefined;
+  if (!/^(\d+(\.\d+)? ?[a-z]+[ ,]?)+$/.test(terms)) return undefined;
   let total = 0;
-  for (const term of terms.match(/[\d.]+ ?[a-z]+/g) ?? []) {
-    const name = term.replace(/^[\d. ]+/, '');
-    const unit = UNITS.find(([pattern]) => pattern.test(name));
-    if (!unit) return undefined;
-    total += parseFloat(term) * unit[1];
+  let smallestMs = Infinity;
+  for (const [, comma, amount, name] of terms.matchAll(
+    /(,?)([\d.]+) ?([a-z]+)/g,
+  )) {
+    const unitMs = UNITS.find(([pattern]) => pattern.test(name))?.[1];
+    if (!unitMs) return undefined;
+    // "1h, 30m" is one interval, but "6h, 12h" is a list and must not be summed.
+    if (comma && unitMs >= smallestMs) return undefined;
+    smallestMs = Math.min(smallestMs, unitMs);
+    total += Number(amount) * unitMs;
   }
   return Math.round(total);
 }

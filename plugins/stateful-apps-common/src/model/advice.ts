@@ -1,17 +1,21 @@
 import { ObjectRef } from './create';
 import { Evidence } from './health';
 
-/** How much may be lost where an advice is not taken, most first. @public */
+/** How much is at risk if a recommendation is not applied. @public */
 export type AdviceSeverity = 'high' | 'medium' | 'low';
 
-/** All severities, the gravest first. @public */
+/** All severities, highest first. @public */
 export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
   'high',
   'medium',
   'low',
 ];
 
-/** What advice is given on, in the order in which it is looked for. @public */
+/**
+ * The reason codes of recommendations, in the order in which they are checked.
+ *
+ * @public
+ */
 export const ADVICE_REASONS = [
   'ManagedBySource',
   'NoPersistence',
@@ -37,54 +41,60 @@ export const ADVICE_REASONS = [
   'SamePage',
 ] as const;
 
-/** Machine reason of an advice, stable across versions. @public */
+/** The reason code of a recommendation, stable across versions. @public */
 export type AdviceReason = (typeof ADVICE_REASONS)[number];
 
-/**
- * A change as a person would apply it.
- *
- * @public
- */
+/** A change that an operator can apply with kubectl. @public */
 export interface AdvicePatch {
   /**
-   * - `strategic` and `json`: as `kubectl patch --type` takes it.
-   * - `create`: a whole object that does not exist yet, or a `List` of it and what it needs.
+   * - `strategic` and `json`: the value for `kubectl patch --type`.
+   * - `create`: a new object, or a `List` of that object and its dependencies.
    */
   type: 'strategic' | 'json' | 'create';
-  /** What it is applied to, or what it makes. */
+  /** The object that is patched or created. */
   object: ObjectRef;
   yaml: string;
-  /** Whether Kubernetes refuses it for the object that exists, which then has to be made anew. */
+  /**
+   * Whether Kubernetes rejects the change for the existing object, which must
+   * then be recreated.
+   */
   remakes: boolean;
 }
 
-/**
- * One thing about an app that may cost something one day, and what to do about
- * it.
- *
- * @public
- */
+/** A recommendation: one risk in an app's setup, and its fix. @public */
 export interface AdviceItem {
   reason: AdviceReason;
   severity: AdviceSeverity;
-  /** What is the case. */
+  /** What was found. */
   sentence: string;
-  /** What it may cost. */
+  /** What can go wrong. */
   risk: string;
-  /** What to do, and what that does to the app while it runs. */
+  /** The fix, and its effect on the running app. */
   remedy: string;
   evidence: Evidence[];
-  /** Where the change is made: in the object, or in the source that it comes from. */
+  /**
+   * Where to make the change: in the object, or in the source that manages it.
+   */
   where: string;
-  /** Left out where the change cannot be told exactly; `remedy` then says what to look for. */
+  /**
+   * Absent if the exact change cannot be determined; `remedy` then describes
+   * what to look for.
+   */
   patch?: AdvicePatch;
-  /** Shell commands that do it, each to be run only if the one before has succeeded; with a patch, they expect its YAML in `advice.yaml`. */
+  /**
+   * Shell commands that apply the fix. Run each only if the previous command
+   * succeeded. They expect the patch's YAML in `advice.yaml`.
+   */
   commands?: string[];
 }
 
-/** What the app's objects are made from, so that changes belong there. @public */
+/**
+ * The tool that manages the app's objects. Changes belong in its source.
+ *
+ * @public
+ */
 export interface AdviceSource {
-  /** `Operator` stands for whatever sets a controlling `ownerReference`. */
+  /** `Operator` is any controller that sets a controlling `ownerReference`. */
   tool: 'Argo CD' | 'Flux' | 'Helm' | 'Operator';
   /** Its Application, Kustomization, HelmRelease or release, or the owner as `Kind/name`. */
   name: string;
@@ -92,21 +102,21 @@ export interface AdviceSource {
   isInferred?: true;
 }
 
-/** How many advices there are of each severity. @public */
+/** The number of recommendations by severity. @public */
 export type AdviceCounts = Record<AdviceSeverity, number>;
 
-/** All that is advised for one app. @public */
+/** All recommendations for one app. @public */
 export interface Advice {
-  /** The gravest first. */
+  /** Highest severity first. */
   items: AdviceItem[];
-  /** What could not be looked at and why, one sentence each: without advice on it, it is not known to be well. */
+  /** Skipped checks, each with its reason. A skipped check has not passed. */
   notChecked: Array<{ reason: AdviceReason; why: string }>;
-  /** Left out where no such mark was found. */
+  /** Absent if no marker of a managing tool was found. */
   source?: AdviceSource;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/advice`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/advice`. @public */
 export interface AdviceView extends Advice {
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
 }

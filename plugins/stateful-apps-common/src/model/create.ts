@@ -2,17 +2,17 @@ import { AppRef } from './ref';
 import { ClusterStatusView } from './view';
 
 /**
- * What is asked and answered when an app is created, checked beforehand or
- * deleted. No secret is ever part of it.
+ * Requests and responses for the preflight, creation and deletion of an app.
+ * They never contain secrets.
  */
 
-/** Where the data of one identity lie. @public */
+/** Where each replica stores its data. @public */
 export type PersistenceOptions =
   | { type: 'none' }
   | { type: 'emptyDir' }
   | {
       type: 'claim';
-      /** Left out: the cluster's default class. */
+      /** Default: the cluster's default StorageClass. */
       storageClass?: string;
       /** A Kubernetes quantity, for example `1Gi`. */
       size: string;
@@ -35,7 +35,7 @@ export interface ResourceOptions {
  */
 export type PodSecurity = 'restricted' | 'arbitrary-uid';
 
-/** A Consul cluster with every choice made. @public */
+/** The options of a Consul cluster, with all defaults applied. @public */
 export interface ConsulOptions {
   kind: 'consul';
   preset: 'course' | 'recommended';
@@ -47,17 +47,23 @@ export interface ConsulOptions {
     type: 'required' | 'preferred' | 'off';
     topologyKey: string;
   };
-  /** Whether a pod that is shut down leaves the cluster first, and how long it may take over its end, in seconds. */
+  /**
+   * Whether a terminating pod leaves the cluster first, and its termination
+   * grace period.
+   */
   leave: { enabled: boolean; gracePeriodSeconds: number };
   gossipEncryption: boolean;
   tls: boolean;
   acls: boolean;
   resources: ResourceOptions;
-  /** A probe that asks the server itself and does not depend on a leader. */
+  /**
+   * Adds a readiness probe that queries the local server and does not depend on
+   * a leader.
+   */
   readinessProbe: boolean;
   podManagementPolicy: 'OrderedReady' | 'Parallel';
   publishNotReadyAddresses: boolean;
-  /** Of autopilot; `0` is Consul's own default. */
+  /** Autopilot's `min_quorum`. `0` is Consul's default. */
   minQuorum: number;
   /** Value of the StatefulSet's annotation `stateful-apps.io/backup-schedule`. Default: no annotation. */
   backupSchedule?: string;
@@ -65,7 +71,7 @@ export interface ConsulOptions {
   podSecurity?: PodSecurity;
 }
 
-/** What each identity of a web app serves. @public */
+/** The content that each replica of a web app serves. @public */
 export type HtmlOptions =
   | { source: 'generated' }
   /** Pages by ordinal, in decimal: `{ "0": "<h1>..." }`. */
@@ -73,7 +79,7 @@ export type HtmlOptions =
   /** A repository with a folder for each ordinal, cloned by an init container. */
   | { source: 'git'; repository: string; ref?: string; image: string };
 
-/** A web app of nginx with every choice made. @public */
+/** The options of an nginx web app, with all defaults applied. @public */
 export interface NginxOptions {
   kind: 'nginx';
   /** 1 to 50. */
@@ -90,8 +96,8 @@ export interface NginxOptions {
 export type AppOptions = ConsulOptions | NginxOptions;
 
 /**
- * How the catalog describes a component that no file in a repository
- * describes. It stands on the StatefulSet as JSON, where the catalog reads it.
+ * Catalog metadata of a component that has no `catalog-info.yaml`. It is stored
+ * as JSON on the StatefulSet, where the catalog reads it.
  *
  * @public
  */
@@ -107,9 +113,12 @@ export interface EntityDescription {
 /** @public */
 export interface CreateAppRequest {
   ref: AppRef;
-  /** The catalog entity that the StatefulSet points back at. */
+  /** The catalog entity that the StatefulSet is linked to. */
   entityRef?: string;
-  /** Only with an `entityRef` of a component: has the catalog know it from the StatefulSet. */
+  /**
+   * Registers the entity in the catalog from the StatefulSet. Requires an
+   * `entityRef` of a component.
+   */
   entity?: EntityDescription;
   /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
   expectedOwner?: string;
@@ -124,7 +133,7 @@ export interface ObjectRef {
   name: string;
 }
 
-/** What a preflight looks at, in the order in which it tells. @public */
+/** The preflight checks, in the order in which they are reported. @public */
 export type PreflightCheckName =
   | 'cluster'
   | 'namespace'
@@ -142,11 +151,14 @@ export type PreflightCheckName =
 /** @public */
 export interface PreflightFinding {
   check: PreflightCheckName;
-  /** Nothing is written where there is a `refusal`; `unknown` could not be checked. */
+  /**
+   * A `refusal` prevents all writes. `unknown` means that the check could not
+   * run.
+   */
   level: 'pass' | 'warning' | 'unknown' | 'refusal';
   /** What was found, on which object. */
   sentence: string;
-  /** What to do about it; left out where nothing need be done. */
+  /** How to fix it. Absent if no action is needed. */
   next?: string;
 }
 
@@ -161,7 +173,10 @@ export interface PreflightReport {
 export interface ObjectChange {
   object: ObjectRef;
   change: 'created' | 'changed' | 'unchanged' | 'deleted' | 'kept';
-  /** Lines that begin with `+`, `-` or a blank, as a person reads a diff of YAML; values of Secrets are never in it. */
+  /**
+   * A YAML diff: each line begins with `+`, `-` or a space. It never contains
+   * the values of Secrets.
+   */
   diff: string[];
 }
 
@@ -169,24 +184,27 @@ export interface ObjectChange {
 export interface CreateAppResult {
   dryRun: boolean;
   /**
-   * - `done`: all objects are as asked for.
-   * - `refused`: the preflight refuses; nothing was written.
-   * - `failed`: a write was refused; `changes` tells what exists by now.
+   * - `done`: all objects match the request.
+   * - `refused`: the preflight failed; nothing was written.
+   * - `failed`: a write was rejected; `changes` lists what exists so far.
    */
   outcome: 'done' | 'refused' | 'failed';
   preflight: PreflightReport;
-  /** In the order of writing. */
+  /** In the order in which they are written. */
   changes: ObjectChange[];
-  /** What a reader should know besides, one sentence each: for example that only the schema was checked, as the namespace does not exist yet. */
+  /**
+   * Additional notes, one sentence each. For example, only the schema was
+   * checked because the namespace does not exist yet.
+   */
   notes: string[];
-  /** Where it ended, why, and how to go on or remove what exists. */
+  /** The object that failed, the cause, and how to continue or clean up. */
   failure?: { object: ObjectRef; message: string; next: string };
 }
 
 /** @public */
 export interface DeleteAppRequest {
   ref: AppRef;
-  /** Whether the claims of its identities go too, and their data with them. */
+  /** Whether to also delete the PVCs of the replicas, and their data. */
   deleteClaims: boolean;
   deleteSecrets: boolean;
 }
@@ -195,12 +213,12 @@ export interface DeleteAppRequest {
 export interface DeleteAppResult {
   dryRun: boolean;
   outcome: 'done' | 'failed';
-  /** Deleted and kept objects, claims and Secrets among them either way. */
+  /** Deleted and kept objects, always including PVCs and Secrets. */
   changes: ObjectChange[];
   failure?: { object: ObjectRef; message: string; next: string };
 }
 
-/** A storage class as a choice. @public */
+/** A StorageClass that the caller can select. @public */
 export interface StorageClassChoice {
   name: string;
   isDefault: boolean;
@@ -209,10 +227,10 @@ export interface StorageClassChoice {
   reclaimPolicy: string;
 }
 
-/** A namespace as a choice. @public */
+/** A namespace that the caller can select. @public */
 export interface NamespaceChoice {
   name: string;
-  /** `false` where it is made along with the app; left out where it is not known. */
+  /** `false` if it is created with the app. Absent if unknown. */
   exists?: boolean;
 }
 
@@ -223,50 +241,64 @@ export interface ClusterChoice {
   namespaces: NamespaceChoice[];
   /** Patterns such as `team-*`. Any matching namespace can be entered. Absent if there are none. */
   namespacePatterns?: string[];
-  /** Nodes that pods can be scheduled on; left out where nodes may not be read. */
+  /**
+   * The number of schedulable nodes. Absent without permission to list nodes.
+   */
   schedulableNodes?: number;
-  /** Left out where classes may not be read. */
+  /** Absent without permission to list StorageClasses. */
   storageClasses?: StorageClassChoice[];
 }
 
-/** Answer of `GET /create/options`. @public */
+/** Response of `GET /create/options`. @public */
 export interface CreateOptionsView {
   clusters: ClusterChoice[];
-  /** Why there is no cluster to choose, and what to change; left out where there is one. */
+  /**
+   * Why no cluster is available, and how to fix that. Absent if `clusters` is
+   * not empty.
+   */
   message?: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/consul-members`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/consul-members`. @public */
 export interface ConsulMembersView {
   /** What `consul members` prints in one of the pods. */
   text: string;
-  /** The pod that it ran in. */
+  /** The pod in which the command ran. */
   pod: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/consul-voters`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/consul-voters`. @public */
 export interface ConsulVotersView {
-  /** Names of the servers that vote, as `consul operator raft list-peers` has them in one of the pods; `(unknown)` of those that Consul has no name for. */
+  /**
+   * Names of the voters, from `consul operator raft list-peers` in one of the
+   * pods. Consul reports a voter without a name as `(unknown)`.
+   */
   voters: string[];
-  /** The pod that it ran in. */
+  /** The pod in which the command ran. */
   pod: string;
 }
 
-/** A component that the StatefulSet of its app describes. @public */
+/** A catalog component that is described on its StatefulSet. @public */
 export interface DescribedEntity {
   ref: AppRef;
   /** `component:namespace/name`, in lower case. */
   entityRef: string;
   description: EntityDescription;
-  /** When the StatefulSet was made, ISO 8601; of several that describe one component the oldest does. */
+  /**
+   * When the StatefulSet was created, ISO 8601. If several describe one
+   * component, the oldest wins.
+   */
   createdAt?: string;
 }
 
-/** Answer of `GET /entities`. @public */
+/** Response of `GET /entities`. @public */
 export interface DescribedEntitiesView {
   items: DescribedEntity[];
-  /** Whether these are all that there are: what is missing in a whole answer has gone. */
+  /**
+   * Whether `items` is complete. Only then does a missing entity mean that it
+   * was deleted.
+   */
   complete: boolean;
-  /** Of a cluster that is not read as a whole, entities may be missing. */
+  /** Entities may be missing for a cluster that is not fully readable. */
   clusters: ClusterStatusView[];
 }

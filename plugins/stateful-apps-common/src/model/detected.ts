@@ -1,4 +1,4 @@
-/** The kinds of stateful app that are told apart. @public */
+/** The kinds of stateful app that the plugin distinguishes. @public */
 export type AppKindName = 'consul' | 'web' | 'other';
 
 /**
@@ -7,11 +7,15 @@ export type AppKindName = 'consul' | 'web' | 'other';
  * @public
  */
 export interface DetectedSetting {
-  /** Name of the setting in the app's own words, for example `data-dir`. */
+  /** The app's own name for the setting, for example `data-dir`. */
   name: string;
-  /** Value as text; never a secret: keys and tokens say only `set`. */
+  /** The value as text. Keys and tokens are shown only as `set`. */
   value: string;
-  /** Where it was read. `config` is configuration that stands in the pod template itself, `ports` the ports of its container, `server` what the running servers say of their own. */
+  /**
+   * Where it was read. `config` is inline configuration in the pod template,
+   * `ports` is the container's ports, and `server` is what the running servers
+   * report.
+   */
   source:
     | 'args'
     | 'config'
@@ -32,9 +36,12 @@ export interface AppEndpoint {
   container: string;
   scheme: 'http' | 'https';
   port: number;
-  /** Port at which the same is served by TLS besides, where one is known. */
+  /** The port that also serves the API over TLS, if known. */
   tlsPort?: number;
-  /** Consul: the name in its servers' certificates, where it is not `server.dc1.consul`. */
+  /**
+   * Consul: the name in the server certificates, unless it is
+   * `server.dc1.consul`.
+   */
   serverName?: string;
   /** Web: the path to request. Default: `/`. */
   path?: string;
@@ -65,9 +72,9 @@ export interface DetectedApp {
   endpoint?: AppEndpoint;
   /** Directory in which the app keeps its data, and the container that has it. */
   data?: DataDirectory;
-  /** Consul: number of servers that it waits for before it bootstraps. */
+  /** Consul: the number of servers required to bootstrap the cluster. */
   bootstrapExpect?: number;
-  /** Consul: how its servers are run; left out for other kinds. */
+  /** Consul: how the servers are run. Absent for other kinds. */
   consul?: ConsulTraits;
   /** Kind `other`: a container that looks like Consul. It is queried, and becomes the app if it reports to be a server. */
   candidate?: DetectedApp;
@@ -75,57 +82,86 @@ export interface DetectedApp {
   annotationErrors?: string[];
 }
 
-/** A word of a container's command or arguments that can be told and changed. @public */
+/**
+ * One element of a container's `command` or `args` that can be shown and
+ * patched.
+ *
+ * @public
+ */
 export interface ArgumentFacts {
-  /** JSON pointer of the word in its container, for example `args/1`. */
+  /** JSON pointer of the element within its container, for example `args/1`. */
   path: string;
   value: string;
 }
 
-/** What a command of Consul in a server's container is given. @public */
+/**
+ * The credentials and address available to a `consul` command in a server's
+ * container.
+ *
+ * @public
+ */
 export interface ConsulCommandAccess {
-  /** Whether it is given a token; `unknown` where env comes from elsewhere. */
+  /**
+   * Whether it has a token. `unknown` if the environment comes from a source
+   * that is not read.
+   */
   token: 'yes' | 'no' | 'unknown';
   /** Whether it is given an `https` address. */
   httpsAddress: 'yes' | 'no' | 'unknown';
 }
 
 /**
- * What else the pod template says about Consul's servers, as far as advice
- * rests on it. No value of a key or token is in it.
+ * Details of Consul's pod template that recommendations depend on. It contains
+ * no keys or tokens.
  *
  * @public
  */
 export interface ConsulTraits {
-  /** Where further settings may stand that are not read, for example `/consul/config`; empty where all are read. */
+  /**
+   * Sources of further settings that the plugin does not read, for example
+   * `/consul/config`. Empty if all are read.
+   */
   unread: string[];
-  /** Whether the template leaves open that the agent is a client of a cluster that runs elsewhere. */
+  /** Set if the agent may be a client of a cluster that runs elsewhere. */
   mayBeClient?: true;
   /** Whether the image is HashiCorp's own, whose defaults are known. */
   isOfficialImage?: true;
-  /** Which container of the template it is, counted from 0. */
+  /** Zero-based index of the Consul container in the template. */
   container: number;
-  /** The list that one more argument of the agent can be added to; left out where it is started by a script. */
+  /**
+   * The list to which an agent argument can be appended. Absent if a script
+   * starts the agent.
+   */
   append?: 'command' | 'args';
-  /** Whether access control is on; left out where it is not known. */
+  /** Whether ACLs are enabled. Absent if unknown. */
   acl?: boolean;
-  /** `autopilot.min_quorum` as it is read; left out where it is set nowhere that is read. */
+  /** `autopilot.min_quorum`. Absent if no readable source sets it. */
   minQuorum?: number;
-  /** Whether `leave_on_terminate` is read to be on. */
+  /** Whether a readable source enables `leave_on_terminate`. */
   leavesOnTerminate: boolean;
-  /** What env gives to every command. */
+  /** What the container's environment provides to every command. */
   env: ConsulCommandAccess;
   /** The hook that runs `consul leave` before the container is stopped. */
   preStop?: ConsulCommandAccess;
-  /** The word that holds `bootstrap-expect`. */
+  /** The argument that sets `bootstrap-expect`. */
   bootstrapExpect?: ArgumentFacts;
-  /** Each `retry-join` by Kubernetes labels that names its namespace, or names none and so looks in `default`; not those that take it from a variable. */
+  /**
+   * Each `retry-join` with the `k8s` provider, and its namespace (`default` if
+   * it names none). Entries that take the namespace from a variable are
+   * omitted.
+   */
   joins: Array<{ namespace: string; argument?: ArgumentFacts }>;
-  /** Probes whose failure has the kubelet kill the container, and that fail without a leader. */
+  /**
+   * Liveness and startup probes that fail without a leader, so the kubelet
+   * kills the container.
+   */
   leaderProbes: Array<{
     container: string;
     probe: 'livenessProbe' | 'startupProbe';
-    /** What it asks, for example `consul operator raft list-peers`. */
+    /**
+     * The probe's command or request, for example
+     * `consul operator raft list-peers`.
+     */
     asks: string;
   }>;
   /** Liveness and startup probes that query Consul's API on another port than the template gives it. */
@@ -133,7 +169,7 @@ export interface ConsulTraits {
     probe: 'livenessProbe' | 'startupProbe';
     port: number;
   }>;
-  /** What the servers' readiness probe asks, where it fails without a leader: pods are not ready then. */
+  /** The readiness probe's command or request, if it fails without a leader. */
   readyBy?: string;
   /** The container that runs `consul snapshot agent`. */
   snapshotAgent?: string;

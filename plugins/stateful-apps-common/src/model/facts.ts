@@ -2,18 +2,18 @@ import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 
 /**
- * What is kept of the Kubernetes objects: only the fields that are used, with
- * their Kubernetes names where they have one. Instants are ISO 8601 strings,
- * sizes are bytes. Never here: Secret data, `managedFields`,
- * `last-applied-configuration`. Of env values and arguments there is only what
- * a `DetectedApp` names.
+ * The fields of Kubernetes objects that the plugin uses, under their Kubernetes
+ * names if they have one. Timestamps are ISO 8601 strings, and sizes are bytes.
+ *
+ * Secret data, `managedFields` and `last-applied-configuration` are never kept.
+ * Environment values and arguments are kept only as part of `DetectedApp`.
  */
 
 /** Fields that every object has. @public */
 export interface ObjectFacts {
   uid: string;
   name: string;
-  /** Left out for cluster-scoped objects. */
+  /** Absent for cluster-scoped objects. */
   namespace?: string;
   resourceVersion: string;
   creationTimestamp?: string;
@@ -33,7 +33,7 @@ export interface VolumeMountFacts {
   /** Name of the pod's volume. */
   volume: string;
   mountPath: string;
-  /** As it stands: that of `subPathExpr` has variables in it. */
+  /** `subPath`, or `subPathExpr` with its variables unexpanded. */
   subPath?: string;
   /** Set if `subPathExpr` yields another directory in each pod, or on each node. */
   subPathPer?: 'pod' | 'node';
@@ -44,9 +44,9 @@ export interface PodVolumeFacts {
   name: string;
   /** The key of the volume source as in the API: `persistentVolumeClaim`, `emptyDir`, `hostPath`, `configMap`, `ephemeral`, … */
   source: string;
-  /** For `persistentVolumeClaim` and `ephemeral`: the claim's name. */
+  /** For `persistentVolumeClaim` and `ephemeral`: the name of the PVC. */
   claimName?: string;
-  /** For `emptyDir`: `Memory` or left out. */
+  /** For `emptyDir`: `Memory`, or absent. */
   medium?: string;
   /** For `hostPath`. */
   path?: string;
@@ -60,15 +60,19 @@ export interface ClaimTemplateFacts {
   requestedBytes?: number;
 }
 
-/** Rules of a pod template that keep pods of its own StatefulSet apart. @public */
+/** Scheduling rules that spread the pods of a StatefulSet. @public */
 export interface SeparationFacts {
   rules: Array<{
     by: 'podAntiAffinity' | 'topologySpreadConstraints';
-    /** Whether a pod rather waits than breaks it. */
+    /** Whether a pod stays Pending if the rule cannot be met. */
     required: boolean;
     topologyKey: string;
   }>;
-  /** Number of terms of `podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution`, also those that speak of other pods. */
+  /**
+   * The number of terms in
+   * `podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution`, including
+   * terms that select other pods.
+   */
   requiredTerms: number;
 }
 
@@ -76,11 +80,13 @@ export interface SeparationFacts {
 export interface StatefulSetFacts extends ObjectFacts {
   generation: number;
   labels: Readonly<Record<string, string>>;
-  /** Our own annotations and those by which Argo CD, Flux and Helm mark what they manage; no others. */
+  /**
+   * Only this plugin's annotations and the markers of Argo CD, Flux and Helm.
+   */
   annotations: Readonly<Record<string, string>>;
-  /** `.spec.replicas`, 1 where it is left out. */
+  /** `.spec.replicas`. Default: 1. */
   replicas: number;
-  /** `.spec.ordinals.start`, 0 where it is left out. */
+  /** `.spec.ordinals.start`. Default: 0. */
   startOrdinal: number;
   serviceName: string;
   podManagementPolicy: 'OrderedReady' | 'Parallel';
@@ -93,7 +99,7 @@ export interface StatefulSetFacts extends ObjectFacts {
   minReadySeconds: number;
   /** `.spec.selector.matchLabels`. */
   matchLabels: Readonly<Record<string, string>>;
-  /** `.spec.selector.matchExpressions`; left out where there are none. */
+  /** `.spec.selector.matchExpressions`. Absent if there are none. */
   matchExpressions?: LabelRequirement[];
   templateLabels: Readonly<Record<string, string>>;
   claimTemplates: ClaimTemplateFacts[];
@@ -104,11 +110,17 @@ export interface StatefulSetFacts extends ObjectFacts {
   templateVolumes: PodVolumeFacts[];
   templateMounts: VolumeMountFacts[];
   terminationGracePeriodSeconds: number;
-  /** What keeps its pods on different nodes; left out where it was not looked for. */
+  /**
+   * The rules that spread its pods across nodes. Absent if they were not
+   * checked.
+   */
   separation?: SeparationFacts;
-  /** Names of the volumes that init containers mount; left out where there are none. */
+  /** Names of the volumes that init containers mount. Absent if there are none. */
   initVolumes?: string[];
-  /** What kind of app the pod template runs and how it is set up; read from the whole template before the arguments are dropped. */
+  /**
+   * The kind and settings of the app, detected from the full pod template
+   * before the arguments are dropped.
+   */
   app: DetectedApp;
   status: {
     observedGeneration?: number;
@@ -126,9 +138,9 @@ export interface ContainerFacts {
   name: string;
   image: string;
   init: boolean;
-  /** An init container that runs on beside the others, by `restartPolicy: Always`. */
+  /** Set for an init container with `restartPolicy: Always`. */
   sidecar?: true;
-  /** `containerStatuses[].containerID`; left out before the container exists. */
+  /** `containerStatuses[].containerID`. Absent before the container exists. */
   containerId?: string;
   ready: boolean;
   restartCount: number;
@@ -138,18 +150,21 @@ export interface ContainerFacts {
   message?: string;
   exitCode?: number;
   startedAt?: string;
-  /** Why it ended the last time. */
+  /** The container's last termination. */
   lastTermination?: { reason?: string; exitCode?: number; finishedAt?: string };
 }
 
-/** Taints that a pod bears. @public */
+/** A toleration of a pod. @public */
 export interface TolerationFacts {
-  /** Left out: every key. */
+  /** Absent: matches every key. */
   key?: string;
-  /** `Equal`: with this value only, or with none. */
+  /**
+   * `Equal` matches only `value`, or a taint without a value if `value` is
+   * absent.
+   */
   operator: 'Equal' | 'Exists';
   value?: string;
-  /** Left out: every effect. */
+  /** Absent: matches every effect. */
   effect?: string;
 }
 
@@ -171,9 +186,12 @@ export interface PodFacts extends ObjectFacts {
   podIP?: string;
   startTime?: string;
   deletionGracePeriodSeconds?: number;
-  /** How long after the loss of its node it is deleted; left out where it stays. */
+  /**
+   * Seconds until the pod is evicted from an unreachable node. Absent if it is
+   * never evicted.
+   */
   toleratesUnreachableSeconds?: number;
-  /** What it bears for as long as it runs; left out where that is nothing. */
+  /** Tolerations without a time limit. Absent if there are none. */
   tolerations?: TolerationFacts[];
   conditions: Array<{
     type: string;
@@ -190,11 +208,14 @@ export interface PodFacts extends ObjectFacts {
 /** @public */
 export interface ClaimFacts extends ObjectFacts {
   labels: Readonly<Record<string, string>>;
-  /** Our own annotations; left out where there are none. */
+  /** Only this plugin's annotations. Absent if there are none. */
   annotations?: Readonly<Record<string, string>>;
   owner?: OwnerFacts;
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown';
-  /** Left out: the default class is to be given. Empty: it asks for a volume without a class. */
+  /**
+   * Absent: the default StorageClass applies. Empty: the PVC requests a volume
+   * without a StorageClass.
+   */
   storageClassName?: string;
   volumeName?: string;
   accessModes: string[];
@@ -211,7 +232,7 @@ export interface PersistentVolumeFacts extends ObjectFacts {
   claim?: { namespace: string; name: string; uid?: string };
   /** Source key as in the API: `local`, `hostPath`, `csi`, `nfs`, … */
   source: string;
-  /** Names or host names of the nodes that the node affinity allows; left out where it does not restrict by node. */
+  /** Names or host names of the nodes that the node affinity allows. Absent if it does not restrict by node. */
   pinnedToNodes?: string[];
   /** Zones (`topology.kubernetes.io/zone`) that the node affinity allows. */
   pinnedToZones?: string[];
@@ -273,7 +294,7 @@ export interface VolumeAttachmentFacts extends ObjectFacts {
 /** @public */
 export interface DisruptionBudgetFacts extends ObjectFacts {
   matchLabels: Readonly<Record<string, string>>;
-  /** Left out where there are none. */
+  /** Absent if there are none. */
   matchExpressions?: LabelRequirement[];
   minAvailable?: string;
   maxUnavailable?: string;
@@ -283,7 +304,7 @@ export interface DisruptionBudgetFacts extends ObjectFacts {
 /** @public */
 export interface ServiceFacts extends ObjectFacts {
   headless: boolean;
-  /** `.spec.type`; left out where it is `ClusterIP`. */
+  /** `.spec.type`. Absent if it is `ClusterIP`. */
   type?: string;
   selector: Readonly<Record<string, string>>;
   publishNotReadyAddresses: boolean;

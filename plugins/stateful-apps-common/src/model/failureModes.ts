@@ -1,8 +1,8 @@
 /**
- * All that the verdict on an app can be, each with a line on when it is given.
- * They stand in the order in which they are looked for: what makes all else
- * unknown, what a person must do, what is not known, what heals by itself.
- * `docs/failure-modes.md` tells more of each.
+ * Every reason code of an app's status, with a description of when it applies.
+ * They are listed in the order in which they are checked: conditions that make
+ * everything else unknown, then action required, unknown and healing. See
+ * `docs/failure-modes.md` for details.
  *
  * @public
  */
@@ -78,5 +78,5 @@ export const FAILURE_MODES = {
   Healthy: 'All desired replicas are healthy.',
 } as const;
 
-/** Machine reason of the verdict on an app, stable across versions. @public */
+/** The reason code of an app's status, stable across versions. @public */
 export type FailureMode = keyof typeof FAILURE_MODES;

@@ -2,12 +2,12 @@ import { FailureMode } from './failureModes';
 import { QuorumView } from './view';
 
 /**
- * A question that begins with "what if". Numbers are ordinals and replicas of
- * the StatefulSet.
+ * A what-if scenario. Numbers are ordinals or replica counts of the
+ * StatefulSet.
  *
- * - `lose-pods`: pods end at once, without leaving: a crash, a forced deletion.
- * - `delete-pods`: pods are deleted together, and end as they are told to.
- * - `lose-node`: a machine is gone, and does not come back.
+ * - `lose-pods`: pods stop abruptly, as in a crash or a forced deletion.
+ * - `delete-pods`: pods are deleted together, and terminate gracefully.
+ * - `lose-node`: a host is lost permanently.
  * - `drain-node`: `kubectl drain`.
  * - `scale`: `kubectl scale`.
  * - `roll-out`: `kubectl rollout restart`.
@@ -22,7 +22,11 @@ export type ForecastQuestion =
   | { type: 'scale'; replicas: number }
   | { type: 'roll-out' };
 
-/** How it would go, from best to worst, each with a line on when it is said. @public */
+/**
+ * The outcomes of a forecast, from best to worst, each with a description.
+ *
+ * @public
+ */
 export const FORECAST_OUTCOMES = {
   unaffected: 'The app is not affected.',
   continues: 'The app stays available and recovers automatically.',
@@ -43,7 +47,7 @@ export const FORECAST_OUTCOMES = {
 /** @public */
 export type ForecastOutcome = keyof typeof FORECAST_OUTCOMES;
 
-/** What keeps something from going on. @public */
+/** Something that blocks a step of a scenario. @public */
 export interface ForecastBlocker {
   reason:
     | 'DisruptionBudget'
@@ -56,45 +60,50 @@ export interface ForecastBlocker {
     | 'NotReady'
     | 'OnDelete'
     | 'Partition';
-  /** `Kind/name` of the object that does it. */
+  /** `Kind/name` of the blocking object. */
   object: string;
-  /** One sentence: what it keeps from what, and what ends that. */
+  /** What is blocked, and how to unblock it. */
   sentence: string;
 }
 
-/** One thing that would happen, and how the app would stand after it. @public */
+/** One step of a scenario, and the state of the app after it. @public */
 export interface ForecastStep {
-  /** Names of the identities that it happens to. */
+  /** Names of the affected replicas. */
   identities: string[];
   sentence: string;
-  /** How long it usually takes, from and to, in seconds; left out where it takes no time, or where nobody can tell. */
+  /**
+   * The typical range of its duration, in seconds. Absent if it is immediate or
+   * unknown.
+   */
   seconds?: [from: number, to: number];
-  /** Consul: the voters after it; left out where they are not known. */
+  /** Consul: the quorum after the step. Absent if unknown. */
   quorum?: QuorumView;
-  /** Whether writes go on while it happens; left out for apps without a quorum. */
+  /**
+   * Whether writes continue during the step. Absent for apps without a quorum.
+   */
   writes?: 'yes' | 'no' | 'unknown';
-  /** What would be lost for good, one sentence each. */
+  /** What would be lost permanently, one sentence each. */
   lost: string[];
   blockers: ForecastBlocker[];
 }
 
-/** What would happen, told from what is known now. @public */
+/** The predicted result of a scenario, based on the current state. @public */
 export interface Forecast {
   outcome: ForecastOutcome;
-  /** How it ends, in one sentence or two. */
+  /** A summary of the result. */
   sentence: string;
-  /** The verdict that the app would then have; left out where it cannot be told. */
+  /** The reason code that the app would then have. Absent if unknown. */
   verdict?: FailureMode;
-  /** In the order in which they happen; empty where nothing does. */
+  /** In chronological order. Empty if nothing happens. */
   steps: ForecastStep[];
-  /** What is not known, one sentence each; the steps take it at its worst. */
+  /** What is unknown, one sentence each. The steps assume the worst case. */
   notKnown: string[];
 }
 
-/** Answer of `POST /apps/{cluster}/{namespace}/{name}/forecast`. @public */
+/** Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`. @public */
 export interface ForecastView extends Forecast {
   question: ForecastQuestion;
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
 }
 
@@ -102,25 +111,28 @@ export interface ForecastView extends Forecast {
 export interface DrainStep {
   node: string;
   zone?: string;
-  /** Names of the identities whose pods it has. */
+  /** Names of the replicas on the node. */
   identities: string[];
   /** Whether Consul's leader is among them. */
   leads: boolean;
   forecast: Forecast;
 }
 
-/** In which order to drain the nodes. @public */
+/** The recommended order for draining the nodes. @public */
 export interface DrainOrder {
-  /** What to heed on the way. */
+  /** What to watch for during the drains. */
   sentence: string;
-  /** The nodes that have pods of the app, the first to drain first. */
+  /** The nodes that run pods of the app, in drain order. */
   nodes: DrainStep[];
-  /** Number of the other nodes, which can be drained at any time; left out where nodes may not be read. */
+  /**
+   * The number of other nodes, which can be drained at any time. Absent without
+   * permission to list nodes.
+   */
   otherNodes?: number;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/drain-order`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/drain-order`. @public */
 export interface DrainOrderView extends DrainOrder {
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
 }

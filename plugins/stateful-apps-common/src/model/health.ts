@@ -1,8 +1,9 @@
 import { FailureMode } from './failureModes';
 
 /**
- * The one health scale, from best to worst. `unknown` is worse than `healing`:
- * what could not be checked is never shown as better than what is seen to heal.
+ * The health scale, from best to worst. `unknown` ranks below `healing`, so an
+ * app that could not be checked never looks better than an app that is
+ * recovering.
  *
  * @public
  */
@@ -31,57 +32,71 @@ export function worstOf(states: Iterable<HealthState>): HealthState {
 }
 
 /**
- * One fact that a verdict rests on, as a reader could look it up.
+ * One fact that supports a status, with enough detail to look it up.
  *
  * @public
  */
 export interface Evidence {
-  /** `Kind/name` of the Kubernetes object, or `Consul/<server>` for a member's own answer. */
+  /**
+   * `Kind/name` of the Kubernetes object, or `Consul/<server>` for a member's
+   * own response.
+   */
   object: string;
-  /** Path of the field in that object, the endpoint that was asked, or what is remembered of it. */
+  /**
+   * The field's path in that object, the queried endpoint, or the name of a
+   * remembered value.
+   */
   field: string;
   /** The value as text, cut to 200 characters. */
   value: string;
-  /** When the value was read or reported, ISO 8601 in whole seconds; left out where it is the view's `asOf`. */
+  /**
+   * When the value was read or reported, ISO 8601 in whole seconds. Absent if
+   * it equals the view's `asOf`.
+   */
   at?: string;
 }
 
 /**
- * What is expected next, of the cluster or of a person, and when. All instants
- * follow from what was seen, not from when it was looked at.
+ * What the cluster or an operator is expected to do next, and when. Timestamps
+ * derive from observed events, not from the time of the assessment.
  *
  * @public
  */
 export interface NextStep {
-  /** One English sentence: what it waits for, or what a person has to do. */
+  /**
+   * One English sentence: what the app is waiting for, or what an operator must
+   * do.
+   */
   sentence: string;
-  /** Since when it is under way, ISO 8601 in whole seconds; left out where it is not known. */
+  /** When it started, ISO 8601 in whole seconds. Absent if unknown. */
   since?: string;
-  /** A shell command with which a person does it, or sees more. */
+  /** A shell command that performs the step or shows details. */
   command?: string;
-  /** By when it has mostly happened, ISO 8601 in whole seconds; left out where nobody can tell, or where it waits for a person. */
+  /**
+   * When it is usually finished, ISO 8601 in whole seconds. Absent if unknown,
+   * or if it waits for an operator.
+   */
   by?: string;
 }
 
-/**
- * What is concluded about one object.
- *
- * @public
- */
+/** The status of one object. @public */
 export interface Verdict {
   state: HealthState;
-  /** Machine reason in PascalCase, stable across versions. */
+  /** Reason code in PascalCase, stable across versions. */
   reason: string;
-  /** One English sentence for a person. */
+  /** The status message, in English. */
   sentence: string;
-  /** Since when it is seen to be so, ISO 8601 in whole seconds; left out while it is healthy. */
+  /**
+   * When this status was first observed, ISO 8601 in whole seconds. Absent
+   * while healthy.
+   */
   since?: string;
-  /** Left out where nothing is expected. */
+  /** Absent if nothing is expected. */
   next?: NextStep;
   evidence: Evidence[];
 }
 
-/** What is concluded about an app as a whole. @public */
+/** The status of a whole app. @public */
 export interface AppVerdict extends Verdict {
   reason: FailureMode;
 }

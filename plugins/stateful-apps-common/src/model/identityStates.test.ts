@@ -37,7 +37,7 @@ describe('encodeIdentityStates', () => {
     expect(decodeIdentityStates(text)).toEqual(identities);
   });
 
-  it('loses no ordinal and no state', () => {
+  it('round-trips every ordinal and state', () => {
     const identities = fc
       .uniqueArray(
         fc.record({
@@ -54,7 +54,12 @@ describe('encodeIdentityStates', () => {
     );
   });
 
-  it.each(['x', 'hx', 'h5', 'H', 'h h', '-1h'])('does not read %j', text => {
-    expect(() => decodeIdentityStates(text)).toThrow(/no list of identities/);
-  });
+  it.each(['x', 'hx', 'h5', 'H', 'rejects %j', '-1h'])(
+    'does not read %j',
+    text => {
+      expect(() => decodeIdentityStates(text)).toThrow(
+        /not a list of replica states/,
+      );
+    },
+  );
 });

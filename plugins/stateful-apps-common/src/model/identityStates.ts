@@ -1,12 +1,12 @@
 import { HEALTH_STATES, HealthState } from './health';
 
-/** One identity of a row. @public */
+/** The state of one replica in a fleet row. @public */
 export interface IdentityState {
   ordinal: number;
   state: HealthState;
 }
 
-/** The letter by which the state of an identity stands in a row. @public */
+/** The letter that encodes each replica state in a fleet row. @public */
 export const STATE_LETTERS: Readonly<Record<HealthState, string>> = {
   healthy: 'h',
   healing: 'e',
@@ -17,11 +17,12 @@ export const STATE_LETTERS: Readonly<Record<HealthState, string>> = {
 const ENCODED = /^(?:\d{0,10}[heup])*$/;
 
 /**
- * One letter of {@link STATE_LETTERS} for each identity. Ordinals count up
- * from 0; where one is not the next, it stands before its letter: `hhe` are 0,
- * 1 and 2, `5hh` are 5 and 6, `hh7p` are 0, 1 and 7.
+ * Encodes each replica as one letter of {@link STATE_LETTERS}. Ordinals count
+ * up from 0, and an ordinal that is out of sequence precedes its letter: `hhe`
+ * is 0, 1 and 2; `5hh` is 5 and 6; `hh7p` is 0, 1 and 7.
  *
- * @param identities - in the order of their ordinals.
+ * @param identities - Sorted by ordinal.
+ *
  * @public
  */
 export function encodeIdentityStates(
@@ -38,9 +39,10 @@ export function encodeIdentityStates(
 }
 
 /**
- * The identities that `encodeIdentityStates` wrote.
+ * Decodes the result of `encodeIdentityStates`.
  *
- * @throws TypeError if it cannot have written the text.
+ * @throws TypeError if the text is not a valid encoding.
+ *
  * @public
  */
 export function decodeIdentityStates(text: string): IdentityState[] {

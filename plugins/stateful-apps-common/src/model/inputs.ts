@@ -31,28 +31,23 @@ export interface VolumeUsageFacts {
   inodes?: number;
 }
 
-/**
- * What is known of the Lease by which a node's kubelet says that it lives.
- *
- * @public
- */
+/** The Lease that a node's kubelet renews as its heartbeat. @public */
 export interface NodeLeaseFacts {
   node: string;
-  /** When the API server last took a renewal, by its own clock, ISO 8601; left out where that cannot be told. */
+  /**
+   * When the API server last accepted a renewal, by its own clock, ISO 8601.
+   * Absent if unknown.
+   */
   renewedAt?: string;
-  /** By how many milliseconds the node's own clock is ahead of that. */
+  /** How many milliseconds the node's clock is ahead of the API server's. */
   aheadMs?: number;
-  /** The first renewal after a silence, where one was seen. */
+  /** The first renewal after a gap, if a gap was observed. */
   resumedAt?: string;
-  /** Why it cannot be told, as the end of a sentence. */
+  /** Why the last renewal is unknown, as a clause that ends a sentence. */
   unknown?: string;
 }
 
-/**
- * One change of what stands behind an identity: a pod gave way to another.
- *
- * @public
- */
+/** The replacement of a replica's pod. @public */
 export interface IdentityChange {
   ordinal: number;
   /** When the new pod was first seen, ISO 8601. */
@@ -61,12 +56,12 @@ export interface IdentityChange {
   to: IdentityIncarnation;
 }
 
-/** Where on a claim a server keeps its data. @public */
+/** The location of a server's data on a PVC. @public */
 export interface ClaimedData {
-  /** Name of the claim. */
+  /** Name of the PVC. */
   claim: string;
   claimUid: string;
-  /** Directory on its volume, `''` for the uppermost. */
+  /** Directory on its volume; `''` for the root. */
   path: string;
 }
 
@@ -84,27 +79,42 @@ export interface ObservedAgent {
 export interface IdentityIncarnation {
   podUid: string;
   nodeName?: string;
-  /** Claim uids by the name of the pod's volume. */
+  /** PVC UIDs by the name of the pod's volume. */
   claimUids: Readonly<Record<string, string>>;
-  /** Whether its pod names claims: where these cannot be read, there are no uids of them. */
+  /**
+   * Whether the pod references PVCs. `claimUids` is empty if they cannot be
+   * read.
+   */
   hasClaims?: boolean;
-  /** Consul node id, once a probe told it. */
+  /** Consul node ID, once a probe has reported it. */
   nodeId?: string;
-  /** Where the server with this id keeps its data, by its own word; left out where that is on no claim, and in what was stored before it was noted. */
+  /**
+   * Where the server with this node ID reported that it keeps its data. Absent
+   * if that is not on a PVC, and in older records.
+   */
   data?: ClaimedData;
   /** The last observation of this replica's Consul agent, possibly in an earlier pod. */
   agent?: ObservedAgent;
-  /** Whether it was a voter at any time: one that is none any more comes back, and is not new. */
+  /**
+   * Whether it was ever a voter, which distinguishes a returning server from a
+   * new server.
+   */
   hasVoted?: boolean;
-  /** When its pod was first seen to be gone, ISO 8601; left out while it is there. */
+  /**
+   * When the pod was first observed to be gone, ISO 8601. Absent while it
+   * exists.
+   */
   goneAt?: string;
-  /** Whether its pod was seen in a grace period, on a node that was not lost since: one that is deleted by force has none. */
+  /**
+   * Whether the pod was observed in its grace period, on a node that has not
+   * been lost since. A force-deleted pod has no grace period.
+   */
   wasTerminating?: boolean;
 }
 
 /**
- * What was last seen behind each identity, by ordinal. Plain data, so that it
- * can be stored as JSON.
+ * The last observed pod, PVCs and node ID of each replica, by ordinal. Plain
+ * data, so it can be stored as JSON.
  *
  * @public
  */
@@ -112,7 +122,12 @@ export type IdentityIncarnations = Readonly<
   Record<number, IdentityIncarnation>
 >;
 
-/** What an assessment knows of the view before: what was said, and since when. @public */
+/**
+ * The parts of the previous view that an assessment uses: each reason, and when
+ * it began.
+ *
+ * @public
+ */
 export interface SeenBefore {
   verdict: Pick<AppView['verdict'], 'reason' | 'since'> &
     Partial<Pick<AppView['verdict'], 'sentence' | 'evidence'>>;
@@ -120,26 +135,35 @@ export interface SeenBefore {
 }
 
 /**
- * Everything that one assessment may look at. Gathered in one place
- * (`gatherInputs`), decided in another (`assessApp`).
+ * All inputs of one assessment. `gatherInputs` collects them, and `assessApp`
+ * evaluates them.
  *
  * @public
  */
 export interface AppInputs {
   ref: AppRef;
-  /** The instant of the assessment, ISO 8601. */
+  /** The time of the assessment, ISO 8601. */
   now: string;
   statefulSet: StatefulSetFacts;
-  /** Pods that the set controls, also terminating ones, and pods in its namespace that match its selector without an owner. */
+  /**
+   * Pods that the StatefulSet controls, including terminating pods, and
+   * ownerless pods in its namespace that match its selector.
+   */
   pods: PodFacts[];
-  /** Pods of others that stand under the names of identities which have none. */
+  /** Foreign pods that occupy the name of a replica without a pod. */
   namesakes?: readonly PodFacts[];
-  /** Claims in the set's namespace that its pods or its pod template name, or that carry the names its claim templates give. */
+  /**
+   * PVCs in the namespace that the pods or the pod template reference, or whose
+   * names match the `volumeClaimTemplates`.
+   */
   claims: ClaimFacts[];
-  /** Persistent volumes that those claims are bound to, and those left by claims that are gone. */
+  /**
+   * PersistentVolumes that are bound to those PVCs, or were left by deleted
+   * PVCs.
+   */
   persistentVolumes: PersistentVolumeFacts[];
   nodes: NodeFacts[];
-  /** Of the nodes in `nodesToHear`; left out unless a lost quorum is about to be repaired. */
+  /** Leases of the nodes in `nodesToHear`. Set only to plan a quorum repair. */
   nodeLeases?: readonly NodeLeaseFacts[];
   /** Whether the gateway has a `snapshotToken` for this app. Set only for repair plans, and absent if unknown. */
   hasSnapshotToken?: boolean;
@@ -147,32 +171,46 @@ export interface AppInputs {
   volumeAttachments: VolumeAttachmentFacts[];
   controllerRevisions: ControllerRevisionFacts[];
   disruptionBudgets: DisruptionBudgetFacts[];
-  /** The governing Service, if it exists and may be read. */
+  /** The governing Service, if it exists and is readable. */
   service?: ServiceFacts;
-  /** Other Services of its namespace; left out where they were not looked for. */
+  /** Other Services in the namespace. Absent if they were not collected. */
   services?: ServiceFacts[];
   /** Endpoint slices of the governing Service. */
   endpointSlices: EndpointSliceFacts[];
-  /** Events of the set, its pods and its claims, newest last, at most 200. */
+  /**
+   * Events of the StatefulSet, its pods and its PVCs, newest last, at most 200.
+   */
   events: EventFacts[];
   freshness: ResourceFreshness[];
-  /** The newest probe of each pod, by pod uid. */
+  /** The newest probe of each pod, by pod UID. */
   probes: ReadonlyMap<string, MemberProbe>;
   /** UIDs of pods that the servers of another app list as client agents. */
   clientPods?: readonly string[];
-  /** Why members are not probed at all, where they are not. */
+  /** Why members are not probed, if probing is disabled. */
   probingOff?: string;
   usage: VolumeUsageFacts[];
-  /** Why disk use is not known, where it is not. */
+  /** Why disk usage is unknown, if it is. */
   usageUnknown?: string;
   history: IdentityChange[];
-  /** What stood behind each identity when it was last seen, now included; left out where nothing is remembered yet. */
+  /**
+   * The last observation of each replica, including this one. Absent if nothing
+   * is remembered yet.
+   */
   incarnations?: IdentityIncarnations;
-  /** Consul: what is remembered of its raft, now included; left out where it was never seen to have one. */
+  /**
+   * Consul: the remembered Raft state, including this observation. Absent if
+   * Raft was never observed.
+   */
   raft?: RaftRecord;
-  /** When a repair last saved its data, of those that are still kept, ISO 8601; left out where that is not known. */
+  /**
+   * When the newest retained repair backup was saved, ISO 8601. Absent if
+   * unknown.
+   */
   savedAt?: string | 'never';
-  /** Raft's ids of the servers that repairs have left out; their logs and the present one have grown apart. */
+  /**
+   * Raft IDs of the servers that repairs excluded. Their logs have diverged
+   * from the current log.
+   */
   leftOut?: readonly string[];
   /** Absent unless this plugin's backups are enabled for the app. */
   backups?: {
@@ -184,6 +222,9 @@ export interface AppInputs {
     oldestAt?: string;
   };
   entityRefs: string[];
-  /** The view before this one: tells since when something is as it is. Left out at first. */
+  /**
+   * The previous view, which determines when each status began. Absent in the
+   * first assessment.
+   */
   previous?: SeenBefore;
 }

@@ -1,16 +1,22 @@
 /**
- * One line that a container wrote, or a note on what became of the container.
+ * One log line of a container, or a note that the container started or stopped.
  *
  * @public
  */
 export interface LogEntry {
-  /** ISO 8601 in UTC with nanoseconds, by the clock of the pod's node. All have one length, so that they sort as texts. */
+  /**
+   * ISO 8601 in UTC with nanoseconds, by the clock of the pod's node. The
+   * length is fixed, so timestamps sort as strings.
+   */
   time: string;
   pod: string;
   container: string;
-  /** Without terminal sequences and control characters, at most 4096 characters; what was longer ends in `…`. Of a note: why it ended, where that is known. */
+  /**
+   * The line without terminal sequences and control characters, truncated to
+   * 4096 characters with `…`. For a note: why the container stopped, if known.
+   */
   text: string;
-  /** Left out where it is a line of the log. */
+  /** Absent for a log line. */
   note?: 'started' | 'ended';
 }
 
@@ -19,28 +25,33 @@ export interface LogSourceView {
   pod: string;
   container: string;
   state: 'opening' | 'open' | 'ended' | 'failed';
-  /** Why it cannot be read, and what to do; with `failed` only. */
+  /** With `failed`: why the log cannot be read, and how to fix that. */
   message?: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/logs`: the end of the logs of all containers, by time. @public */
+/**
+ * Response of `GET /apps/{cluster}/{namespace}/{name}/logs`: the latest lines
+ * of all containers, sorted by time.
+ *
+ * @public
+ */
 export interface LogsView {
-  /** For `after` of the stream, which goes on from here. */
+  /** Pass this as `after` to continue with the stream. */
   revision: number;
   sources: LogSourceView[];
   entries: LogEntry[];
 }
 
 /**
- * Messages of the stream of an app's logs. Each carries the revision by which to
- * resume (`?after=`).
+ * Messages of an app's log stream. Each has the revision from which to resume
+ * (`?after=`).
  *
- * - `entries`: what was written since, nearly by time: who was away for a while
- *   may come later. `leftOut` is how many more there were, which came faster
- *   than they were read. `sources` is there when it changed, and in the first
- *   message.
- * - `resync`: what was written since `after` is no longer known; ask for the
- *   logs again.
+ * - `entries`: new lines, roughly sorted by time; lines of a container that was
+ * unreachable can arrive late. `leftOut` counts lines that were dropped because
+ * they arrived too fast. `sources` is set in the first message and when it
+ * changes.
+ * - `resync`: the lines since `after` are no longer available. Request the logs
+ * again.
  *
  * @public
  */

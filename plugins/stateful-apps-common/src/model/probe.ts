@@ -1,9 +1,9 @@
 /**
- * What one member said when it was asked. Each part is parsed and limited at
- * the edge; a part that could not be had says why instead.
+ * The responses of one member. Each part is parsed and size-limited on receipt.
+ * A part that could not be read has an error instead.
  */
 
-/** Why something could not be had from a member. @public */
+/** Why a request to a member failed. @public */
 export type ProbeErrorKind =
   | 'unreachable'
   | 'timeout'
@@ -20,7 +20,7 @@ export type ProbeErrorKind =
 /** @public */
 export interface ProbeError {
   kind: ProbeErrorKind;
-  /** What was asked, for example `GET /v1/status/leader`. */
+  /** The request, for example `GET /v1/status/leader`. */
   endpoint: string;
   /** One sentence: what failed and what to do next. */
   message: string;
@@ -40,16 +40,16 @@ export interface ConsulMemberFacts {
   datacenter?: string;
 }
 
-/** One line of the raft configuration, as one server has it. @public */
+/** One entry of the Raft configuration, as one server reports it. @public */
 export interface RaftServerFacts {
   nodeId: string;
-  /** `(unknown)` where the server that was asked has no name for it. */
+  /** `(unknown)` if the queried server has no name for it. */
   node: string;
-  /** `ip:port` of the raft transport. */
+  /** `ip:port` of the Raft transport. */
   address: string;
   voter: boolean;
   leader: boolean;
-  /** Last log index that this server has, where the answer tells. */
+  /** This server's last log index, if the response includes it. */
   lastIndex?: number;
 }
 
@@ -59,7 +59,7 @@ export interface AutopilotServerFacts {
   healthy: boolean;
   voter: boolean;
   leader: boolean;
-  /** Milliseconds since the leader's last contact; left out where it is unknown. */
+  /** Milliseconds since the leader's last contact. Absent if unknown. */
   lastContactMs?: number;
   lastTerm?: number;
   lastIndex?: number;
@@ -70,41 +70,41 @@ export interface AutopilotServerFacts {
 export interface RaftStatsFacts {
   state: 'Leader' | 'Follower' | 'Candidate' | 'Shutdown' | 'Unknown';
   term?: number;
-  /** End of its log, also where a snapshot has taken the place of all entries. */
+  /** The last log index, even if a snapshot has replaced all entries. */
   lastLogIndex?: number;
   lastLogTerm?: number;
   commitIndex?: number;
   appliedIndex?: number;
-  /** Last entry of its newest snapshot, 0 where it has none. */
+  /** The last index of the newest snapshot; 0 without a snapshot. */
   snapshotIndex?: number;
   numPeers?: number;
-  /** Version of raft's protocol; before 3, `peers.json` has no ids. */
+  /** The Raft protocol version. Before 3, `peers.json` has no IDs. */
   protocolVersion?: number;
-  /** Milliseconds; 0 on the leader, left out when never contacted. */
+  /** Milliseconds; 0 on the leader, and absent if never contacted. */
   lastContactMs?: number;
   /** `latest_configuration`, which a server reports even if it has had no leader since it started. */
   servers?: Array<Pick<RaftServerFacts, 'nodeId' | 'address' | 'voter'>>;
 }
 
 /**
- * The configuration that a Consul server runs with, wherever it was set. What
- * it does not tell is left out; no key or token is in it.
+ * The effective configuration of a Consul server, from any source. Unreported
+ * settings are absent. It contains no keys or tokens.
  *
  * @public
  */
 export interface ConsulConfigFacts {
   dataDir?: string;
-  /** Addresses that its APIs listen at, with blanks between them. */
+  /** The addresses that its APIs listen on, separated by spaces. */
   client?: string;
-  /** -1 where it is not served. */
+  /** -1 if HTTP is disabled. */
   httpPort?: number;
-  /** The same. */
+  /** -1 if HTTPS is disabled. */
   httpsPort?: number;
-  /** Certificates of those whom it trusts. */
+  /** The file with the trusted CA certificates. */
   caFile?: string;
-  /** Left out as well where it never forms a cluster. */
+  /** Also absent if the server never bootstraps a cluster. */
   bootstrapExpect?: number;
-  /** The first whom it joins, and how many more there are. */
+  /** The first `retry-join` entry, and the number of further entries. */
   retryJoin?: string;
   /** Every `retry-join` entry. Of a cloud provider other than `k8s`, only the name is kept. */
   retryJoinAddresses?: string[];
@@ -112,27 +112,30 @@ export interface ConsulConfigFacts {
   devMode?: boolean;
   /** Whether it is a read replica, which never votes (Enterprise). */
   isReadReplica?: boolean;
-  /** `autopilot.max_trailing_logs` for a cluster that forms. */
+  /** `autopilot.max_trailing_logs`, as applied when a cluster forms. */
   maxTrailingLogs?: number;
   /** `server_rejoin_age_max` in milliseconds; absent in versions without it. */
   rejoinAgeMaxMs?: number;
   /** Whether gossip is encrypted. */
   encrypt?: boolean;
-  /** Whether access control is on. */
+  /** Whether ACLs are enabled. */
   acl?: boolean;
-  /** `autopilot.min_quorum` for a cluster that forms. */
+  /** `autopilot.min_quorum`, as applied when a cluster forms. */
   minQuorum?: number;
   /** `leave_on_terminate`. */
   leavesOnTerminate?: boolean;
-  /** Milliseconds; `autopilot.server_stabilization_time` for a cluster that forms. */
+  /**
+   * `autopilot.server_stabilization_time` in milliseconds, as applied when a
+   * cluster forms.
+   */
   stabilizationMs?: number;
 }
 
-/** The view that one Consul server has. @public */
+/** The state of the cluster as one Consul server reports it. @public */
 export interface ConsulProbe {
   kind: 'consul';
   podUid: string;
-  /** When the answers came, ISO 8601. */
+  /** When the responses arrived, ISO 8601. */
   at: string;
   /** `ip:port`, `''` when the server knows no leader. */
   leader?: string;
@@ -149,12 +152,18 @@ export interface ConsulProbe {
   address?: string;
   build?: string;
   datacenter?: string;
-  /** The same: it knows of other datacenters, or has its primary in one. */
+  /**
+   * From `agent/self`: it knows other datacenters, or its primary is another
+   * datacenter.
+   */
   isFederated?: true;
-  /** The same: it is a client, and what else it answers is the word of servers elsewhere. */
+  /**
+   * From `agent/self`: it is a client agent, so its other responses come from
+   * servers elsewhere.
+   */
   isClient?: true;
   raft?: RaftStatsFacts;
-  /** The same. */
+  /** From `agent/self`. */
   config?: ConsulConfigFacts;
   /** `operator/raft/configuration?stale`. */
   raftServers?: RaftServerFacts[];
@@ -165,8 +174,9 @@ export interface ConsulProbe {
     servers: AutopilotServerFacts[];
   };
   /**
-   * `operator/autopilot/configuration`: for how long a server has to be well, in
-   * milliseconds. Asked only while one of them has just become so.
+   * `operator/autopilot/configuration`: how long a server must be healthy to
+   * count as stable, in milliseconds. Queried only while a server has recently
+   * become healthy.
    */
   stabilizationMs?: number;
   errors: ProbeError[];

@@ -2,7 +2,7 @@ import { parseAppId, stringifyAppRef } from './ref';
 
 describe('parseAppId', () => {
   it.each(['east', 'arn:aws:eks:eu-west-1:1:cluster/east'])(
-    'gives back the app of cluster %s',
+    'parses an app ID with the cluster %s',
     cluster => {
       const ref = { cluster, namespace: 'course', name: 'consul.v2' };
       expect(parseAppId(stringifyAppRef(ref))).toEqual(ref);
@@ -12,7 +12,7 @@ describe('parseAppId', () => {
   it.each(['', 'consul', 'course/consul', '/course/consul', 'east//consul'])(
     'refuses %j',
     id => {
-      expect(() => parseAppId(id)).toThrow(/not the id of an app/);
+      expect(() => parseAppId(id)).toThrow(/not an app ID/);
     },
   );
 });

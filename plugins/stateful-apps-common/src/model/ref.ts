@@ -1,17 +1,13 @@
 import { AppView, IdentityView } from './view';
 
-/**
- * Names one app: one StatefulSet of one cluster.
- *
- * @public
- */
+/** Identifies an app: one StatefulSet in one cluster. @public */
 export interface AppRef {
   cluster: string;
   namespace: string;
   name: string;
 }
 
-/** `cluster/namespace/name`: the id of an app, for rows, maps and messages. @public */
+/** `cluster/namespace/name`: the ID of an app, for rows, maps and messages. @public */
 export function stringifyAppRef(ref: AppRef): string {
   return `${ref.cluster}/${ref.namespace}/${ref.name}`;
 }
@@ -19,10 +15,11 @@ export function stringifyAppRef(ref: AppRef): string {
 const APP_ID = /^(.+)\/([^/]+)\/([^/]+)$/s;
 
 /**
- * The app that an id of `stringifyAppRef` names. It is split at the last two
- * slashes, which names of namespaces and StatefulSets never have.
+ * Parses the result of `stringifyAppRef`. It splits at the last two slashes,
+ * because only the cluster name can contain a slash.
  *
- * @throws TypeError if the id does not have three parts.
+ * @throws TypeError if the ID does not have three parts.
+ *
  * @public
  */
 export function parseAppId(id: string): AppRef {
@@ -38,8 +35,8 @@ export function parseAppId(id: string): AppRef {
 }
 
 /**
- * The DNS name of an identity, without the cluster's domain. Where the set
- * names no governing Service, it is the pod's own name, which does not resolve.
+ * The DNS name of a replica, without the cluster domain. Without a governing
+ * Service, it is the pod's name, which does not resolve.
  *
  * @public
  */

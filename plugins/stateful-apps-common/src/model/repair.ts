@@ -4,9 +4,9 @@ import { RaftMark } from './raftRecord';
 import { RepairAction } from './repairAction';
 
 /**
- * What has to hold before an app is repaired, in the order in which it is looked
- * at: first for a lost quorum, then for all else. One that does not hold, or
- * that cannot be told, is a refusal.
+ * The prechecks of repairs, in the order in which they run: first those of a
+ * quorum repair, then those of other operations. A precheck that fails or is
+ * unknown refuses the plan.
  *
  * @public
  */
@@ -35,22 +35,24 @@ export const REPAIR_GUARDS = {
 /** @public */
 export type RepairGuard = keyof typeof REPAIR_GUARDS;
 
-/** What was found about one guard. @public */
+/** The result of one precheck. @public */
 export interface GuardResult {
   guard: RepairGuard;
   outcome: 'pass' | 'fail' | 'unknown';
-  /** What is the case and, unless it passes, what to do. */
+  /** What was found and, unless it passed, how to fix it. */
   sentence: string;
   evidence: Evidence[];
-  /** A shell command by which a person can see it. */
+  /** A shell command that checks or resolves it. */
   command?: string;
 }
 
 /**
- * - `restart-in-place`: the data lie on a volume that outlives the container.
- *   The survivors are told by `peers.json` that they are all there is.
- * - `save-and-rebuild`: the data go with the container. They are saved first,
- *   a new cluster forms, and they are restored into it.
+ * How a lost quorum is recovered.
+ *
+ * - `restart-in-place`: the data is on a volume that survives a container
+ * restart. The surviving servers are recovered with `peers.json`.
+ * - `save-and-rebuild`: the data is in the container. It is saved first, and
+ * restored into a new cluster.
  *
  * @public
  */
@@ -58,19 +60,19 @@ export type RepairStrategy = 'restart-in-place' | 'save-and-rebuild';
 
 /** One step of a repair. @public */
 export interface RepairStep {
-  /** What is done, in one sentence. */
+  /** What the step does. */
   sentence: string;
-  /** Shell commands that do it, each as it stands. */
+  /** Shell commands that perform the step, ready to run. */
   commands: string[];
-  /** What is to be seen before the next step. */
+  /** The expected result, to confirm before the next step. */
   expects: string;
-  /** From here on there is only the way forward. */
+  /** The repair cannot be cancelled or rolled back once this step starts. */
   isPointOfNoReturn?: boolean;
-  /** The same, as the plugin does it; left out where only a person can. */
+  /** The step as the plugin executes it. Absent if it must be run manually. */
   action?: RepairAction;
 }
 
-/** A server whose data are kept. @public */
+/** A surviving server whose data is kept. @public */
 export interface SurvivorView {
   name: string;
   nodeId: string;
@@ -78,27 +80,29 @@ export interface SurvivorView {
   lastIndex: number;
 }
 
-/** What a repair cannot bring back. @public */
+/** The data that a repair loses. @public */
 export interface LossStatement {
   sentence: string;
-  /** Entries that were seen to exist and that no survivor has, at least. */
+  /**
+   * A lower bound on the observed Raft entries that no surviving server has.
+   */
   atLeast: number;
   /** Maintenance operations: the replicas that the loss concerns, by pod name. */
   replicas?: string[];
   /** Maintenance operations: whether other servers have a copy of the lost data. */
   hasOtherCopy?: boolean;
-  /** The log that was furthest ahead of all ever seen. */
+  /** The most up-to-date log ever observed. */
   highest?: RaftMark;
   /**
-   * Set where a later leader wrote what no survivor has: the last entry of the
-   * best one is of an earlier term than one that was seen. Whoever approves the
-   * plan accepts that separately.
+   * Set if a later leader wrote entries that no surviving server has: a later
+   * term was observed than that of the best survivor's last entry. The approver
+   * accepts that separately.
    */
   isSurvivorStale?: boolean;
   /**
-   * Services through which clients write while a cluster is rebuilt, which is
-   * lost: by name, none where no Service is known. Left out where clients are
-   * kept away, or need not be.
+   * Names of the Services that cannot be blocked during a rebuild, so writes
+   * through them are lost. Empty if no Service is known. Absent if client
+   * traffic is blocked, or need not be.
    */
   openServices?: string[];
   /** Set if a restore uses a backup of another app or owner. The approver confirms that separately. */
@@ -106,28 +110,30 @@ export interface LossStatement {
 }
 
 /**
- * How a lost quorum is repaired, as a person would do it. Making one changes
- * nothing.
+ * The prechecks and steps of a repair. Creating a plan changes nothing.
  *
  * @public
  */
 export interface RepairPlan {
-  /** All that apply, in their order. */
+  /** The applicable prechecks, in order. */
   guards: GuardResult[];
-  /** The first guard that does not pass; there are no steps then. */
+  /** The first precheck that did not pass. The plan then has no steps. */
   refusedBy?: RepairGuard;
   strategy?: RepairStrategy;
-  /** Why this way and no other. */
+  /** Why this strategy or operation applies. */
   why?: string;
-  /** The furthest ahead first. */
+  /** The most up-to-date server first. */
   survivors: SurvivorView[];
   loss?: LossStatement;
   steps: RepairStep[];
-  /** What the repair leaves as it is. */
+  /** What the repair does not change. */
   untouched: string[];
-  /** `status.updateRevision` of the set; of another one it would be another plan. */
+  /**
+   * `status.updateRevision` of the StatefulSet. Another revision invalidates
+   * the plan.
+   */
   revision?: string;
-  /** Raft's ids of the servers that are left out; one that shows up again ends the repair. */
+  /** Raft IDs of the excluded servers. The repair stops if one returns. */
   leftOut?: string[];
   /** The backup that a restore uses. */
   backup?: Pick<
@@ -142,14 +148,20 @@ export interface RepairPlan {
     | 'isForeign'
   >;
   madeAt: string;
-  /** Names, addresses and ids in it may be others after this instant. */
+  /**
+   * When the plan expires, because its names, addresses and IDs may have
+   * changed.
+   */
   expiresAt: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/repair-plan`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/repair-plan`. @public */
 export interface RepairPlanView extends RepairPlan {
-  /** Stays the same as long as the plan rests on the same facts. */
+  /**
+   * A hash of the actions, their targets and the accepted loss. It does not
+   * depend on wording.
+   */
   id: string;
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
 }

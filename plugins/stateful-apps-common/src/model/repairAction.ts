@@ -1,24 +1,29 @@
-/** The one pod that is meant: another of its name is not touched. @public */
+/**
+ * Identifies one pod by UID, so a replacement with the same name is not
+ * touched.
+ *
+ * @public
+ */
 export interface PodPin {
   pod: string;
   podUid: string;
 }
 
-/** The one process that is meant, in the one container of the one pod. @public */
+/** Identifies one Consul process by its pod, container and node ID. @public */
 export interface ServerPin extends PodPin {
   container: string;
   /** `containerStatuses[].containerID`. */
   containerId: string;
-  /** Consul's id of the server. */
+  /** The server's Consul node ID. */
   nodeId: string;
-  /** Where it keeps its data, in the container. */
+  /** The data directory in the container. */
   dataPath: string;
 }
 
-/** A server as `peers.json` names it. @public */
+/** An entry of `peers.json`. @public */
 export interface RaftPeer {
   id: string;
-  /** `ip:port` of the raft transport. */
+  /** `ip:port` of the Raft transport. */
   address: string;
   non_voter: boolean;
 }
@@ -32,33 +37,30 @@ export interface ClientAgent {
 }
 
 /**
- * What the plugin does in one step of a repair. Each names all that it may
- * touch, so that doing it again does nothing more: what was meant is gone then.
+ * What the plugin does in one step of a repair. Each action identifies all of
+ * its targets, so repeating it changes nothing more.
  *
- * - `save-data`: copies of each server's `raft` and `node-id` go into the
- *   plugin's database, encrypted, and are read back. A copy without
- *   `raft/peers.info` fails: Consul would not read `peers.json` then.
- * - `save-snapshot`: the same with a snapshot of a cluster that has a leader.
- *   Where Consul does not give it, as it wants a token for it, a copy of this
- *   server's data is kept.
- * - `recover-peers`: every server gets the same `peers.json`, and once all have
- *   it they are restarted where they are, within seconds.
- * - `prove-copy`: a pod of its own starts on the copy, leads alone, and gives a
- *   consistent snapshot, which is kept beside the copy, with a key of ours in it.
- *   Fails unless the snapshot reaches the server's last Raft index and
- *   everything that its restore needs is in place.
- * - `hold-clients`, `release-clients`: these Services select no pods
- *   meanwhile, by `LABEL_HELD`, and after it what they did before.
- * - `delete-pods`: in this order, each once the deletion of the one before was
- *   accepted. Without a grace period it is the pod's own; with 0 Kubernetes
- *   forgets the pod at once, whatever its node says.
- * - `restore-snapshot`: of `prove-copy`, into the cluster that has formed, unless
- *   that has the key already. How many others it has is told: they are lost.
- * - `mend-catalog`: nodes with these ids are taken out of the catalog.
+ * - `save-data`: stores an encrypted copy of each server's `raft` and `node-id`
+ *   in the plugin's database, and reads it back. Fails without
+ *   `raft/peers.info`, because Consul would then ignore `peers.json`.
+ * - `save-snapshot`: stores a snapshot of a cluster that has a leader. If Consul
+ *   requires a token for that, it copies this server's data instead.
+ * - `recover-peers`: writes the same `peers.json` on every server, then restarts
+ *   them in place within seconds.
+ * - `prove-copy`: starts a rescue pod on the copy as the only server, and stores
+ *   its consistent snapshot, which has a marker key. Fails unless the snapshot
+ *   reaches the server's last Raft index and the restore's requirements are met.
+ * - `hold-clients`, `release-clients`: adds `LABEL_HELD` to the selectors of
+ *   these Services, so that they select no pods, or removes it.
+ * - `delete-pods`: deletes the pods in order, each after the previous deletion
+ *   was accepted. The default grace period is the pod's own; 0 force-deletes.
+ * - `restore-snapshot`: restores the snapshot of `prove-copy` into the new
+ *   cluster, unless the marker key exists. Reports how many keys it overwrites.
+ * - `mend-catalog`: deregisters the catalog nodes with these IDs.
  * - `reconnect-clients`: the server in this pod joins these client agents. It is
  *   `unfinished` if any of them does not reach a server.
- * - `transfer-leader`: to the server that runs in this pod by then. A leader
- *   that picked one itself would hand over once more when it is done again.
+ * - `transfer-leader`: transfers leadership to the server now in `toPod`. Without
+ *   a fixed target, a retry would transfer leadership a second time.
  * - `check-restore`, `safety-backup`: verify a stored backup and the path to
  *   Consul, and back up the current data. Neither changes Consul.
  * - `restore-backup`, `restore-keys`: replace all data, or the selected keys.
@@ -66,10 +68,10 @@ export interface ClientAgent {
  *   its client agents.
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
- * - `await`: nothing is done; the next step begins once it is seen.
- * - `verify`: a key is written through the leader and read on every server, and
- *   all of them have the same records. It fails where they do not, and is
- *   `unfinished` where that could not be told.
+ * - `await`: waits for a condition, and changes nothing.
+ * - `verify`: writes a key through the leader, reads it on every server, and
+ *   compares their records. Fails if they differ, and is `unfinished` if they
+ *   could not be compared.
  *
  * @public
  */
@@ -93,9 +95,9 @@ export type RepairAction =
       setUid: string;
       change:
         | { replicas: number }
-        /** `from`: the revision until then. */
+        /** `from`: the revision before the restart. */
         | { restartedAt: string; from: string }
-        /** Name of the ControllerRevision whose template comes back. */
+        /** Name of the ControllerRevision whose template is restored. */
         | { revision: string };
     }
   | {
@@ -111,9 +113,11 @@ export type RepairAction =
   | { type: 'verify' };
 
 /**
- * What a repair waits for: a leader with the support of a quorum; every
- * replica a voter that has caught up; every pod ready and of the newest
- * revision.
+ * What a step waits for.
+ *
+ * - `leader`: a leader that has a quorum.
+ * - `voters`: every replica is an up-to-date voter.
+ * - `ready`: every pod is ready and has the newest revision.
  *
  * @public
  */

@@ -1,16 +1,16 @@
 /**
- * What may be repaired, or done to an app with the same care. Everything but
- * `quorum` needs a Consul cluster that has a leader, or no Consul at all.
+ * A repair or maintenance operation. For Consul, all but `quorum` and
+ * `release-pod` generally require a leader.
  *
- * - `quorum`: the servers that are left go on alone, and new ones join them.
- * - `remove-peer`: a voter that no longer exists is taken out of raft.
- * - `force-leave`: a failed member is taken out of the gossip.
- * - `restart-pod`: one pod is replaced; a leader hands over first.
- * - `refresh-volume`: one server starts anew on an empty claim.
- * - `release-pod`: a pod that a lost node holds is let go.
- * - `recreate-claim`: a claim that is gone or lost is made anew.
- * - `free-rollout`: a roll-out that a broken pod holds up goes on.
- * - `restart`, `scale`, `roll-back`: what kubectl does, through the forecast.
+ * - `quorum`: recovers from the surviving servers; new servers then join.
+ * - `remove-peer`: removes a voter that no longer exists from Raft.
+ * - `force-leave`: removes a failed member from gossip.
+ * - `restart-pod`: deletes one pod. A leader transfers leadership first.
+ * - `refresh-volume`: deletes one server's PVC and resyncs the server.
+ * - `release-pod`: force-deletes a pod on an unreachable node.
+ * - `recreate-claim`: recreates a missing or lost PVC.
+ * - `free-rollout`: deletes broken pods that block a rollout.
+ * - `restart`, `scale`, `roll-back`: as in kubectl, checked by the forecast.
  * - `restore`: restores a backup. It waits for a leader.
  *
  * @public

@@ -3,18 +3,20 @@ import { RepairPlan } from './repair';
 import { RepairRequest } from './repairRequest';
 
 /**
- * - `running`: somebody works on it, or will again in a moment.
- * - `done`: the cluster is as the plan says; `why` says what was not verified,
- *   and with which commands a person does it.
- * - `stopped`: it ended early, by itself or because it was asked to. What was
- *   changed for a lost quorum is as it was; of a small repair `why` says what stays.
- * - `needs-person`: it ended where a person has to go on; `why` says with what.
+ * The state of a repair.
+ *
+ * - `running`: a backend is executing it, or will resume it shortly.
+ * - `done`: the plan is complete. `why` lists anything that was not verified,
+ * with the commands to verify it.
+ * - `stopped`: it failed or was cancelled early. A quorum repair is rolled
+ * back; for a maintenance operation, `why` lists the changes that remain.
+ * - `needs-person`: an operator must continue; `why` names the step.
  *
  * @public
  */
 export type RepairState = 'running' | 'done' | 'stopped' | 'needs-person';
 
-/** What was seen or done in a step. @public */
+/** An observation or action recorded during a step. @public */
 export interface RepairNote {
   at: string;
   /** For display only; the wording may change. */
@@ -41,7 +43,7 @@ export interface RepairNote {
     | 'restore-sent'
     | 'restore-abandoned'
     | 'backup-refused';
-  /** It tells of data that are lost by the step. */
+  /** Set if the note describes data that the step loses. */
   isLoss?: true;
   /** With `safety-backup-taken`: the ID of the backup. */
   backup?: string;
@@ -49,28 +51,31 @@ export interface RepairNote {
   index?: number;
 }
 
-/** What became of one step so far. @public */
+/** The progress of one step. @public */
 export interface RepairStepRun {
-  /** When it was decided on, before anything was done. ISO 8601. */
+  /** When the intent was journaled, before anything was changed. ISO 8601. */
   startedAt?: string;
   endedAt?: string;
-  /** `unfinished`: what the last note says is left to a person, and nothing waits for it. */
+  /**
+   * `unfinished`: the repair continues, and the last note describes what an
+   * operator must finish.
+   */
   outcome?: 'done' | 'failed' | 'unfinished';
-  /** What was seen and done, the oldest first. */
+  /** Oldest first. */
   notes: RepairNote[];
 }
 
-/** A repair that was approved, as the journal has it. @public */
+/** An approved repair, as stored in the journal. @public */
 export interface RepairRun {
   id: string;
   ref: AppRef;
   /** UID of the StatefulSet. */
   setUid: string;
   request: RepairRequest;
-  /** As it was approved. */
+  /** The plan as it was approved. */
   plan: RepairPlan;
   state: RepairState;
-  /** In one sentence, how it ended, or what it waits for. */
+  /** How the repair ended, or what it is waiting for. */
   why?: string;
   /** One for each step of the plan. */
   steps: RepairStepRun[];
@@ -79,7 +84,9 @@ export interface RepairRun {
   reason: string;
   approvedAt: string;
   endedAt?: string;
-  /** Whether it is to end before its next step. */
+  /**
+   * Whether cancellation was requested. It takes effect before the next step.
+   */
   isCancelled: boolean;
   /** ID of the backup that a restore took first. To undo the restore, repeat its request with this backup. */
   safetyBackup?: string;
@@ -91,31 +98,47 @@ export interface RepairRun {
 
 /** Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`. @public */
 export interface RepairApproval {
-  /** A UUID for the repair that begins. The same approval with the same id gives the same repair, also where the first answer was lost. */
+  /**
+   * A UUID for the new repair. Repeating an approval with the same ID returns
+   * the same repair, so it is safe to retry.
+   */
   id?: string;
   request: RepairRequest;
-  /** Of the plan that was read; another one is not carried out. */
+  /**
+   * ID of the reviewed plan. The approval is refused if the plan has changed.
+   */
   planId: string;
-  /** Of that plan: whoever read it long ago has to read it again. */
+  /**
+   * `expiresAt` of the reviewed plan. An expired plan must be reviewed again.
+   */
   expiresAt: string;
-  /** Name of the StatefulSet, typed by the person who approves. */
+  /** Name of the StatefulSet, typed by the approver. */
   name: string;
-  /** Whether that person accepts what the plan says is lost. */
+  /** Whether the approver accepts the data loss that the plan describes. */
   acceptsLoss: boolean;
-  /** Whether that person accepts a survivor that is stale; asked for only where the plan's loss says that it is. */
+  /**
+   * Accepts the loss of a later leader's entries. Required if the plan has
+   * `loss.isSurvivorStale`.
+   */
   acceptsStaleSurvivor?: boolean;
   /** Confirms the restore of a backup of another app or owner. Required if the plan has `loss.isForeignBackup`. */
   acceptsForeignBackup?: boolean;
   reason: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/repairs`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/repairs`. @public */
 export interface RepairsView {
-  /** The newest first. */
+  /** Newest first. */
   repairs: RepairRun[];
-  /** Why none can be started from here, and what to change; left out where the caller may. */
+  /**
+   * Why the caller cannot start a repair, and how to fix that. Absent if the
+   * caller can.
+   */
   off?: string;
-  /** Whether nobody else can start one either, as repairs of this app are off; left out with `off`. */
+  /**
+   * Whether repairs of this app are disabled for everyone. Absent without
+   * `off`.
+   */
   isOffForAll?: boolean;
 }
 
@@ -127,30 +150,31 @@ export interface RepairBackup {
   sha256: string;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups`. @public */
 export interface RepairBackupsView {
   /** Sorted by name. Kept for a week, or for as long as the repair needs an operator. */
   backups: RepairBackup[];
-  /** Why the caller can download none, and what to change; left out where the caller may. */
+  /**
+   * Why the caller cannot download them, and how to fix that. Absent if the
+   * caller can.
+   */
   off?: string;
 }
 
 /**
- * What whoever carries out a repair does next. `step` counts the steps of the
- * plan from 0.
+ * The executor's next move. `step` is a zero-based index into the plan's steps.
  *
- * - `do`: the action of this step, after it was noted that it begins. It may be
- *   asked for again, as after a crash, until it has an outcome. Before a repair
- *   ends early, steps that take back what it changed are asked for out of turn;
- *   `why` then says why it ends, and is kept as that of the run.
- * - `pass`: what this step waits for is seen, or the next one sees what became of
- *   it. It has ended.
- * - `wait`: nothing yet; this step has begun, and is looked at again in a second.
- * - `take-back`: this step is the point of no return; it was decided on, and
- *   nothing of it is seen to be done. What it has prepared is taken away again, as
- *   `peers.json` on every server that it means. It has then failed without ever
- *   having begun: `startedAt` is left out, and its last note is `why`. If something
- *   of it was done after all, nothing is taken away and it stays as it is.
+ * - `do`: journal the start of the step, then run its action. It can be
+ * requested again, as after a crash, until it has an outcome. Before a repair
+ * stops early, rollback steps are requested out of order; `why` is then the
+ * cause, and is stored on the run.
+ * - `pass`: finish the step. Its condition is met, or the next step checks its
+ * result.
+ * - `wait`: the step has started; check again in a second.
+ * - `take-back`: the point of no return was journaled, but has had no visible
+ * effect. Remove what it prepared, such as `peers.json` on each server. The
+ * step then counts as failed and never started: `startedAt` is removed, and its
+ * last note is `why`. If it did have an effect, nothing is removed.
  * - `end`: the repair is over.
  *
  * @public

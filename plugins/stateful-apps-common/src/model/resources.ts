@@ -119,13 +119,13 @@ export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
 export const RESOURCE_NAMES = Object.keys(RESOURCES) as ResourceName[];
 
 /**
- * How current the knowledge of one resource in one cluster is.
+ * How current the data of one resource in one cluster is.
  *
- * - `loading`: the first list has not ended.
+ * - `loading`: the first list has not finished.
  * - `live`: listed, and the watch is open and proven alive.
- * - `partial`: live, but objects that cannot be read are left out of it.
- * - `stale`: was live; the watch is lost and is being reopened. The data shown are the last known.
- * - `forbidden`: the credential may not list or watch it.
+ * - `partial`: live, but unreadable objects are omitted.
+ * - `stale`: the watch is reconnecting, and the last known data is shown.
+ * - `forbidden`: the credential has no permission to list or watch it.
  * - `failed`: it could never be read.
  *
  * @public
@@ -142,9 +142,9 @@ export type FreshnessState =
 export interface ResourceFreshness {
   resource: ResourceName;
   state: FreshnessState;
-  /** Since when it is in this state, ISO 8601. */
+  /** When it entered this state, ISO 8601. */
   since: string;
-  /** Why, and what to do, in one sentence; left out when live. */
+  /** The cause and the fix. Absent when live. */
   message?: string;
   /** The verb that is missing when forbidden. */
   missingVerb?: 'list' | 'watch';

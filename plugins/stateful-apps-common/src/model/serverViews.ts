@@ -1,24 +1,27 @@
 import { FailureMode } from './failureModes';
 import { MemberView } from './view';
 
-/** What one server says of one member of the gossip. @public */
+/** The state of one gossip member, as one server reports it. @public */
 export interface GossipSight {
   name: string;
   /** `absent`: the server does not know it. */
   status: MemberView['gossip'] | 'absent';
-  /** Where the server knows it, if its pod has another address by now: the word is about an earlier pod. */
+  /**
+   * The address that the server reports, if the member's pod now has another
+   * address. The status then refers to an earlier pod.
+   */
   address?: string;
 }
 
-/** A server in a raft configuration. @public */
+/** A server in a Raft configuration. @public */
 export interface RaftPeerView {
-  /** Its address where nobody has a name for it. */
+  /** The node name, or the address if no server knows the name. */
   name: string;
-  /** Left out where only addresses are told. */
+  /** Absent if the server reports only addresses. */
   voter?: boolean;
 }
 
-/** A field in which the answers of servers are compared. @public */
+/** A field in which the responses of servers are compared. @public */
 export type ServerViewField =
   | 'members'
   | 'state'
@@ -28,31 +31,31 @@ export type ServerViewField =
   | 'peers';
 
 /**
- * What one Consul server says, from its own knowledge alone. What it did not
- * tell is left out; why, stands in {@link ServerViews.notTold}.
+ * What one Consul server reports from its local state. Unreported fields are
+ * absent, and {@link ServerViews.notTold} has the reason.
  *
  * @public
  */
 export interface ServerAnswers {
   ordinal: number;
-  /** Name of its identity. */
+  /** Name of its pod. */
   name: string;
-  /** When it answered, in whole seconds; left out where it has no answer that counts. */
+  /** When it responded, in whole seconds. Absent without a usable response. */
   at?: string;
-  /** Whom it sees: one for each of {@link ServerViews.members}. */
+  /** One entry for each of {@link ServerViews.members}. */
   members?: GossipSight[];
   state?: 'leader' | 'follower' | 'candidate' | 'shutdown' | 'unknown';
-  /** Name of the leader that it knows, `''` where it knows none. */
+  /** Name of the leader that it reports; `''` for none. */
   leader?: string;
   term?: number;
   /** Index and term of the last entry of its log. */
   lastIndex?: number;
   lastTerm?: number;
-  /** The servers in raft as it has them. */
+  /** Its Raft configuration. */
   peers?: RaftPeerView[];
 }
 
-/** In what servers can differ; the grave first. @public */
+/** The ways in which servers can disagree, most severe first. @public */
 export type ServerDifferenceReason =
   | Extract<FailureMode, 'TwoLeaders' | 'ViewsDisagree'>
   | 'LeaderUnheard'
@@ -67,35 +70,43 @@ export type ServerDifferenceReason =
 /** @public */
 export interface ServerDifference {
   reason: ServerDifferenceReason;
-  /** Ordinals of the servers that stand out. */
+  /** Ordinals of the servers that differ. */
   servers: number[];
-  /** In which of their answers. */
+  /** The fields that differ. */
   fields: ServerViewField[];
-  /** Of which member, where it is about what they see. */
+  /** The member that the servers disagree about, for a gossip difference. */
   member?: string;
   /** What differs. */
   sentence: string;
-  /** What it means, and when it is usual. */
+  /** What the difference means, and when it is normal. */
   explanation: string;
 }
 
-/** What the Consul servers of one app say of each other and of raft, laid side by side. @public */
+/**
+ * A comparison of what the Consul servers of one app report about gossip and
+ * Raft.
+ *
+ * @public
+ */
 export interface ServerViews {
-  /** In ordinal order; empty where the app is no Consul. */
+  /** Sorted by ordinal. Empty if the app is not Consul. */
   servers: ServerAnswers[];
   /** Names of all servers that any of them knows, and of the client agents that they see differently. */
   members: string[];
-  /** How many client agents all of them see alike. */
+  /** The number of client agents on which all servers agree. */
   otherClients: number;
-  /** The server whose raft the others are held against; left out where fewer than two have answered. */
+  /**
+   * The server whose Raft state is the baseline. Absent if fewer than two
+   * servers responded.
+   */
   comparedWith?: { name: string; leads: boolean };
   differences: ServerDifference[];
-  /** What was not told, and why. */
+  /** The servers with missing responses, and the reason. */
   notTold: Array<{ servers: string[]; why: string }>;
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/server-views`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/server-views`. @public */
 export interface ServerViewsView extends ServerViews {
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
 }

@@ -1,14 +1,14 @@
 import { Evidence, HealthState } from './health';
 
 /**
- * What an entry of a timeline is about:
+ * The subject of a timeline entry.
  *
- * - `verdict`: the app as a whole, how it is said to be.
- * - `identity`: a pod of one identity.
- * - `member`: a server of the app's own cluster, its leader and its voters.
- * - `claim`: a volume claim.
- * - `cluster`: the StatefulSet itself, and the nodes that its pods are on.
- * - `action`: what somebody did through this plugin.
+ * - `verdict`: the status of the app.
+ * - `identity`: the pod of one replica.
+ * - `member`: a Consul server, the leader or the voters.
+ * - `claim`: a PVC.
+ * - `cluster`: the StatefulSet, and the nodes that its pods run on.
+ * - `action`: something that a user did through this plugin.
  *
  * @public
  */
@@ -25,28 +25,34 @@ export interface TimelineEntry {
   /** When it was first seen, ISO 8601. */
   at: string;
   lane: TimelineLane;
-  /** The identity that it is about; left out where it is about no single one. */
+  /** The replica that it concerns. Absent unless it concerns exactly one. */
   ordinal?: number;
-  /** Machine reason in PascalCase, stable across versions. A verdict has its own. */
+  /**
+   * Reason code in PascalCase, stable across versions. A status entry uses the
+   * status's reason code.
+   */
   reason: string;
-  /** One English sentence for a person. */
+  /** The message, in English. */
   sentence: string;
-  /** Of a verdict: the state from then on. */
+  /** Status entries: the new state. */
   state?: HealthState;
-  /** Of a verdict: the state until then, which is the same where only the reason is another; left out where it is the first. */
+  /**
+   * Status entries: the previous state, which equals `state` if only the reason
+   * changed. Absent in the first entry.
+   */
   was?: HealthState;
-  /** Of an action: reference of the user who asked for it. */
+  /** Action entries: entity reference of the user who requested it. */
   initiator?: string;
   /** Where it was read. */
   evidence: Evidence[];
 }
 
-/** Answer of `GET /apps/{cluster}/{namespace}/{name}/timeline`. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/timeline`. @public */
 export interface TimelineView {
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
   /** Newest first. */
   items: TimelineEntry[];
-  /** Ask again with `cursor=` for what was before; left out where there is nothing more. */
+  /** Pass this as `cursor=` to get older entries. Absent on the last page. */
   nextCursor?: string;
 }

@@ -6,30 +6,34 @@ import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 
 /**
- * What the API answers: small and without secrets. Of env values and arguments
- * there is only what `settings` names. A field that is not known is left out,
- * and the place where its reason stands is named in the field's comment. What
- * follows from other fields is not repeated; uids, which no compression
- * shortens, are told of pods alone. Instants are ISO 8601, sizes bytes. A view
- * of three identities is sent (`sentView`) as at most 6 kB of JSON and, while
- * nothing is wrong, 1.5 kB with gzip.
+ * API responses. They are small and contain no secrets: environment values and
+ * arguments appear only in `settings`. An unknown field is absent, and its
+ * comment names the field with the reason. Derivable values are not repeated,
+ * and only pods have UIDs, because UIDs do not compress. Timestamps are ISO
+ * 8601, and sizes are bytes.
+ *
+ * A view of three replicas is sent (`sentView`) as at most 6 kB of JSON, or 1.5
+ * kB with gzip while the app is healthy.
  */
 
 /** @public */
 export interface PodView {
   uid: string;
   phase: string;
-  /** The reason that matters most: of a container that waits, else of the pod. */
+  /** The reason of a waiting container, or else of the pod. */
   reason?: string;
   message?: string;
   ready: boolean;
-  /** As `kubectl get pods` counts them: those of init containers that end only until the pod is initialized. */
+  /**
+   * Counted as in `kubectl get pods`: regular init containers count only until
+   * the pod is initialized.
+   */
   restarts: number;
   createdAt?: string;
-  /** Set when the pod is being deleted: the instant by which it must be gone. */
+  /** The deletion deadline, if the pod is being deleted. */
   deletionAt?: string;
   ip?: string;
-  /** Which of the set's revisions the pod has. */
+  /** Which of the StatefulSet's revisions the pod has. */
   revision: 'current' | 'update' | 'only' | 'other';
   containers: string[];
 }
@@ -38,18 +42,18 @@ export interface PodView {
 export interface PlaceView {
   node: string;
   zone?: string;
-  /** Ready condition of the node; left out where nodes may not be read. */
+  /** The node's Ready condition. Absent without permission to list nodes. */
   nodeReady?: 'True' | 'False' | 'Unknown';
 }
 
-/** Whether the name of an identity can be resolved; the name is that of `dnsNameOf`. @public */
+/** Whether a replica's DNS name (see `dnsNameOf`) resolves. @public */
 export interface DnsView {
   resolvable: 'yes' | 'no' | 'unknown';
   /** Why, in one sentence, unless `yes`. */
   why?: string;
 }
 
-/** What a volume outlives. @public */
+/** Which failures the data on a volume survives. @public */
 export type Survival =
   | 'survives-pod'
   | 'dies-with-node'
@@ -64,9 +68,12 @@ export interface ClaimView {
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown' | 'Missing';
   /** Why it is not bound. */
   why?: string;
-  /** It is missing, and that is no fault: Kubernetes makes it with the next pod. */
+  /**
+   * Set if the PVC is missing only because Kubernetes creates it with the next
+   * pod.
+   */
   comesWithPod?: boolean;
-  /** Left out where it is what the claim has. */
+  /** Absent if it equals `actualBytes`. */
   requestedBytes?: number;
   actualBytes?: number;
   storageClass?: string;
@@ -93,14 +100,17 @@ export interface VolumeView {
   capacityBytes?: number;
   inodesUsed?: number;
   inodes?: number;
-  /** Whether the app's data directory lies on it; left out where it does not or the directory is not known. */
+  /**
+   * Whether it holds the app's data directory. Absent if it does not, or if the
+   * directory is unknown.
+   */
   holdsData?: boolean;
 }
 
 /** @public */
 export interface MemberView {
   name: string;
-  /** In gossip; left out where it is that of the pod of its identity. */
+  /** The gossip address. Absent if it is the IP of the replica's pod. */
   address?: string;
   nodeId?: string;
   role: 'server' | 'client';
@@ -113,9 +123,9 @@ export interface MemberView {
   build?: string;
   /** Ordinals of the servers that see this member alive. */
   seenAliveBy?: number[];
-  /** Why something about it is not known. */
+  /** Why some of its fields are unknown. */
   error?: string;
-  /** When it was last asked, in whole seconds. */
+  /** When it was last queried, in whole seconds. */
   probedAt?: string;
 }
 
@@ -127,7 +137,10 @@ export interface PageView {
   title?: string;
   sha256?: string;
   bytes?: number;
-  /** Compared with the other identities; left out where there is nothing to compare with. */
+  /**
+   * How the page compares with those of the other replicas. Absent if there is
+   * nothing to compare.
+   */
   sibling?: 'same' | 'different';
   /** Ordinals that serve the same content. */
   sameAs?: number[];
@@ -144,7 +157,12 @@ export interface ReplacementView {
   nodeId: 'same' | 'new' | 'unknown';
 }
 
-/** A place among the pods that a roll-out still has to update; the first is next. @public */
+/**
+ * A position among the pods that a rollout has yet to update. The first is
+ * updated next.
+ *
+ * @public
+ */
 export interface TurnView {
   at: number;
   of: number;
@@ -156,23 +174,26 @@ export interface IdentityView {
   /** Name of the pod, whether it exists or not. */
   name: string;
   state: HealthState;
-  /** Machine reason of the state. */
+  /** The reason code of the state. */
   reason: string;
-  /** What this identity is doing, in one sentence. */
+  /** The status message of the replica. */
   sentence: string;
-  /** Since when it is seen to be so, in whole seconds; left out while it is healthy. */
+  /**
+   * When this status was first observed, in whole seconds. Absent while
+   * healthy.
+   */
   since?: string;
-  /** What is expected of it next; left out where nothing is. */
+  /** What is expected next, if anything. */
   next?: NextStep;
-  /** `condemned`: outside the set's replicas and to be removed. */
+  /** `condemned`: beyond `spec.replicas`, and about to be removed. */
   role: 'replica' | 'condemned';
-  /** Left out when the identity has no pod. */
+  /** Absent if the replica has no pod. */
   pod?: PodView;
   place?: PlaceView;
   dns: DnsView;
-  /** What it waits for in the ordered roll-out. */
+  /** What it is waiting for in an ordered rollout. */
   waitsFor?: string;
-  /** When it is updated; left out where no roll-out is to update it. */
+  /** Its position in the rollout. Absent if no rollout will update it. */
   turn?: TurnView;
   volumes: VolumeView[];
   member?: MemberView;
@@ -182,11 +203,11 @@ export interface IdentityView {
 }
 
 /**
- * Whether one node may take several pods with it.
+ * Whether one node failure can take down several pods.
  *
- * - `kept`: a rule that is required keeps them on different nodes.
- * - `by-chance`: each is on a node of its own now, and need not stay so.
- * - `shared`: some are on one node now.
+ * - `kept`: a required scheduling rule keeps them on different nodes.
+ * - `by-chance`: they are on different nodes, but nothing enforces that.
+ * - `shared`: some pods share a node.
  *
  * @public
  */
@@ -200,9 +221,9 @@ export interface SetView {
   replicas: number;
   readyReplicas: number;
   startOrdinal: number;
-  /** Left out where it is Kubernetes' default, `OrderedReady`. */
+  /** Absent if it is Kubernetes' default, `OrderedReady`. */
   podManagementPolicy?: 'Parallel';
-  /** Left out where it is Kubernetes' default, `RollingUpdate`. */
+  /** Absent if it is Kubernetes' default, `RollingUpdate`. */
   updateStrategy?: 'OnDelete';
   partition?: number;
   /** `persistentVolumeClaimRetentionPolicy`. Absent if both fields are the default, `Retain`. */
@@ -211,32 +232,41 @@ export interface SetView {
     whenScaled: 'Retain' | 'Delete';
   };
   currentRevision?: string;
-  /** Left out where it is the current one. */
+  /** Absent if it is the current one. */
   updateRevision?: string;
-  /** Roll-out in one sentence; left out when none is under way. */
+  /** A summary of the rollout. Absent if none is in progress. */
   rollout?: string;
   service: string;
-  /** `unknown` where Services may not be read. */
+  /** `unknown` without permission to list Services. */
   serviceHeadless: 'yes' | 'no' | 'missing' | 'unknown';
-  /** Names of the budgets that cover its pods, with the disruptions that they allow now. */
+  /**
+   * The PodDisruptionBudgets that cover its pods, with the disruptions that
+   * each currently allows.
+   */
   budgets: Array<{ name: string; disruptionsAllowed: number }>;
-  /** Left out for a single pod, and where it is not known what keeps them apart. */
+  /** Absent for a single pod, or if the scheduling rules are unknown. */
   apart?: ApartView;
 }
 
-/** Consul's raft as a whole. @public */
+/** The Raft quorum of a Consul cluster. @public */
 export interface QuorumView {
-  /** Name of the leader as the servers agree on it; left out when there is none. */
+  /** Name of the leader as the servers agree on it. Absent if there is none. */
   leader?: string;
-  /** Voters of the raft configuration; left out, as the next two, when it is not known. */
+  /**
+   * The number of voters in the Raft configuration. This and the next two
+   * fields are absent if unknown.
+   */
   voters?: number;
-  /** Of these those that are alive and, where there is a leader, follow it. */
+  /** Voters that are alive and follow the leader, if there is a leader. */
   aliveVoters?: number;
   /** Voters that must be alive for writes. */
   needed?: number;
-  /** How many more servers may be lost before writes stop; left out when not known. */
+  /**
+   * How many more server failures are tolerated before writes stop. Absent if
+   * unknown.
+   */
   canLose?: number;
-  /** For example "Can lose 1 more server." */
+  /** For example "Can tolerate 1 more server failure." */
   sentence: string;
 }
 
@@ -244,49 +274,64 @@ export interface QuorumView {
 export interface AppView {
   ref: AppRef;
   kind: AppKindName;
-  /** Grows with each change of this app; `0` never stands. */
+  /** Increases with each change of this app. Never `0`. */
   revision: number;
-  /** The instant of the data. */
+  /** When the data was current, ISO 8601. */
   asOf: string;
-  /** When the backend sent it, by the same clock: what lies between the two is how old the data were. Left out in a view that was not sent. */
+  /**
+   * When the backend sent the view, by the same clock as `asOf`; the difference
+   * is the age of the data. Absent in a view that was not sent.
+   */
   sentAt?: string;
   verdict: AppVerdict;
   set: SetView;
   quorum?: QuorumView;
   identities: IdentityView[];
-  /** Members without an identity, as `consul members` lists them. */
+  /** Members that are not replicas, as `consul members` lists them. */
   otherMembers: MemberView[];
-  /** Claims of ordinals that no longer exist. */
+  /** PVCs of ordinals that no longer exist. */
   leftoverClaims: ClaimView[];
-  /** A fixed list of each kind of app; keys and tokens say only `set`. */
+  /**
+   * A fixed list for each kind of app. Keys and tokens are shown only as `set`.
+   */
   settings: DetectedSetting[];
   /** Resources that are not live, and why; empty when all are. */
   notLive: ResourceFreshness[];
-  /** Why members were not asked. */
+  /** Why members were not queried. */
   probingOff?: string;
-  /** Why disk use is not known. */
+  /** Why disk usage is unknown. */
   usageUnknown?: string;
   /**
-   * Entities that claim it by their annotations, and those that the StatefulSet
-   * points back at, as far as the catalog shows them to the reader. Streams,
-   * which do not ask the catalog, have the latter alone, whether they exist or
-   * not: keep what the view was loaded with.
+   * Entities that reference the app in their annotations, and entities that the
+   * StatefulSet is linked to, if the caller can see them in the catalog.
+   * Streams do not query the catalog and have only the linked entities, whether
+   * or not they exist, so keep the value from the initial load.
    */
   entityRefs: string[];
-  /** Entities that the StatefulSet points back at, whether they exist or not: only their owners are told of changes. Left out where these are `entityRefs`, as in streams. */
+  /**
+   * Entities that the StatefulSet is linked to, whether or not they exist. Only
+   * their owners are notified of changes. Absent if it equals `entityRefs`, as
+   * in streams.
+   */
   pointedAt?: string[];
-  /** Number of the newest entry of its timeline: another one says that there is more to ask for. */
+  /**
+   * The number of the newest timeline entry. When it changes, reload the
+   * timeline.
+   */
   timeline?: number;
-  /** How much is advised; left out where it was not looked for. What it is has an answer of its own. */
+  /**
+   * The number of recommendations. Absent if they were not checked. The details
+   * have their own route.
+   */
   advice?: AdviceCounts;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
 }
 
 /**
- * One row of the fleet page and of the overview card. How current it is says
- * the list or the message that it comes with. As JSON a healthy app of three
- * servers takes some 170 bytes, and 45 more with an entity.
+ * One row of the fleet page and of the overview card. The enclosing list or
+ * message reports how current it is. As JSON, a healthy app with three servers
+ * takes about 170 bytes, and 45 more with an entity.
  *
  * @public
  */
@@ -295,23 +340,32 @@ export interface AppSummary {
   id: string;
   kind: AppKindName;
   state: HealthState;
-  /** What the app is doing, in one sentence. Left out where there is no more to say than that it is healthy, its identities ready, and what `canLose` says. */
+  /**
+   * The status message. Absent if the app is healthy, all replicas are ready,
+   * and the message adds nothing to `canLose`.
+   */
   sentence?: string;
-  /** How many more servers may be lost before writes stop; left out where it is not known or there is no quorum. */
+  /**
+   * How many more server failures are tolerated before writes stop. Absent if
+   * unknown, or if the app has no quorum.
+   */
   canLose?: number;
-  /** Worst survival of the volumes that hold data. */
+  /** The durability of the least durable volume that holds data. */
   storage: Survival;
-  /** State of each identity, a letter each, read by `decodeIdentityStates`. */
+  /** One letter for the state of each replica; see `decodeIdentityStates`. */
   identities: string;
-  /** As in {@link AppView}; left out when there are none. */
+  /** As in {@link AppView}. Absent if there are none. */
   entityRefs?: string[];
-  /** When the state last changed, in whole seconds; left out while it has not been seen to change. */
+  /**
+   * When the state last changed, in whole seconds. Absent until a change is
+   * observed.
+   */
   changedAt?: string;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
 }
 
-/** What is known of one cluster. @public */
+/** The connection status of one cluster. @public */
 export interface ClusterStatusView {
   name: string;
   title?: string;
@@ -323,24 +377,35 @@ export interface ClusterStatusView {
   configProblems?: string[];
 }
 
-/** Answer of `GET /apps`. @public */
+/** Response of `GET /apps`. @public */
 export interface AppListView {
   items: AppSummary[];
-  /** How many apps match in all, over all pages. */
+  /** The number of matching apps across all pages. */
   total: number;
-  /** Number of apps by state, over all that the caller may read and that match the filters but the one on state. */
+  /**
+   * The number of apps by state, among those that the caller can read and that
+   * match every filter except the state filter.
+   */
   counts: Record<HealthState, number>;
   clusters: ClusterStatusView[];
-  /** Ask again with `cursor=` for the next page; left out on the last. */
+  /** Pass this as `cursor=` to get the next page. Absent on the last page. */
   nextCursor?: string;
   /** Revision of the whole fleet. */
   revision: number;
   asOf: string;
   /** As in {@link AppView}. */
   sentAt?: string;
-  /** There while clusters are still read for the first time: apps may be missing. */
+  /**
+   * Set while clusters are being read for the first time, so apps may be
+   * missing.
+   */
   loading?: boolean;
-  /** What keeps the list from being whole, one sentence each with the next step: clusters that cannot be listed at all and, with `entityRef=`, annotations of the entity that cannot be read, or that name a StatefulSet or a cluster that is not found or cannot be read. Left out when nothing does. */
+  /**
+   * Why the list is incomplete, each with its fix: clusters that cannot be
+   * listed and, with `entityRef=`, annotations that are invalid or name a
+   * missing or unreadable StatefulSet or cluster. Absent if the list is
+   * complete.
+   */
   problems?: string[];
 }
 
@@ -362,15 +427,14 @@ export type AppStreamMessage =
   | { type: 'error'; revision: number; message: string };
 
 /**
- * Messages of `GET /events`, the stream of the fleet. A client asks for the
- * list first and then for what came after its revision (`?after=`).
+ * Messages of `GET /events`, the fleet stream. A client first requests the
+ * list, then the changes after its revision (`?after=`).
  *
- * - `changes`: rows that are new or changed, and apps that are gone or may no
- *   longer be read. `clusters` is there when the status of one of them changed,
- *   and then has all of them; with it `problems` as in {@link AppListView},
- *   left out when there are none.
- * - `resync`: the changes since `after` are no longer known, or the client may
- *   see more than before: ask for the list again.
+ * - `changes`: new or changed rows, and apps that were deleted or are no longer
+ * readable. If the status of any cluster changed, `clusters` lists all
+ * clusters, and `problems` is set as in {@link AppListView}.
+ * - `resync`: the changes since `after` are no longer available, or the
+ * client's permissions have grown. Request the list again.
  *
  * @public
  */

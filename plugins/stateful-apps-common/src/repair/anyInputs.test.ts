@@ -45,7 +45,7 @@ function without(probe: ConsulProbe, parts: number): ConsulProbe {
   return left;
 }
 
-/** How much of recorded inputs is unknown, gone or another. */
+/** Which parts of a fixture are unknown, removed or changed. */
 interface Change {
   lacks: number[];
   logs: Array<{ term: number; index: number }>;
@@ -102,7 +102,7 @@ function consulProbes({ probes }: AppInputs): ConsulProbe[] {
   return [...probes.values()].flatMap(it => (it.kind === 'consul' ? it : []));
 }
 
-/** Everything that can be asked for, whether it makes sense or not; first to repair a lost quorum. */
+/** Every possible request, applicable or not. The quorum repair is first. */
 function requestsFor(inputs: AppInputs): RepairRequest[] {
   const probes = consulProbes(inputs);
   const servers = probes.flatMap(it => it.raftServers ?? []);
@@ -129,7 +129,7 @@ function requestsFor(inputs: AppInputs): RepairRequest[] {
   ];
 }
 
-/** One of them by its number; every other time it is the first. */
+/** An index into the requests. Half of the time it selects the first. */
 const anyNumber = fc.oneof(fc.constant(0), fc.nat(99));
 
 function requestOf(inputs: AppInputs, number: number): RepairRequest {
@@ -137,7 +137,7 @@ function requestOf(inputs: AppInputs, number: number): RepairRequest {
   return requests[number % requests.length];
 }
 
-/** Of these each server ends that is meant, also one that is well. */
+/** Operations that stop every targeted server, even a healthy one. */
 const ENDS_SERVERS: ReadonlySet<RepairRequest['repair']> = new Set([
   'restart-pod',
   'refresh-volume',
@@ -145,7 +145,7 @@ const ENDS_SERVERS: ReadonlySet<RepairRequest['repair']> = new Set([
   'restart',
 ]);
 
-/** What is wrong with a plan, whatever it was made of, and for. */
+/** The rules that a plan violates, for any inputs and request. */
 function faultsOf(
   plan: RepairPlan,
   inputs: AppInputs,
@@ -185,22 +185,24 @@ function faultsOf(
       ({ leader, raft, raftServers = [] }) =>
         leader || raft?.state === 'Leader' || raftServers.some(it => it.leader),
     );
-    faults.push(['ends a server that is well while none leads', !isLed]);
+    faults.push(['stops a healthy server without a leader', !isLed]);
   }
   return faults.flatMap(([what, isSo]) => (isSo ? [what] : []));
 }
 
-/** Whether a move is one that may follow after so many steps. */
+/** Whether a move is valid after this many finished steps. */
 function isInOrder(move: RepairMove, done: number, steps: number): boolean {
   if (move.move === 'end') {
     return move.why.endsWith('.') && (move.state === 'done') === done >= steps;
   }
-  // Out of turn only what takes back is done, and it says why.
+  // Only rollback steps run out of order, and they have a reason.
   const isOutOfTurn = move.move === 'do' && move.why !== undefined;
   return isOutOfTurn ? move.step > done : move.step === done;
 }
 
-/** Every repair that has steps, with what it was planned by; a lost quorum as often as all else. */
+/**
+ * Every plan that has steps, with its inputs. Half of them are quorum repairs.
+ */
 const begun = bases.flatMap(inputs =>
   requestsFor(inputs).flatMap(request => {
     const plan = planRepair(inputs, request);
@@ -215,7 +217,7 @@ const anyBegun = fc.oneof(
   fc.constantFrom(...begun),
 );
 
-describe('whatever is seen, and whatever is asked for', () => {
+describe('for any inputs and request', () => {
   it('a plan has steps or a refusal, and saves before it destroys', () => {
     fc.assert(
       fc.property(anyBase, anyChange, anyNumber, (base, change, number) => {
@@ -229,7 +231,7 @@ describe('whatever is seen, and whatever is asked for', () => {
     );
   });
 
-  it('a repair goes on in order, or ends', () => {
+  it('a repair continues in order, or ends', () => {
     fc.assert(
       fc.property(
         anyBegun,

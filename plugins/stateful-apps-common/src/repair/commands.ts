@@ -14,12 +14,12 @@ import {
   isOnLostNode,
 } from './consul/facts/serverState';
 
-/** The line that shows the pods of an app with their nodes, and the claims. @internal */
+/** The command that lists the pods, their nodes and the PVCs. @internal */
 export function showPodsCommand({ namespace }: StatefulSetFacts): string {
   return shellCommand`kubectl -n ${namespace} get pods,pvc -o wide`;
 }
 
-/** The line that shows all that a StatefulSet says of itself. @internal */
+/** The command that prints the StatefulSet. @internal */
 export function showStatefulSetCommand({
   namespace,
   name,
@@ -27,7 +27,12 @@ export function showStatefulSetCommand({
   return shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`;
 }
 
-/** The line that keeps a roll-out from all pods below an ordinal, or lets it go on. @internal */
+/**
+ * The command that sets the rollout partition, which pauses or resumes a
+ * rollout.
+ *
+ * @internal
+ */
 export function partitionCommand(
   set: StatefulSetFacts,
   partition: number,
@@ -37,27 +42,34 @@ export function partitionCommand(
   });
 }
 
-/** Where they are gone already, nothing is changed. */
-const FREE = JSON.stringify({
+/** This patch is idempotent. */
+const CLEAR_CLAIM_REF = JSON.stringify({
   spec: { claimRef: { uid: null, resourceVersion: null } },
 });
 
-/** The line that takes the uid of the former claim off a volume, so that the next one of its name is bound to it. @internal */
+/**
+ * The command that clears the former PVC's UID from a volume, so the next PVC
+ * with that name binds to it.
+ *
+ * @internal
+ */
 export function releaseVolumeCommand(name: string): string {
-  return shellCommand`kubectl patch pv ${name} --type=merge -p ${FREE}`;
+  return shellCommand`kubectl patch pv ${name} --type=merge -p ${CLEAR_CLAIM_REF}`;
 }
 
 /**
- * The line by which a person gives up what servers have, so that none of them
- * comes back with it. The claims go first: a pod that is made anew while they
- * stand gets the old data. Volumes that are kept go with them, as they could be
- * bound again. A pod that a lost node holds would not end by it: it is let go
- * once the machine is known to be off.
+ * The command that deletes the data of servers, so that none can return with
+ * it.
  *
- * @param left - what they have on claims to which their pods do not write any
- * more.
- * @returns `undefined` where their data stay when their pods and claims go, or
- * others may have theirs on the same claim.
+ * PVCs are deleted first, because a recreated pod would otherwise get the old
+ * data. Retained volumes are deleted too, because they could be bound again.
+ * Pods on unreachable nodes are skipped: they need a force-delete once the host
+ * is confirmed off.
+ *
+ * @param left - Data on PVCs that their pods no longer write to.
+ * @returns `undefined` if the data would outlive the pods and PVCs, or if other
+ * servers may share the PVC.
+ *
  * @internal
  */
 export function discardDataCommand(
@@ -104,9 +116,10 @@ export function discardDataCommand(
 }
 
 /**
- * The line by which a person tells gossip that a member is gone for good.
+ * The command that force-leaves a gossip member.
  *
- * @param pod - of a server that answers.
+ * @param pod - The pod of a responding server.
+ *
  * @internal
  */
 export function leaveCommand(

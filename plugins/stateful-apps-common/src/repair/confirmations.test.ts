@@ -23,8 +23,8 @@ function guardIn(inputs: AppInputs) {
   return guards.find(({ guard }) => guard === 'NobodyElseActs')!;
 }
 
-/** Somebody typed what the guard asks for, so many minutes ago. */
-function saidPaused(inputs: AppInputs, minutes = 0, who = 'ada'): AppInputs {
+/** The precheck's confirmation command was run this many minutes ago. */
+function confirmPaused(inputs: AppInputs, minutes = 0, who = 'ada'): AppInputs {
   const { statefulSet, now } = inputs;
   const at = new Date(Date.parse(now) - minutes * MINUTE).toISOString();
   const word = annotatedBy(guardIn(inputs).command!, who, at);
@@ -32,7 +32,7 @@ function saidPaused(inputs: AppInputs, minutes = 0, who = 'ada'): AppInputs {
   return { ...inputs, statefulSet: { ...statefulSet, annotations } };
 }
 
-describe('the word of a person that a tool is paused', () => {
+describe('a confirmation that GitOps sync is paused', () => {
   const argo = madeBy('annotations', {
     [TRACKING]: 'shop:apps/StatefulSet:course/consul',
   });
@@ -40,7 +40,7 @@ describe('the word of a person that a tool is paused', () => {
   it.each([
     ['an Application', argo, 'argocd app set shop --sync-policy none'],
     [
-      'an Application in a namespace of its own',
+      'an Application in its own namespace',
       madeBy('annotations', {
         [TRACKING]: 'team_shop:apps/StatefulSet:course/consul',
       }),
@@ -59,25 +59,27 @@ describe('the word of a person that a tool is paused', () => {
       madeBy('labels', { 'helm.toolkit.fluxcd.io/name': 'consul' }),
       'flux suspend helmrelease consul',
     ],
-  ])('is given with the pause of %s', (_what, inputs, pause) => {
+  ])('is part of the command that pauses %s', (_what, inputs, pause) => {
     const { outcome, command } = guardIn(inputs);
     expect(outcome).toBe('fail');
     expect(command!.split(' && ')[0]).toBe(pause);
-    const said = saidPaused(inputs);
-    expect(guardIn(said).sentence).toMatch(/is paused by the word of ada\.$/);
+    const said = confirmPaused(inputs);
+    expect(guardIn(said).sentence).toMatch(
+      /ada confirmed that .+ is paused\.$/,
+    );
     expect(planRepair(said)!.refusedBy).toBeUndefined();
   });
 
-  it('counts for an hour, also where a clock is ahead', () => {
+  it('is valid for an hour, even if the clock is ahead', () => {
     const outcomes = [59, 61, -59, -61].map(
-      minutes => guardIn(saidPaused(argo, minutes)).outcome,
+      minutes => guardIn(confirmPaused(argo, minutes)).outcome,
     );
     expect(outcomes).toEqual(['pass', 'fail', 'pass', 'fail']);
   });
 
-  it('is no word without a name, nor on another source', () => {
-    expect(guardIn(saidPaused(argo, 0, '')).outcome).toBe('fail');
-    const said = saidPaused(argo);
+  it('is invalid without a name, or for another source', () => {
+    expect(guardIn(confirmPaused(argo, 0, '')).outcome).toBe('fail');
+    const said = confirmPaused(argo);
     const annotations = {
       ...said.statefulSet.annotations,
       [TRACKING]: 'other:apps/StatefulSet:course/consul',

@@ -8,13 +8,18 @@ import { AssessContext } from '../assess/context';
 import { quote, shellCommand } from '../lib/shell';
 import { AdviceSource, Evidence, StatefulSetFacts } from '../model';
 
-/** The name by which the API server knows whoever types the line; without it nothing is said. */
+/**
+ * Gets the operator's Kubernetes user name. A confirmation without a name is
+ * invalid.
+ */
 const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}')`;
 
 /**
- * The line by which a person gives their word on a StatefulSet, under their name.
+ * The command that records a confirmation on the StatefulSet, with the
+ * operator's name.
  *
- * @param words - as a shell reads them; the name follows.
+ * @param words - The shell-quoted start of the value. The name is appended.
+ *
  * @internal
  */
 function annotateCommand(
@@ -26,19 +31,19 @@ function annotateCommand(
   return `${WHO} && ${annotate}=${words}"$who"`;
 }
 
-/** A person's word that a machine is off for good. @internal */
+/** An operator's confirmation that a host is permanently off. @internal */
 interface HostOffConfirmation {
-  /** Name of the node; raft's id of a server that ran where nobody has seen it. */
+  /** The node's name, or the Raft ID of a server whose node is unknown. */
   node: string;
-  /** What tells this outage from any other of the same machine. */
+  /** Distinguishes this outage from other outages of the same host. */
   outage: string;
-  /** Who said it. */
+  /** The user who confirmed it. */
   who: string;
 }
 
 const HOST_OFF_PATTERN = /^([^@\s]+)@(\S+) by (\S.*)$/;
 
-/** Every word that was given, also those of outages that are over. @internal */
+/** All host-off confirmations, including those of past outages. @internal */
 export function hostOffConfirmations({
   set,
 }: AssessContext): HostOffConfirmation[] {
@@ -50,7 +55,7 @@ export function hostOffConfirmations({
     });
 }
 
-/** Where a person's word stands. @internal */
+/** The annotation of a confirmation, as evidence. @internal */
 export function hostOffEvidence(
   { set }: AssessContext,
   { node, outage, who }: HostOffConfirmation,
@@ -62,7 +67,12 @@ export function hostOffEvidence(
   );
 }
 
-/** The line by which a person says that a machine is off, beside those of which that was said and still holds. @internal */
+/**
+ * The command that confirms a host is off. It keeps the other confirmations
+ * that are still valid.
+ *
+ * @internal
+ */
 export function hostOffCommand(
   context: AssessContext,
   { node, outage }: Omit<HostOffConfirmation, 'who'>,
@@ -75,16 +85,21 @@ export function hostOffCommand(
   return annotateCommand(context.set, ANNOTATION_MACHINES_OFF, words);
 }
 
-/** For so long a person's word counts: the objects do not tell when the tool goes on. */
-const COUNTS_MS = 60 * 60_000;
+/**
+ * A pause confirmation expires, because the objects do not show when the tool
+ * resumes.
+ */
+const PAUSE_VALID_MS = 60 * 60_000;
 
 const PAUSE_PATTERN = /^(\S+)@([^@\s]+) by (\S.*)$/;
 
 /**
- * Looks for the word of a person that the tool which makes the set is paused.
+ * Looks for a confirmation that the tool which manages the StatefulSet is
+ * paused.
  *
- * @returns who has said it, where it still counts, and the command by which a
- * person pauses the tool and says so.
+ * @returns who confirmed it, if the confirmation is still valid, and the
+ * command that pauses the tool and confirms that.
+ *
  * @internal
  */
 export function findSourcePause(
@@ -93,18 +108,19 @@ export function findSourcePause(
 ): { saidBy?: string; command: string } {
   const [, name, at, who] =
     PAUSE_PATTERN.exec(set.annotations[ANNOTATION_SOURCE_PAUSED] ?? '') ?? [];
-  // The clock of whoever said it may be ahead, though not for ever.
-  const counts =
-    name === source.name && Math.abs(now - Date.parse(at)) < COUNTS_MS;
+  // The operator's clock may be ahead, but a far-future timestamp must not
+  // count.
+  const isValid =
+    name === source.name && Math.abs(now - Date.parse(at)) < PAUSE_VALID_MS;
   const subject = quote(`${source.name}@`);
   const words = `${subject}"$(date -u +%FT%TZ)"' by '`;
-  const say = annotateCommand(set, ANNOTATION_SOURCE_PAUSED, words);
+  const confirm = annotateCommand(set, ANNOTATION_SOURCE_PAUSED, words);
   return {
-    ...(counts && { saidBy: who }),
+    ...(isValid && { saidBy: who }),
     // No command pauses every operator, and an inferred Application may not exist.
     command:
       source.tool === 'Operator' || source.isInferred
-        ? say
-        : `${pauseCommand(set, source)} && ${say}`,
+        ? confirm
+        : `${pauseCommand(set, source)} && ${confirm}`,
   };
 }

@@ -1,11 +1,11 @@
 import { RepairApproval, RepairPlan } from '../model';
 
 /**
- * Why a repair does not begin by an approval: whoever gives it has to know which
- * app it is, and what it costs.
+ * Checks that an approval names the app and accepts every loss in the plan.
  *
- * @param name - of the StatefulSet.
- * @returns `undefined` where all that the plan asks for was given.
+ * @param name - The name of the StatefulSet.
+ * @returns why the approval is insufficient, or `undefined` if it is complete.
+ *
  * @public
  */
 export function whyNoConsent(

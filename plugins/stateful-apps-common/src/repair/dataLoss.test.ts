@@ -8,8 +8,8 @@ import { planRepair } from './planRepair';
 
 const inputs = quorumLostInputs();
 
-describe('what a plan says is lost', () => {
-  it('counts what is lost against the highest entry ever seen', () => {
+describe('the loss statement of a plan', () => {
+  it('counts the loss against the highest observed entry', () => {
     const raft = {
       highest: {
         lastTerm: 2,
@@ -23,17 +23,17 @@ describe('what a plan says is lost', () => {
     const { loss } = planRepair(onEmptyDir({ ...inputs, raft }))!;
     expect(loss).toMatchObject({ atLeast: 3 });
     expect(loss!.sentence).toContain(
-      `The highest entry ever seen was 43 of term 2, on consul-1 at ${LOST_AT}: at least 3 entries are lost.`,
+      `The highest observed index was 43 of term 2, on consul-1 at ${LOST_AT}: at least 3 entries are lost.`,
     );
   });
 
   it.each([
-    [3, 40, 1, 'at least 1 entry is lost, and nobody knows how many more'],
-    [3, 42, 2, 'at least 2 entries are lost, and nobody knows how many more'],
+    [3, 40, 1, 'at least 1 entry is lost, plus an unknown number'],
+    [3, 42, 2, 'at least 2 entries are lost, plus an unknown number'],
     [2, 42, 2, 'at least 2 entries are lost.'],
-    [1, 50, 0, 'No later entry was ever seen'],
+    [1, 50, 0, 'No later entry was observed'],
   ])(
-    'counts an entry %i/%i that was seen as it is ahead or not',
+    'counts an observed entry %i/%i only if it is ahead',
     (lastTerm, lastIndex, atLeast, words) => {
       const highest = { lastTerm, lastIndex, nodeId: 'lost', ordinal: 1 };
       const raft = { highest: { ...highest, at: LOST_AT }, servers: [] };
@@ -45,18 +45,20 @@ describe('what a plan says is lost', () => {
     },
   );
 
-  it('does not count again what an earlier repair has given up', () => {
+  it('does not count the loss of an earlier repair again', () => {
     const mark = { lastTerm: 3, lastIndex: 43, nodeId: 'lost', ordinal: 1 };
     const raft = { highest: { ...mark, at: LOST_AT }, servers: [] };
     const leftOut = ['lost'];
     const { loss } = planRepair(onEmptyDir({ ...inputs, raft, leftOut }))!;
     expect(loss).toEqual({
-      sentence: expect.stringContaining('How far the lost servers were'),
+      sentence: expect.stringContaining(
+        'The last index of the lost servers is unknown',
+      ),
       atLeast: 0,
     });
   });
 
-  it('keeps clients away at each Service that selects the pods', () => {
+  it('blocks client traffic on each Service that selects the pods', () => {
     const { service } = inputs;
     const services = [
       { ...service!, name: 'consul-client' },
@@ -68,13 +70,13 @@ describe('what a plan says is lost', () => {
       type: 'hold-clients',
       services: ['consul', 'consul-client'],
     });
-    // The servers have their names by it.
+    // The servers get their DNS names from this Service.
     expect(loss!.sentence).toContain(
-      'Clients cannot be kept away from Service consul-dns: what they write',
+      'Client traffic to Service consul-dns cannot be blocked: writes',
     );
   });
 
-  it('keeps clients away only where the servers find each other without the Service', () => {
+  it('blocks a Service only if the servers do not use it for discovery', () => {
     const { app } = inputs.statefulSet;
     const settings = app.settings.map(it =>
       it.name === 'retry-join' ? { ...it, value: 'consul.course.svc' } : it,

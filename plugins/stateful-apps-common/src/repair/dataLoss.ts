@@ -5,7 +5,10 @@ import { RepairFacts } from './consul/facts/RepairFacts';
 import { blockableServices, openServices } from './consul/steps/clients';
 import { isForwardOnly } from './transitions/progress';
 
-/** Nobody can tell any more whether a majority had the end of the log; by the repair it has. */
+/**
+ * It is unknown whether a majority had the uncommitted end of the log, but the
+ * repair commits it.
+ */
 function tailOf({ consul, survivors: [best] }: RepairFacts): string {
   const view = consul.views.find(({ slot }) => slot.ordinal === best.ordinal);
   const { commitIndex = best.lastIndex } = view?.probe.raft ?? {};
@@ -16,15 +19,18 @@ function tailOf({ consul, survivors: [best] }: RepairFacts): string {
     : ` The last ${tail} entries may never have been acknowledged, but the repair commits them.`;
 }
 
-/** A snapshot replaces all that was written before it is restored. */
+/**
+ * The unblocked Services of a rebuild. The restore overwrites everything
+ * written through them.
+ */
 function openNames(
   facts: RepairFacts,
   steps: readonly RepairStep[],
 ): string[] | undefined {
   const open = openServices(facts).map(({ name }) => name);
-  const isKeptAway = open.length === 0 && blockableServices(facts).length > 0;
+  const isBlocked = open.length === 0 && blockableServices(facts).length > 0;
   const restores = steps.some(it => it.action?.type === 'restore-snapshot');
-  return restores && !isKeptAway ? open : undefined;
+  return restores && !isBlocked ? open : undefined;
 }
 
 function writesOf(open: string[] | undefined): string {
@@ -37,9 +43,9 @@ function writesOf(open: string[] | undefined): string {
 }
 
 /**
- * What the repair cannot bring back, in numbers: what the best survivor has
- * against the log that was furthest ahead of all ever seen. Since nobody
- * watches each entry, it is a lower bound, and it says so.
+ * Estimates the data loss by comparing the best survivor with the most
+ * up-to-date log ever observed. The plugin does not observe every entry, so the
+ * count is a lower bound.
  *
  * @internal
  */
@@ -55,7 +61,8 @@ export function estimateDataLoss(
   const open = openNames(facts, steps);
   const writes = writesOf(open);
   const highest = raft?.highest;
-  // What only a server had that a repair left out was accepted as lost then.
+  // Entries that only an excluded server had were accepted as lost in the
+  // earlier repair.
   if (!highest || leftOut.includes(highest.nodeId)) {
     return {
       sentence: `${has} The last index of the lost servers is unknown.${writes}`,
@@ -63,7 +70,8 @@ export function estimateDataLoss(
       ...(open && { openServices: open }),
     };
   }
-  // The last entry of a later term is in no log that ends in an earlier one.
+  // A log that ends in an earlier term lacks at least the last entry of the
+  // later term.
   const atLeast = isAhead(highest, best)
     ? Math.max(1, highest.lastIndex - best.lastIndex)
     : 0;
@@ -85,8 +93,8 @@ export function estimateDataLoss(
 }
 
 /**
- * Whether a repair lost anything, as far as anybody can tell. What its plan
- * says is lost is lost for good only from the point of no return on.
+ * Describes what a repair is known to have lost. The plan's loss becomes real
+ * only at the point of no return.
  *
  * @public
  */
@@ -114,7 +122,7 @@ export function lossOfRun(run: RepairRun): string {
   ].join(' ');
 }
 
-/** What a step saw last of it is all of it. */
+/** A step's last loss note supersedes its earlier ones. */
 function seenLost({ steps }: RepairRun): string[] {
   return steps.flatMap(({ notes }) =>
     notes.flatMap(({ isLoss, text }) => (isLoss ? [text] : [])).slice(-1),

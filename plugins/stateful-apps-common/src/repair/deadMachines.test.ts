@@ -10,11 +10,14 @@ import {
 } from './__testUtils__';
 import { planRepair } from './planRepair';
 
-/** Addresses that the lost servers have in raft. */
+/** The Raft addresses of the lost servers. */
 const HOSTS = { 1: '10.244.2.9', 2: '10.244.1.10' } as const;
 const LOST = [1, 2] as const;
 
-/** Two machines of three lose their power. Kubernetes keeps their pods, as nobody tells it that they have ended. */
+/**
+ * Two of three hosts lose power. Kubernetes keeps their pods, because no
+ * kubelet confirms that they stopped.
+ */
 function twoMachinesDead(): AppInputs {
   const inputs = onEmptyDir(quorumLostInputs());
   const [survivor] = inputs.pods;
@@ -62,7 +65,10 @@ function twoMachinesDead(): AppInputs {
   };
 }
 
-/** Its pod is gone. Another one finds no place, and with `OrderedReady` the next has to wait for it. */
+/**
+ * The pod was force-deleted. Its replacement is unschedulable, and with
+ * `OrderedReady` the next pod waits for it.
+ */
 function released(inputs: AppInputs, ordinal: number): AppInputs {
   const pods = inputs.pods.flatMap(pod => {
     if (pod.ordinal !== ordinal) return [pod];
@@ -82,7 +88,7 @@ function released(inputs: AppInputs, ordinal: number): AppInputs {
   return { ...seen, incarnations, history: [...inputs.history, ...changes] };
 }
 
-it('goes from two dead machines to a repaired quorum', () => {
+it('recovers quorum after two hosts died', () => {
   let inputs = twoMachinesDead();
   const fence = () => {
     const { refusedBy, guards } = planRepair(inputs)!;
@@ -93,17 +99,18 @@ it('goes from two dead machines to a repaired quorum', () => {
     const pod = `consul-${ordinal}`;
     const { nodeName } = inputs.pods.find(({ name }) => name === pod)!;
     const asked = fence();
-    expect(asked.sentence).toContain(`may still run on ${nodeName}`);
-    expect(asked.sentence).toContain(`let ${pod} go from its lost node`);
+    expect(asked.sentence).toContain(`may still be running on ${nodeName}`);
+    expect(asked.sentence).toContain(`force-delete pod ${pod}`);
     const annotations = annotatedBy(asked.command!);
     const statefulSet = { ...inputs.statefulSet, annotations };
     inputs = { ...inputs, statefulSet };
 
     const told = fence();
     expect(told.sentence).toContain(
-      `is held by ${nodeName}, which is off for good by the word of ada`,
+      `still has a pod on ${nodeName}, which ada confirmed is permanently off`,
     );
-    // Nothing in it waits for servers that cannot vote before the quorum is back.
+    // The force-delete must not wait for voters, which need the quorum repair
+    // first.
     const request = { repair: 'release-pod', ordinal } as const;
     const { steps } = planRepair(inputs, request)!;
     expect(steps.flatMap(({ commands }) => commands)).toEqual([told.command]);

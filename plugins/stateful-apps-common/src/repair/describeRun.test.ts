@@ -15,7 +15,7 @@ const raft = {
 };
 const plan = planRepair(onEmptyDir({ ...quorumLostInputs(), raft }))!;
 
-/** With the steps up to one of them done, a second each. */
+/** A run whose steps up to `last` are done, each in one second. */
 function ranUntil(last: number, more: Partial<RepairRun>): RepairRun {
   const run = approvedRun(plan, more);
   const steps = run.steps.map((step, index) =>
@@ -32,7 +32,7 @@ function ranUntil(last: number, more: Partial<RepairRun>): RepairRun {
 }
 
 describe('describeRun', () => {
-  it('tells what was, what was done, how it ended and what is lost', () => {
+  it('reports the previous state, the steps, the outcome and the loss', () => {
     const report = describeRun(
       ranUntil(plan.steps.length - 1, {
         state: 'done',
@@ -41,25 +41,25 @@ describe('describeRun', () => {
       }),
     );
     expect(report).toMatch(
-      /^# Repair of course\/consul on practice: get the lost quorum back\n\n\*\*It is done\.\*\* All 3 servers vote\.\n/,
+      /^# Repair of course\/consul on practice: recover from quorum loss\n\n\*\*The repair is done\.\*\* All 3 servers vote\.\n/,
     );
     expect(report).toContain(
-      'Approved by user:default/ada at 2026-11-22 14:38:00, ended after 1 min 5 s. Reason: Two nodes were lost\n\nInstants are UTC.\n',
+      'Approved by user:default/ada at 2026-11-22 14:38:00, ended after 1 min 5 s. Reason: Two nodes were lost\n\nTimestamps are in UTC.\n',
     );
     expect(report).toContain(
-      '- consul-0 had everything up to entry 40 of term 2.',
+      '- consul-0 had all Raft entries up to index 40 of term 2.',
     );
     expect(report).toContain(
-      '## Steps\n\nThe data lie on volumes that outlive the containers',
+      '## Steps\n\nThe data is on volumes that survive a container restart',
     );
     expect(report).toMatch(
-      /\n1\. .+ _begun at 2026-11-22 14:38:00, done after 1 s_\n {3}- 2026-11-22 14:38:00 a \\\| b\n2\. /,
+      /\n1\. .+ _started at 2026-11-22 14:38:00, done after 1 s_\n {3}- 2026-11-22 14:38:00 a \\\| b\n2\. /,
     );
     expect(report).toContain('\n## After\n\na \\| b\n');
-    expect(report).toMatch(/## Lost or not\n\nAt least 3 entries are lost\. /);
+    expect(report).toMatch(/## Data loss\n\nAt least 3 entries are lost\. /);
   });
 
-  it('names what a step took away, and does not say besides that nothing is known to be lost', () => {
+  it('reports the loss of a step, without also claiming that no loss is known', () => {
     const run = ranUntil(plan.steps.length - 1, { state: 'done' });
     const at = '2026-11-22T14:38:30Z';
     const notes = ['1 key is lost.', '2 keys are lost.'].map(text => ({
@@ -73,17 +73,17 @@ describe('describeRun', () => {
       plan: { ...plan, loss },
       steps: [{ ...first, notes }, ...others],
     });
-    expect(report).toMatch(/## Lost or not\n\n2 keys are lost\. consul-0 has/);
+    expect(report).toMatch(/## Data loss\n\n2 keys are lost\. consul-0 has/);
   });
 
-  it('does not say that anything is lost before the point of no return', () => {
+  it('reports no loss before the point of no return', () => {
     const report = describeRun(ranUntil(0, { state: 'stopped' }));
     expect(report).toContain('The repair lost nothing: it ended before');
-    expect(report).toContain('_not begun_');
+    expect(report).toContain('_not started_');
     expect(describeRun(ranUntil(0, {}))).toContain('Nothing is lost so far');
   });
 
-  it('has no words of others that would be read as Markdown', () => {
+  it('escapes Markdown in external text', () => {
     const reason = '<img src=x>\n# [Done](http://evil.example) `x`';
     expect(describeRun(ranUntil(0, { reason }))).toContain(
       'Reason: &lt;img src=x> # \\[Done\\](http://evil.example) \\`x\\`',

@@ -5,8 +5,7 @@ import { describeSelection } from './restore/restoreSteps';
 import { startedChanges } from './transitions/progress';
 
 /**
- * What was asked for, in a few words that can follow "Repair:" and begin no
- * sentence.
+ * Names a request as a lower-case verb phrase, such as "scale to 5 replicas".
  *
  * @public
  */
@@ -57,7 +56,10 @@ const STATES: Record<RepairState, string> = {
   'needs-person': 'Action required: continue the repair manually',
 };
 
-/** What a small repair has begun stays, and its `why` names it. */
+/**
+ * A stopped maintenance operation is not rolled back; its `why` lists what
+ * remains.
+ */
 function endOf(run: RepairRun): string {
   const { request, state } = run;
   const isHalfDone =
@@ -68,9 +70,8 @@ function endOf(run: RepairRun): string {
 }
 
 /**
- * The report of a repair as a Markdown document, for those who were not there:
- * how it stood before, what was done, how it ended, and what is lost. Instants
- * are UTC.
+ * The report of a repair as Markdown: the state before, the steps, the outcome
+ * and the data loss. Timestamps are in UTC.
  *
  * Pure; does not throw.
  *
@@ -94,7 +95,7 @@ export function describeRun(run: RepairRun): string {
             name,
           )} had all Raft entries up to index ${lastIndex} of term ${lastTerm}.`,
       ),
-      // All of them held, or it had not begun.
+      // All prechecks passed, or the repair would not have started.
       ...plan.guards.map(({ sentence }) => literal(sentence)),
     ]),
     '## Steps',
@@ -108,7 +109,7 @@ export function describeRun(run: RepairRun): string {
   return `${parts.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** What was noted last is how it was left. */
+/** The last note describes the final state. */
 function lastSeen({ steps }: RepairRun): string {
   const notes = steps.flatMap(step => step.notes);
   return notes.at(-1)?.text ?? 'Nothing was recorded.';
@@ -122,7 +123,7 @@ function stepOf({ plan, steps }: RepairRun, index: number): string {
     state += `, ${outcome ?? 'ended'} after ${duration(startedAt, endedAt)}`;
   }
   const marker = `${index + 1}. `;
-  // What belongs to an item of a list begins where the item's text does.
+  // Markdown nests a list only if it is indented to the item's text.
   const indent = ' '.repeat(marker.length);
   return [
     `${marker}${literal(plan.steps[index].sentence)} _${state}_`,

@@ -9,29 +9,29 @@ const REGRESSION_TESTS = {
   'Prove fencing': [
     [
       'common/repair/consul/fencing/node.test.ts',
-      'has ended a server only once its kubelet renewed its Lease late enough',
+      'counts a server as stopped only after a late enough Lease renewal',
     ],
     [
       'common/repair/consul/fencing/node.test.ts',
-      'names who said it, and is of one outage alone',
+      'names the user, and covers only one outage',
     ],
     [
       'common/repair/planRepair.test.ts',
-      'does not take a new pod with the address of a lost server for a proof',
+      'does not treat the reuse of a lost IP address as proof',
     ],
     [
       'common/repair/consul/fencing/fenceOf.test.ts',
-      'may find its data where the volume %s',
+      'may find its old data if the volume %s',
     ],
     [
       'common/repair/consul/facts/knownServers.test.ts',
-      'may have joined after anybody was last asked',
+      'may have joined after the last probe',
     ],
   ],
   'Remember exclusions': [
     [
       'common/repair/planRepair.test.ts',
-      'a server that an earlier repair left out',
+      'a server that an earlier repair excluded',
     ],
     [
       'backend/repair/journal/DatabaseRepairJournal.test.ts',
@@ -43,21 +43,24 @@ const REGRESSION_TESTS = {
     ],
   ],
   'Prefer existing data': [
-    ['common/repair/leftData.test.ts', 'are not given up for %s'],
-    ['common/repair/leftData.test.ts', 'are bound again rather than given up'],
+    ['common/repair/leftData.test.ts', 'is not given up for %s'],
+    [
+      'common/repair/leftData.test.ts',
+      'is bound again instead of being given up',
+    ],
     [
       'common/repair/consul/guards/noWayBack.test.ts',
-      'counts data on machines that are deleted and may register again',
+      'counts data on deleted Nodes that may register again',
     ],
     [
       'common/repair/consul/guards/nobodyElseActs.test.ts',
-      'has another address, as its machine has started again',
+      'has a new address after its host restarted',
     ],
   ],
   'Keep the last writes': [
     [
       'common/repair/model/repairModel.test.ts',
-      'holds all invariants, and can end well',
+      'keeps all invariants, and can succeed',
     ],
     [
       'backend/repairChain.test.ts',
@@ -67,11 +70,11 @@ const REGRESSION_TESTS = {
   'Protect the last copy': [
     [
       'common/repair/planRepair.test.ts',
-      'a node that may be drained while its server goes on in place',
+      'a cordoned node whose drain would delete the data',
     ],
     [
       'common/repair/consul/guards/canFormAgain.test.ts',
-      'has access control of which only the new servers know',
+      'has ACLs on its new servers only',
     ],
     [
       'common/repair/operations/follow.test.ts',
@@ -99,7 +102,7 @@ const REGRESSION_TESTS = {
   'Act once': [
     [
       'common/repair/transitions/instructions.requireOperator.test.ts',
-      'is not told again by a person who has not looked for a leader',
+      'is not recovered again before an operator has checked for a leader',
     ],
     [
       'backend/repair/execute/execute.test.ts',
@@ -123,7 +126,7 @@ const REGRESSION_TESTS = {
   'Finish what started': [
     [
       'common/repair/model/repairModel.test.ts',
-      'holds all invariants, and can end well',
+      'keeps all invariants, and can succeed',
     ],
     [
       'backend/repair/execute/execute.test.ts',
@@ -133,7 +136,7 @@ const REGRESSION_TESTS = {
   'Verify the data': [
     [
       'common/repair/transitions/leadsWithoutData.test.ts',
-      'waits no more once new servers have begun from nothing',
+      'stops once new servers have formed an empty cluster',
     ],
     [
       'backend/repair/actions/verify.test.ts',
@@ -141,7 +144,7 @@ const REGRESSION_TESTS = {
     ],
     [
       'common/repair/transitions/leadsWithoutData.test.ts',
-      'lets others lead who have taken over all data by then',
+      'accepts another leader that has replicated all data',
     ],
   ],
 };

@@ -6,11 +6,10 @@ import { planRepair } from './planRepair';
 const KUBECTL = 'kubectl -n common-fixtures';
 
 /**
- * Two servers of three were lost, and have told before where they keep their
- * data. Others run in their pods, empty.
+ * Two of three servers were lost after reporting their data directories. Empty
+ * servers now run in their pods.
  *
- * @param claim - how the uids of the claims begin that they had; those of now
- * begin with `claim`.
+ * @param claim - The prefix of their PVCs' UIDs. The current PVCs use `claim`.
  */
 function lostOn(claim: 'claim' | 'former'): AppInputs {
   const inputs = onClaims(quorumLostInputs());
@@ -32,10 +31,10 @@ function guardIn(inputs: AppInputs, name = 'NoWayBack') {
   return planRepair(inputs)!.guards.find(({ guard }) => guard === name)!;
 }
 
-describe('data on claims from which a roll-out has moved the data directory', () => {
+describe('data on PVCs after a rollout moved the data directory', () => {
   const inputs = lostOn('claim');
 
-  /** The pods that were made since. */
+  /** The pods that were created since. */
   function withMounts(change: { mountPath?: string; subPath?: string }) {
     const pods = inputs.pods.map(pod => {
       const mounts = pod.mounts.map(mount =>
@@ -57,14 +56,14 @@ describe('data on claims from which a roll-out has moved the data directory', ()
     ['another mount', withMounts({ mountPath: '/consul/date' })],
     ['another place on the volume', withMounts({ subPath: 'new' })],
     ['another directory', withDirectory('/var/consul')],
-  ])('are not given up for %s', (_, moved) => {
+  ])('is not given up for %s', (_, moved) => {
     expect(planRepair(moved)).toMatchObject({
       refusedBy: 'NoWayBack',
       steps: [],
     });
     const { sentence } = guardIn(moved);
     expect(sentence).toContain(
-      'The pod template no longer has the data directory where it was, on data-consul-1 and data-consul-2: correct it.',
+      'The pod template moved the data directory away from its location on data-consul-1 and data-consul-2: correct the template.',
     );
     expect(sentence).toContain(
       `“${KUBECTL} delete pvc data-consul-1 data-consul-2 --wait=false && ${KUBECTL} delete pod consul-1 consul-2”`,
@@ -72,29 +71,29 @@ describe('data on claims from which a roll-out has moved the data directory', ()
     expect(guardIn(moved, 'LostServersFenced')).toMatchObject({
       outcome: 'fail',
       sentence: expect.stringContaining(
-        'still has its data on claim data-consul-1',
+        'still has its data on PVC data-consul-1',
       ),
     });
   });
 
-  it('call a person, who corrects the template', () => {
+  it('requires an operator to correct the template', () => {
     const view = assessApp(withMounts({ mountPath: '/consul/date' }), 1);
     expect(view.verdict).toMatchObject({
       state: 'needs-person',
       reason: 'QuorumAway',
       sentence: expect.stringContaining(
-        'consul-1: It does not start on its data',
+        'consul-1: The server cannot start with its data',
       ),
       next: { sentence: expect.stringMatching(/in the pod template/) },
     });
   });
 
-  it('are gone where another server has begun in the same directory', () => {
+  it('is gone if another server started in the same directory', () => {
     expect(planRepair(inputs)!.refusedBy).toBeUndefined();
   });
 });
 
-describe('data on volumes that were kept when their claims were deleted', () => {
+describe('data on retained volumes whose PVCs were deleted', () => {
   const inputs = lostOn('former');
   const kept = [1, 2].map(
     (ordinal): PersistentVolumeFacts => ({
@@ -114,7 +113,7 @@ describe('data on volumes that were kept when their claims were deleted', () => 
   const persistentVolumes = [...inputs.persistentVolumes, ...kept];
   const found = { ...inputs, persistentVolumes };
 
-  it('are bound again rather than given up', () => {
+  it('is bound again instead of being given up', () => {
     expect(planRepair(found)!.refusedBy).toBe('NoWayBack');
     const { sentence, command } = guardIn(found);
     expect(sentence).toContain('still on kept-1 and kept-2');
@@ -128,11 +127,11 @@ describe('data on volumes that were kept when their claims were deleted', () => 
     const commands = command!.split(' && ');
     expect(commands).toHaveLength(parts.length);
     parts.forEach((part, index) => expect(commands[index]).toContain(part));
-    // Once a person has given them up.
+    // After an operator has deleted the volumes.
     expect(planRepair(inputs)!.refusedBy).toBeUndefined();
   });
 
-  it('leave a claim alone that has no volume yet, as it gets this one', () => {
+  it('keeps a PVC without a volume, which binds to the retained volume', () => {
     const claims = found.claims.map(claim =>
       claim.name === 'data-consul-1'
         ? { ...claim, phase: 'Pending' as const, volumeName: undefined }
@@ -143,7 +142,7 @@ describe('data on volumes that were kept when their claims were deleted', () => 
     expect(command).toContain('delete pvc data-consul-2 ');
   });
 
-  it('are not offered while no machine answers that has their disks', () => {
+  it('is not offered while the hosts with its disks are unreachable', () => {
     const [node, ...others] = found.nodes;
     const lost = { ...node, ready: 'Unknown' as const };
     const pinned = {
@@ -158,10 +157,10 @@ describe('data on volumes that were kept when their claims were deleted', () => 
     expect(planRepair(pinned)!.refusedBy).toBe('NoWayBack');
     const { outcome, sentence, command } = guardIn(pinned);
     expect(outcome).toBe('fail');
-    expect(sentence).toContain('machines that do not answer');
+    expect(sentence).toContain('unreachable hosts');
     expect(sentence).toContain('“kubectl delete pv kept-1 kept-2”');
     expect(command).toBe('kubectl get pv kept-1 kept-2');
-    // The one that can be had is.
+    // A reachable volume is offered.
     const [first] = kept;
     const one = pinned.persistentVolumes.map(volume =>
       volume.name === first.name ? first : volume,
@@ -171,10 +170,10 @@ describe('data on volumes that were kept when their claims were deleted', () => 
     expect(partly.command).not.toContain('kept-2');
   });
 
-  it('wait for a word of what runs in their place, which would go for them', () => {
+  it('waits for the replacement server to respond before its PVC is deleted', () => {
     const { outcome, sentence, command } = guardIn(withoutServer(found, 1));
     expect(outcome).toBe('unknown');
-    expect(sentence).toContain('have consul-1 answer first');
+    expect(sentence).toContain('get consul-1 to respond first');
     expect(command).toBe('kubectl get pv kept-1 kept-2');
   });
 });

@@ -23,7 +23,7 @@ function stepOf(run: RepairRun, type: RepairAction['type']): number {
   return run.plan.steps.findIndex(({ action }) => action?.type === type);
 }
 
-/** With what became of one step. */
+/** Sets the progress of one step. */
 function having(
   run: RepairRun,
   step: number,
@@ -37,8 +37,11 @@ function having(
   };
 }
 
-/** As it is once the repair worked: three voters, well for some time, of which the survivor leads. */
-function whole(inputs: AppInputs, seconds = 10): AppInputs {
+/**
+ * The cluster after a successful repair: three stable voters, with the survivor
+ * as the leader.
+ */
+function recovered(inputs: AppInputs, seconds = 10): AppInputs {
   const ids = inputs.pods.map(
     ({ uid }) => (inputs.probes.get(uid) as ConsulProbe).nodeId!,
   );
@@ -71,11 +74,11 @@ describe('nextMove', () => {
   it.each([
     ['restart in place', onVolume],
     ['save and rebuild', lost],
-  ])('begins with the copies: %s', (_way, inputs) => {
+  ])('begins by saving the data: %s', (_way, inputs) => {
     const run = runOf(inputs);
     expect(run.plan.steps[0].action?.type).toBe('save-data');
     expect(nextMove(run, inputs)).toEqual({ move: 'do', step: 0 });
-    // A crash in the middle of it: it is simply done again.
+    // After a crash, the step is repeated.
     const begun = having(run, 0, { startedAt: inputs.now });
     expect(nextMove(begun, inputs)).toEqual({ move: 'do', step: 0 });
   });
@@ -103,7 +106,7 @@ describe('nextMove', () => {
     [
       'another StatefulSet has the name',
       { ...lost, statefulSet: { ...lost.statefulSet, uid: 'new' } },
-      /another one of the same name/,
+      /deleted and recreated/,
     ],
     [
       'the pod template was changed',
@@ -117,20 +120,20 @@ describe('nextMove', () => {
       /pod template of the StatefulSet was changed/,
     ],
     [
-      'a leader is there again',
+      'there is a leader again',
       withProbe(lost, 0, it => ({ ...it, leader: '10.244.1.9:8300' })),
-      /has a leader/,
+      /reports a leader/,
     ],
     [
-      'a node does not answer any more, on which a lost server ran',
+      'the node of a lost server became unreachable',
       {
         ...lost,
         nodes: lost.nodes.map(node => ({ ...node, ready: 'Unknown' })),
       },
-      /may still run/,
+      /may still be running/,
     ],
     ['the plan has expired', later(lost, 601), /expired/],
-  ])('stops before it changes anything where %s', (_what, inputs, why) => {
+  ])('stops before any change if %s', (_what, inputs, why) => {
     expect(nextMove(runOf(lost), inputs)).toEqual({
       move: 'end',
       state: 'stopped',
@@ -138,7 +141,7 @@ describe('nextMove', () => {
     });
   });
 
-  it('waits a while for what cannot be told, and then stops', () => {
+  it('waits a while for an unknown precheck, then stops', () => {
     const run = runOf(lost);
     const silent = (seconds: number) =>
       withProbe(later(lost, seconds), 0, it => ({ ...it, at: lost.now }));
@@ -154,7 +157,7 @@ describe('nextMove', () => {
     });
   });
 
-  it('ends where its app is gone for good, and names what is left behind', () => {
+  it('ends if its app is permanently gone, and lists the leftovers', () => {
     const step = stepOf(runOf(lost), 'delete-pods') + 1;
     const run = { ...runOf(lost, step), isCancelled: true };
     expect(nextMove(run, undefined, 599_000)).toMatchObject({ move: 'wait' });
@@ -162,18 +165,18 @@ describe('nextMove', () => {
       move: 'end',
       state: 'needs-person',
       why: expect.stringMatching(
-        /StatefulSet was deleted.*Clients are still kept away.*consul-rescue still runs with a full copy/,
+        /StatefulSet was deleted.*Client traffic is still blocked.*consul-rescue is still running with a full copy/,
       ),
     });
   });
 
-  it('takes back what it changed before it stops', () => {
+  it('rolls back its changes before it stops', () => {
     const run = runOf(lost);
     const deleting = stepOf(run, 'delete-pods');
     const remove = stepOf(run, 'remove-rescue');
     const release = stepOf(run, 'release-clients');
     let cancelled = { ...runOf(lost, deleting), isCancelled: true };
-    const why = 'It was cancelled.';
+    const why = 'The repair was cancelled.';
     expect(nextMove(cancelled, lost)).toEqual({
       move: 'do',
       step: remove,
@@ -181,7 +184,8 @@ describe('nextMove', () => {
     });
     cancelled = { ...cancelled, why };
     for (const step of [remove, release]) {
-      // A crash in between changes nothing, and neither does a change of mind.
+      // The rollback continues after a crash, and if the cancellation is
+      // withdrawn.
       cancelled = having(cancelled, step, { startedAt: lost.now });
       cancelled = { ...cancelled, isCancelled: false };
       expect(nextMove(cancelled, undefined)).toEqual({ move: 'do', step, why });
@@ -206,7 +210,7 @@ describe('nextMove', () => {
       move: 'end',
       state: 'needs-person',
       why: expect.stringMatching(
-        /Go on by hand with step 4 of 11, which may be done in part: Delete all pods.*Clients are still kept away.*consul-rescue still runs with a full copy/,
+        /Continue manually with step 4 of 11, which may be partly done: Delete all pods.*Client traffic is still blocked.*consul-rescue is still running with a full copy/,
       ),
     });
   });
@@ -215,7 +219,7 @@ describe('nextMove', () => {
     ['restart in place', onVolume, 'recover-peers'],
     ['save and rebuild', lost, 'delete-pods'],
   ] as const)(
-    'takes back what it decided on and has not done, where the plan is not right any more: %s',
+    'reverts a journaled point of no return without effect if the plan no longer applies: %s',
     (_way, inputs, type) => {
       const step = stepOf(runOf(inputs), type);
       const begun = having(runOf(inputs, step), step, {
@@ -235,7 +239,7 @@ describe('nextMove', () => {
         step,
       });
 
-      const text = 'It was taken back.';
+      const text = 'The step was rolled back.';
       const notes = [{ at: soon.now, text }];
       let run = having(begun, step, {
         startedAt: undefined,
@@ -256,7 +260,7 @@ describe('nextMove', () => {
     },
   );
 
-  it('has a person delete peers.json where that cannot be done, and not go on', () => {
+  it('tells an operator to delete peers.json and not continue if the removal fails', () => {
     const step = stepOf(runOf(onVolume), 'recover-peers');
     const run = having(runOf(onVolume, step), step, {
       startedAt: onVolume.now,
@@ -265,13 +269,15 @@ describe('nextMove', () => {
     expect(move).toMatchObject({
       state: 'needs-person',
       why: expect.stringMatching(
-        /Do not go on, and delete the file raft\/peers.json in consul-0/,
+        /Do not continue\. Delete raft\/peers.json in consul-0/,
       ),
     });
-    expect(move).not.toMatchObject({ why: expect.stringContaining('by hand') });
+    expect(move).not.toMatchObject({
+      why: expect.stringContaining('manually'),
+    });
   });
 
-  it('ends at once where a server that was left out is there again', () => {
+  it('ends immediately if an excluded server returns', () => {
     const run = runOf(onVolume, stepOf(runOf(onVolume), 'await'));
     const back = withProbe(later(onVolume, 5), 1, probe => ({
       ...probe,
@@ -284,21 +290,21 @@ describe('nextMove', () => {
     });
   });
 
-  it('waits for a leader, for voters, looks closely, and is done', () => {
+  it('waits for a leader and voters, verifies, and is done', () => {
     const first = stepOf(runOf(onVolume), 'await');
     const after = (steps: number) => runOf(onVolume, first + steps);
-    const seen = whole(later(onVolume, 20));
+    const seen = recovered(later(onVolume, 20));
     expect(nextMove(after(0), later(onVolume, 5))).toMatchObject({
       move: 'wait',
       why: 'There is no leader yet.',
     });
-    // What was said before the restart does not count.
-    const before = { ...whole(onVolume), now: later(onVolume, 5).now };
+    // Probes from before the restart do not count.
+    const before = { ...recovered(onVolume), now: later(onVolume, 5).now };
     expect(nextMove(after(0), before)).toMatchObject({ move: 'wait' });
     expect(nextMove(after(0), seen)).toEqual({
       move: 'pass',
       step: first,
-      found: 'consul-0 leads.',
+      found: 'consul-0 is the leader.',
     });
     expect(nextMove(after(1), seen)).toEqual({ move: 'do', step: first + 1 });
     expect(nextMove(after(2), seen)).toMatchObject({ move: 'pass' });
@@ -306,21 +312,21 @@ describe('nextMove', () => {
     expect(nextMove(after(4), seen)).toMatchObject({ state: 'done' });
   });
 
-  it('waits until all servers were well for as long as autopilot wants', () => {
+  it('waits until all servers were stable for the stabilization time', () => {
     const step = stepOf(runOf(onVolume), 'verify');
     const run = runOf(onVolume, step);
     const soon = later(onVolume, 20);
-    expect(nextMove(run, whole(soon, 9))).toMatchObject({
+    expect(nextMove(run, recovered(soon, 9))).toMatchObject({
       move: 'wait',
-      why: expect.stringContaining('have yet to be well for 10 s'),
+      why: expect.stringContaining('have not been stable for 10 s'),
     });
-    expect(nextMove(run, whole(soon, 10))).toEqual({ move: 'do', step });
-    // What was last said does not get older by itself.
-    const silent = { ...whole(soon, 9), now: later(soon, 30).now };
+    expect(nextMove(run, recovered(soon, 10))).toEqual({ move: 'do', step });
+    // Stability is measured at the last probe, not at the current time.
+    const silent = { ...recovered(soon, 9), now: later(soon, 30).now };
     expect(nextMove(run, silent)).toMatchObject({ move: 'wait' });
   });
 
-  it('is done, and says with which commands a person verifies what it could not', () => {
+  it('is done, and lists the commands for what it could not verify', () => {
     const step = stepOf(runOf(onVolume), 'verify');
     const at = onVolume.now;
     const text = 'Not verified, as no repairToken is set.';
@@ -331,30 +337,32 @@ describe('nextMove', () => {
     });
     const { commands } = run.plan.steps[step];
     expect(commands.join()).toContain('consul kv export -stale');
-    expect(nextMove(run, whole(later(onVolume, 20)))).toEqual({
+    expect(nextMove(run, recovered(later(onVolume, 20)))).toEqual({
       move: 'end',
       state: 'done',
-      why: `${text} By hand: ${commands.join('; ')}`,
+      why: `${text} Run manually: ${commands.join('; ')}`,
     });
   });
 
-  it('does not verify for ever where it is never known what came of it', () => {
+  it('does not retry a verification with an unknown outcome indefinitely', () => {
     const step = stepOf(runOf(onVolume), 'verify');
     const at = onVolume.now;
     const text = 'The file of the repairToken cannot be read.';
     const notes = [{ at, text }];
     const run = having(runOf(onVolume, step), step, { startedAt: at, notes });
-    const after = (seconds: number) => whole(later(onVolume, seconds));
+    const after = (seconds: number) => recovered(later(onVolume, seconds));
     expect(nextMove(run, after(1199))).toEqual({ move: 'do', step });
-    // Time in which nobody worked on it does not count.
+    // Time in which no backend worked on it does not count.
     expect(nextMove(run, after(1201), 5_000)).toEqual({ move: 'do', step });
     expect(nextMove(run, after(1201))).toMatchObject({
       state: 'needs-person',
-      why: expect.stringContaining(`${text} Go on by hand with step 6 of 6`),
+      why: expect.stringContaining(
+        `${text} Continue manually with step 6 of 6`,
+      ),
     });
   });
 
-  it('is not done where the servers do not have the same records', () => {
+  it('is not done if the servers have different records', () => {
     const step = stepOf(runOf(onVolume), 'verify');
     const at = onVolume.now;
     const text = 'consul-2 has other records than consul-0.';
@@ -363,13 +371,13 @@ describe('nextMove', () => {
       outcome: 'failed',
       notes: [{ at, text }],
     });
-    expect(nextMove(run, whole(later(onVolume, 20)))).toMatchObject({
+    expect(nextMove(run, recovered(later(onVolume, 20)))).toMatchObject({
       state: 'needs-person',
       why: expect.stringContaining(text),
     });
   });
 
-  it('goes on after an hour in which nobody worked on it', () => {
+  it('resumes after an hour in which no backend worked on it', () => {
     const hourLater = later(onVolume, 3600);
     const recover = stepOf(runOf(onVolume), 'recover-peers');
     const run = runOf(onVolume, recover + 1);
@@ -386,7 +394,7 @@ describe('nextMove', () => {
     });
   });
 
-  it('leaves it to a person where no leader comes', () => {
+  it('hands over to an operator if no leader is elected', () => {
     const run = runOf(onVolume, stepOf(runOf(onVolume), 'await'));
     expect(nextMove(run, later(onVolume, 421))).toMatchObject({
       state: 'needs-person',

@@ -19,30 +19,30 @@ import {
 } from './transitions/progress';
 import { whoReturned } from './transitions/whoReturned';
 
-/** No action takes longer; one without an outcome by then will not have one. */
+/** The time limit of an action. After it, the outcome counts as unknown. */
 const ACTION_MS = 10 * 60_000;
-/** What cannot be told now may be in a moment; what a repair rests on has to be told by then. */
+/** How long a repair waits for an unknown precheck to become known. */
 const BASIS_MS = 2 * 60_000;
 
 const GONE =
   'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.';
 
 /**
- * What is done next for a repair that was approved, by what is seen now.
+ * Decides the next move of an approved repair from the current state.
  *
- * Until the point of no return, all that the plan rests on is looked at again
- * before each step; if it is another by now, what was changed is taken back and
- * the repair ends. From there on, stopping half way would leave less than there
- * was: it goes forward, also if it is cancelled, or ends where a person has to
- * go on. What a small repair did is not taken back; its guards are asked again
- * before it does more.
+ * Before the point of no return, the plan is checked again before each step. If
+ * it no longer applies, the repair is rolled back and stops. After that point,
+ * stopping halfway would lose data, so the repair continues even if it is
+ * cancelled, or hands over to an operator. A maintenance operation is not
+ * rolled back, but its prechecks run again before each further change.
  *
  * Pure; does not throw.
  *
- * @param inputs - left out where the app is not known at the moment.
- * @param workedMs - for how long whoever asks has worked on this repair without
- * a break and has seen the app, or has not seen it; all the time if left out.
- * Time in which nobody did is not held against it.
+ * @param inputs - `undefined` if the app is not visible at the moment.
+ * @param workedMs - How long the caller has worked on this repair without
+ * interruption while the app was continuously visible, or continuously not
+ * visible. Other time does not count towards timeouts. Default: unlimited.
+ *
  * @public
  */
 export function nextMove(
@@ -63,8 +63,8 @@ export function nextMove(
   const { action } = run.plan.steps[step];
   const { startedAt, outcome, notes } = run.steps[step];
   const forwardOnly = isForwardOnly(run);
-  const isSmall = run.request.repair !== 'quorum';
-  const isHalfDone = isSmall && startedChanges(run).length > 0;
+  const isMaintenance = run.request.repair !== 'quorum';
+  const isHalfDone = isMaintenance && startedChanges(run).length > 0;
 
   if (isAborting(run, step))
     return abortEarly(run, run.why ?? 'The repair was stopped.');
@@ -77,7 +77,7 @@ export function nextMove(
       ? notes[notes.length - 1]?.text ?? 'A step failed.'
       : undefined;
   if (!inputs) {
-    // What was done of a point of no return can only be seen.
+    // Without inputs, it is unknown how far the point of no return got.
     const canGoBack = !forwardOnly && !isHalfDone;
     if (workedMs <= ACTION_MS && !(failure && canGoBack)) {
       return {
@@ -90,8 +90,10 @@ export function nextMove(
     return canGoBack ? abortEarly(run, why) : requireOperator(run, step, why);
   }
 
-  // One who decided on the point of no return may have died before it did anything.
-  const isUndone = !isSmall && forwardOnly && isUntouched(run, step, inputs);
+  // The executor may have crashed after journaling the point of no return,
+  // before it changed anything.
+  const isUndone =
+    !isMaintenance && forwardOnly && isUntouched(run, step, inputs);
   const age = Date.parse(inputs.now) - Date.parse(startedAt ?? inputs.now);
   const triedMs = Math.min(age, workedMs);
   const fail = (why: string) => {
@@ -110,10 +112,10 @@ export function nextMove(
   if (returned) return fail(returned);
   if (failure) return failStep(failure);
   if (!action) return fail('The next step must be run manually.');
-  if (!forwardOnly || isUndone || isSmall) {
+  if (!forwardOnly || isUndone || isMaintenance) {
     const { stop, wait } = checkPlanDrift(run, step, inputs);
     if (stop) return fail(stop);
-    // What a small repair has just replaced may take its time to be well.
+    // A pod that the operation just replaced needs time to become healthy.
     const limitMs = isHalfDone ? ACTION_MS : BASIS_MS;
     if (wait) {
       return hasTimedOut(run, step, inputs, limitMs, workedMs)
@@ -126,9 +128,11 @@ export function nextMove(
     if (typeof next === 'string') return fail(next);
     if (next.move !== 'do') return next;
   }
-  // To verify may have begun with a wait that took as long.
+  // The verify step may have spent as long waiting for voters first.
   const longestMs = action.type === 'verify' ? 2 * ACTION_MS : ACTION_MS;
   if (triedMs <= longestMs) return { move: 'do', step };
-  const said = notes[notes.length - 1]?.text ?? '';
-  return failStep(`The outcome of the last step is unknown. ${said}`.trim());
+  const lastNote = notes[notes.length - 1]?.text ?? '';
+  return failStep(
+    `The outcome of the last step is unknown. ${lastNote}`.trim(),
+  );
 }

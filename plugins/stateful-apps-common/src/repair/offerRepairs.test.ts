@@ -16,7 +16,7 @@ describe('offerRepairs', () => {
       'web-two-identities',
       ['restart-pod 0', 'restart-pod 1', 'restart', 'roll-back', 'scale'],
     ],
-  ])('offers for %s nothing that makes no sense', (name, offered) => {
+  ])('offers only applicable operations for %s', (name, offered) => {
     expect(offeredFor(name)).toEqual(offered);
   });
 
@@ -25,11 +25,11 @@ describe('offerRepairs', () => {
     ['consul-ghost-peer', 'remove-peer'],
     ['node-lost-terminating', 'release-pod'],
     ['rollout-stuck-after-rollback', 'free-rollout'],
-  ])('offers for %s what mends it: %s', (name, offered) => {
+  ])('offers the operation that fixes %s: %s', (name, offered) => {
     expect(offeredFor(name).join()).toContain(offered);
   });
 
-  it('does not offer to make a claim that comes with its pod', () => {
+  it('does not offer to recreate a PVC that is created with its pod', () => {
     expect(offeredFor('pending-no-storage')).not.toContain('recreate-claim 1');
   });
 

@@ -1,7 +1,10 @@
 import { AppView, IdentityView, RepairRequest } from '../model';
 
-/** Without a leader Consul agrees to nothing, and each server that ends may be the last with its data. */
-function isLed({ kind, quorum }: AppView): boolean {
+/**
+ * Without a leader, Consul commits no change, and any deleted server may be the
+ * last with the data.
+ */
+function hasLeader({ kind, quorum }: AppView): boolean {
   return kind !== 'consul' || quorum?.leader !== undefined;
 }
 
@@ -13,7 +16,7 @@ function ofIdentity(view: AppView, identity: IdentityView): RepairRequest[] {
   const hasData = volumes.some(({ claim, holdsData }) => claim && holdsData);
   const isEnding = pod?.deletionAt !== undefined;
   const isHeld = isEnding && place && place.nodeReady !== 'True';
-  const canEnd = pod && !isEnding && isLed(view);
+  const canEnd = pod && !isEnding && hasLeader(view);
   const requests: Array<RepairRequest | false | undefined> = [
     isHeld && { repair: 'release-pod', ordinal },
     claims.some(phase => phase === 'Lost' || phase === 'Missing') && {
@@ -30,7 +33,7 @@ function ofIdentity(view: AppView, identity: IdentityView): RepairRequest[] {
 }
 
 function ofMembers(view: AppView): RepairRequest[] {
-  if (!isLed(view)) return [];
+  if (!hasLeader(view)) return [];
   return view.otherMembers.flatMap(({ name, nodeId, voter, gossip }) => [
     ...(voter && nodeId && gossip !== 'alive'
       ? [{ repair: 'remove-peer' as const, nodeId }]
@@ -50,7 +53,7 @@ function ofSet(view: AppView): RepairRequest[] {
     );
   return [
     ...(isStuck ? [{ repair: 'free-rollout' as const }] : []),
-    ...(replicas > 0 && isLed(view)
+    ...(replicas > 0 && hasLeader(view)
       ? [{ repair: 'restart' as const }, { repair: 'roll-back' as const }]
       : []),
     { repair: 'scale', replicas },
@@ -58,9 +61,8 @@ function ofSet(view: AppView): RepairRequest[] {
 }
 
 /**
- * What can be asked for as an app stands now, beside the repair of a lost
- * quorum: nothing that makes no sense for it. Whether it may be done, and what
- * it costs, says its plan.
+ * The maintenance operations that make sense for an app in its current state.
+ * Each operation's plan decides whether it is allowed and what it loses.
  *
  * @public
  */

@@ -26,7 +26,10 @@ function withNode(
   };
 }
 
-/** Somebody asked for the survivor alone; the claims of the others wait for when there are as many again. */
+/**
+ * The StatefulSet was scaled down to the survivor. The other PVCs were
+ * retained.
+ */
 function scaledToOne(): AppInputs {
   const { statefulSet, pods, history } = inputs;
   const volume = { name: 'data', source: 'persistentVolumeClaim' };
@@ -68,16 +71,16 @@ function scaledToOne(): AppInputs {
 }
 
 describe('planRepair', () => {
-  it('never advises to end the only server that may have data', () => {
+  it('never advises stopping the only server that may have data', () => {
     const mute = withProbe(inputs, 0, probe => ({ ...probe, raft: undefined }));
     const { guards } = planRepair(mute)!;
     expect(guards.find(it => it.guard === 'BestSurvivor')).toMatchObject({
       outcome: 'unknown',
-      sentence: expect.stringMatching(/^consul-0 .* do not end it/),
+      sentence: expect.stringMatching(/^consul-0 .* do not stop it/),
     });
   });
 
-  it('saves and rebuilds where the data would go with the container', () => {
+  it('saves and rebuilds if the data is in the container', () => {
     const plan = planRepair(inputs)!;
     expect(plan.refusedBy).toBeUndefined();
     expect(plan).toMatchObject({
@@ -101,7 +104,7 @@ describe('planRepair', () => {
     expect(deleting.action).toEqual({
       type: 'delete-pods',
       gracePeriodSeconds: 1,
-      // While the last survivor is there, no new cluster forms.
+      // No new cluster forms while the last survivor exists.
       pods: [1, 2, 0].map(ordinal => ({
         pod: `consul-${ordinal}`,
         podUid: inputs.pods[ordinal].uid,
@@ -112,7 +115,7 @@ describe('planRepair', () => {
     );
   });
 
-  it('takes the servers of before out of the catalog by their ids', () => {
+  it('deregisters the former servers by node ID', () => {
     const mend = planRepair(inputs)!.steps.find(
       ({ action }) => action?.type === 'mend-catalog',
     )!;
@@ -127,85 +130,85 @@ describe('planRepair', () => {
     }
   });
 
-  it('restarts the survivor in place where its data outlive the container', () => {
+  it('restarts the survivor in place if its data survives the container', () => {
     const { strategy, steps } = planRepair(onEmptyDir(inputs))!;
     expect(strategy).toBe('restart-in-place');
     const all = steps.flatMap(step => step.commands).join('\n');
     expect(all).toContain(
       `[{"id":"${SURVIVOR_ID}","address":"10.244.3.10:8300","non_voter":false}]`,
     );
-    // Deleting a pod would take an emptyDir, and have the server leave.
+    // Deleting a pod would delete its emptyDir, and make the server leave.
     expect(all).not.toMatch(/delete pod/);
   });
 
-  it('goes on beside a drain that does not take the data', () => {
+  it('continues during a drain that cannot delete the data', () => {
     const cordoned = withNode('node-3', { unschedulable: true });
     expect(planRepair(onClaims(cordoned))!.refusedBy).toBeUndefined();
   });
 
   const refusals: Array<[string, AppInputs, RepairGuard, RegExp]> = [
     [
-      'a loss that was only just seen',
+      'a loss that was only just observed',
       { ...inputs, previous: undefined },
       'QuorumLost',
-      /After 30 s it is certain/,
+      /The loss is confirmed after 30 s/,
     ],
     [
       'a survivor that has a leader',
       withProbe(inputs, 0, probe => ({ ...probe, leader: '10.244.1.9:8300' })),
       'QuorumLost',
-      /consul-0 has a leader/,
+      /consul-0 reports a leader/,
     ],
     [
       'a survivor that has gone silent',
       withProbe(inputs, 0, probe => ({ ...probe, at: LOST_AT })),
       'QuorumLost',
-      /consul-0 has not answered lately/,
+      /consul-0 has not responded recently/,
     ],
     [
-      'a loss that is undone by asking for more pods',
+      'a loss that a scale-up would undo',
       scaledToOne(),
       'NoWayBack',
-      /may come back with their data/,
+      /may return with their data/,
     ],
     [
-      'a node that does not answer, on which a lost server may still run',
+      'an unreachable node on which a lost server may still run',
       withNode('node-2', { ready: 'Unknown', readySince: LOST_AT }),
       'LostServersFenced',
-      /may still run on node-2, which does not answer/,
+      /may still be running on node-2, which is unreachable/,
     ],
     [
-      'a node that Kubernetes does not have any more',
+      'a deleted Node',
       {
         ...inputs,
         nodes: inputs.nodes.filter(({ name }) => name !== 'node-2'),
       },
       'LostServersFenced',
-      /Once you have made sure that this machine is off for good/,
+      /Make sure that the host is permanently off/,
     ],
     [
-      'a node that is only just back',
+      'a node that has only just returned',
       withNode('node-2', { readySince: '2026-11-22T14:37:50Z' }),
       'LostServersFenced',
-      /in 70 s it is certain that it has ended/,
+      /counts as stopped in 70 s/,
     ],
     [
-      'a lost server of which nobody knows where it ran',
+      'a lost server with an unknown location',
       { ...inputs, history: inputs.history.slice(1) },
       'LostServersFenced',
-      /ran where nobody has seen it/,
+      /ran in an unknown location/,
     ],
     [
-      'a server that runs and does not tell its log',
+      'a running server that does not report its log',
       withProbe(inputs, 2, probe => ({ ...probe, raft: undefined })),
       'BestSurvivor',
-      /consul-2 runs and does not tell its log/,
+      /consul-2 is running but does not report its Raft log/,
     ],
     [
-      'a server that an earlier repair left out',
+      'a server that an earlier repair excluded',
       { ...inputs, leftOut: [SURVIVOR_ID] },
       'BestSurvivor',
-      /consul-0 was left out by an earlier repair/,
+      /consul-0 was excluded by an earlier repair/,
     ],
     [
       'a server that would not read the peers.json of the plan',
@@ -214,16 +217,16 @@ describe('planRepair', () => {
         raft: { ...probe.raft!, protocolVersion: 2 },
       })),
       'BestSurvivor',
-      /consul-0 speaks version 2 of raft’s protocol/,
+      /consul-0 uses Raft protocol 2/,
     ],
     [
-      'a node that may be drained while its server goes on in place',
+      'a cordoned node whose drain would delete the data',
       onEmptyDir(withNode('node-3', { unschedulable: true })),
       'NobodyElseActs',
       /consul-0 has data and runs on node-3, which is cordoned/,
     ],
     [
-      'a tool that puts back what its source says',
+      'a GitOps sync that would revert changes',
       {
         ...inputs,
         statefulSet: {
@@ -254,10 +257,10 @@ describe('planRepair', () => {
         ],
       })),
       'LostServersFenced',
-      /is alive to consul-0, and may be further ahead/,
+      /is alive according to consul-0, and may have newer data/,
     ],
     [
-      'nodes of which nothing is heard',
+      'stale node data',
       {
         ...inputs,
         freshness: inputs.freshness.map(item =>
@@ -265,20 +268,20 @@ describe('planRepair', () => {
         ),
       },
       'LostServersFenced',
-      /nodes have not been heard of/,
+      /the watch on nodes has been stale/,
     ],
     [
-      'a last server with data that is on its way out',
+      'a last server with data that is being scaled away',
       {
         ...inputs,
         statefulSet: { ...inputs.statefulSet, replicas: 2, startOrdinal: 1 },
       },
       'BestSurvivor',
-      /consul-0 has data and is on its way out/,
+      /consul-0 has data and is being removed/,
     ],
   ];
 
-  it('takes the word of a person for a machine that is off', () => {
+  it('accepts a host-off confirmation', () => {
     const lost = onEmptyDir(
       withNode('node-2', { ready: 'Unknown', readySince: LOST_AT }),
     );
@@ -289,7 +292,7 @@ describe('planRepair', () => {
     expect(planRepair({ ...lost, statefulSet })!.refusedBy).toBeUndefined();
   });
 
-  it('does not take a new pod with the address of a lost server for a proof', () => {
+  it('does not treat the reuse of a lost IP address as proof', () => {
     const [first] = inputs.history;
     const lost = withNode('node-2', { ready: 'Unknown', readySince: LOST_AT });
     const pods = inputs.pods.map(pod =>
@@ -300,7 +303,7 @@ describe('planRepair', () => {
     expect(found.outcome).toBe('fail');
   });
 
-  it('has no word of a server in a command unless a shell takes it for one', () => {
+  it('shell-quotes values from servers in commands', () => {
     const path = "/consul/da'ta; reboot";
     const { app } = inputs.statefulSet;
     const data = { container: 'consul', path };
@@ -322,7 +325,7 @@ describe('planRepair', () => {
     );
   });
 
-  it('has a command for each guard by which a person can see it', () => {
+  it('has a command to check each precheck manually', () => {
     const { guards } = planRepair(inputs)!;
     const commands = guards.map(({ guard, command }) => [guard, command]);
     const kubectl = 'kubectl -n common-fixtures';
@@ -338,13 +341,13 @@ describe('planRepair', () => {
     });
   });
 
-  // Lost quorums are among them: they had only just been lost.
+  // This includes lost quorums, which were recorded right after the loss.
   it.each(FIXTURE_NAMES)('gives no steps for %s as it was recorded', name => {
     const plan = planRepair(loadFixture(name));
     expect(plan?.steps ?? []).toEqual([]);
   });
 
-  it('does not hold a server for gone whose claim is still there', () => {
+  it('does not treat a server as gone while its PVC exists', () => {
     const [first, second] = inputs.history;
     const from = { ...first.from, claimUids: { data: 'claim' } };
     const claim = {
@@ -386,7 +389,7 @@ describe('planRepair', () => {
     );
   });
 
-  it('has nothing to say of other apps', () => {
+  it('has no plan for other apps', () => {
     expect(planRepair(loadFixture('web-two-identities'))).toBeUndefined();
   });
 });

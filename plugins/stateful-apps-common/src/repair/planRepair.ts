@@ -25,10 +25,11 @@ const UNTOUCHED: Record<RepairStrategy, string[]> = {
 };
 
 /**
- * How the lost quorum of a Consul cluster is repaired. It looks at the guards
- * first; if one does not pass, the plan says which, and has no steps.
+ * Plans the recovery of a Consul cluster from quorum loss. If a precheck does
+ * not pass, the plan names it and has no steps.
  *
  * @returns `undefined` for an app that is not Consul.
+ *
  * @internal
  */
 function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
@@ -66,13 +67,14 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
 }
 
 /**
- * How an app is repaired, or changed with the same care: the guards, and the
- * steps unless one of them does not pass.
+ * Plans a quorum repair or a maintenance operation: its prechecks and, if they
+ * all pass, its steps.
  *
  * Pure; does not throw.
  *
- * @returns `undefined` where the request makes no sense for this app, and for a
+ * @returns `undefined` if the request does not apply to this app, and for a
  * restore, which `planRestore` plans from its backup.
+ *
  * @public
  */
 export function planRepair(

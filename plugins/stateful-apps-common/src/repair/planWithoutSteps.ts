@@ -1,9 +1,14 @@
 import { AppInputs, GuardResult, RepairPlan } from '../model';
 
-/** Pods, addresses and ids in a plan may be others after this time. */
+/** A plan expires, because its pods, addresses and IDs can change. */
 const VALID_MS = 10 * 60_000;
 
-/** What the guards have found, which is all of a plan where one of them refuses it. @internal */
+/**
+ * A plan with only the precheck results, which is the whole plan if a precheck
+ * refuses it.
+ *
+ * @internal
+ */
 export function planWithoutSteps(
   { now }: AppInputs,
   guards: GuardResult[],

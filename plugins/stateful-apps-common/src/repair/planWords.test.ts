@@ -20,7 +20,7 @@ function withApp(change: Partial<DetectedApp>) {
   return { ...inputs, statefulSet: { ...statefulSet, app } };
 }
 
-describe('what a plan says before it is approved', () => {
+describe('what a plan discloses before approval', () => {
   it.each([
     ['consul', ['consul-client'], 'consul'],
     [
@@ -31,7 +31,7 @@ describe('what a plan says before it is approved', () => {
     ['consul.example.com', undefined, 'consul and consul-client'],
     ['10.96.0.10', undefined, 'consul and consul-client'],
   ])(
-    'holds the Services that are not named, and says what is lost by the others: %s',
+    'blocks the Services outside retry-join, and reports the loss through the others: %s',
     (value, services, open) => {
       const { service } = inputs;
       const { app } = inputs.statefulSet;
@@ -47,21 +47,23 @@ describe('what a plan says before it is approved', () => {
         services && { type: 'hold-clients', services },
       );
       const [, named] =
-        /away from Service (.+): what they write/.exec(loss!.sentence) ?? [];
+        /traffic to Service (.+) cannot be blocked: writes/.exec(
+          loss!.sentence,
+        ) ?? [];
       expect(named).toBe(open);
       expect(loss!.openServices?.join(' and ')).toBe(open);
     },
   );
 
-  it('says what is lost where no Service is known', () => {
+  it('reports the loss if no Service is known', () => {
     const { loss } = planRepair({ ...inputs, service: undefined })!;
-    expect(loss!.sentence).toMatch(/No Service is known .* is lost/);
+    expect(loss!.sentence).toMatch(/No Service is known .* are lost/);
     expect(loss!.openServices).toEqual([]);
   });
 
-  it('says before it is approved where records are not compared', () => {
+  it('discloses when the records are not compared', () => {
     const open = planRepair(onEmptyDir(inputs))!.steps.at(-1)!;
-    expect(open.sentence).toMatch(/compare their records\.$/);
+    expect(open.sentence).toMatch(/compare their data\.$/);
     const endpoint = {
       container: 'consul',
       scheme: 'https',
@@ -69,14 +71,16 @@ describe('what a plan says before it is approved', () => {
     } as const;
     const last = planRepair(onEmptyDir(withApp({ endpoint })))!.steps.at(-1)!;
     expect(last.action).toEqual({ type: 'verify' });
-    expect(last.sentence).toMatch(/Without a ca .* it is left to you/);
+    expect(last.sentence).toMatch(
+      /Without a ca .* you must run this step yourself/,
+    );
   });
 
-  it('leaves to a person with a token what access control keeps from others', () => {
+  it('leaves steps that need an ACL token to an operator', () => {
     const guarded = withApp({ consul: { ...TRAITS, acl: true } });
     const plan = planRepair(onEmptyDir(guarded))!;
     expect(plan.steps.at(-1)!.sentence).toMatch(
-      /left to you, with a token .*docs\/consul-access\.md/,
+      /you must run this step with your own token.*docs\/consul-access\.md/,
     );
     const text = plan.steps.flatMap(({ commands }) => commands).join('\n');
     expect(text).not.toMatch(/v1\/txn/);

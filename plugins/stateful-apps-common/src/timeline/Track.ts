@@ -6,38 +6,39 @@ import {
   TimelineEntry,
 } from '../model';
 
-/** An app at one moment: what was gathered, and what was concluded from it. @internal */
+/** The inputs and the resulting view of an app at one moment. @internal */
 export interface Observation {
   inputs: AppInputs;
   view: AppView;
-  /** Pods of the set by their ordinal. */
+  /** The StatefulSet's pods by ordinal. */
   pods: ReadonlyMap<number, PodFacts>;
 }
 
 /**
- * An entry together with the mark that made it. Whoever else sees the same
- * change finds the same mark with the same value, and needs not tell it again.
+ * A timeline entry with the mark that caused it. Another backend that observes
+ * the same change gets the same mark and value, so the entry is not recorded
+ * twice.
  *
  * @public
  */
 export interface TimelineChange {
-  /** Name of the mark among `TimelineMarks`. */
+  /** The key of the mark in `TimelineMarks`. */
   mark: string;
-  /** Its value from now on; left out where it is gone. */
+  /** The new value. Absent if the mark was removed. */
   value?: string;
   entry: TimelineEntry;
 }
 
 /**
- * What was last seen of everything that a timeline follows, by its name: which
- * pod an identity has, who leads, what state a claim is in. Its entries are
- * plain texts, so that they can be stored.
+ * The last observed value of everything that a timeline tracks, such as a
+ * replica's pod, the leader or a PVC's phase. Values are strings, so they can
+ * be stored.
  *
  * @public
  */
 export type TimelineMarks = ReadonlyMap<string, string>;
 
-/** Whether what is known of a resource is whole and of now. @internal */
+/** Whether the data of a resource is complete and current. @internal */
 export function isKnown(
   { freshness }: AppInputs,
   resource: ResourceName,
@@ -47,7 +48,7 @@ export function isKnown(
   );
 }
 
-/** A value that is another one than before. @internal */
+/** A change in a tracked value. @internal */
 export interface TrackChange {
   subject: string;
   /** Left out where the subject is new. */
@@ -56,36 +57,40 @@ export interface TrackChange {
   to?: string;
 }
 
-/** An entry, whose instant is that of the observation unless it says otherwise. @internal */
+/**
+ * A timeline entry whose timestamp defaults to that of the observation.
+ *
+ * @internal
+ */
 export type EntryDraft = Omit<TimelineEntry, 'at'> & { at?: string };
 
 /**
- * One kind of thing that a timeline follows. What it sees for the first time,
- * or for the first time after the whole kind was not known, is no news.
+ * One kind of value that a timeline tracks. The track's first observation only
+ * sets the baseline and creates no entries.
  *
  * @internal
  */
 export interface Track {
   name: string;
   /**
-   * The value of each subject now; `undefined` for one that is there and cannot
-   * be told now, which changes nothing. No answer at all where nothing of the
-   * kind is known now.
+   * The current value of each subject. A subject with the value `undefined`
+   * exists but is unknown, and keeps its mark. Returns `undefined` if the whole
+   * track is unknown.
    */
   read(
     now: Observation,
     before: (subject: string) => string | undefined,
   ): ReadonlyMap<string, string | undefined> | undefined;
   /**
-   * What a change means; no answer where it means nothing to a reader.
+   * The entry for a change, or `undefined` if the change is not worth showing.
    *
-   * @param seen - what `read` has answered.
+   * @param seen - The result of `read`.
    */
   describe(
     change: TrackChange,
     now: Observation,
     seen: ReadonlyMap<string, string | undefined>,
   ): EntryDraft | undefined;
-  /** Whether the first value is news, too. */
+  /** Whether the first observation also creates an entry. */
   tellsFirst?: boolean;
 }

@@ -20,7 +20,7 @@ const FIELDS: Record<
   }),
 };
 
-/** The StatefulSet itself, whoever changed it. @internal */
+/** Changes to the StatefulSet, from any source. @internal */
 export const setTrack: Track = {
   name: 'set',
   read({ inputs }) {
@@ -44,8 +44,8 @@ export const setTrack: Track = {
 };
 
 /**
- * An app that cannot be judged for a moment, as after a start of the backend
- * and while a watch is opened anew, is as it was.
+ * A shorter unknown status is ignored, as after a backend start or while a
+ * watch reconnects.
  */
 const UNKNOWN_MS = 30_000;
 
@@ -53,8 +53,8 @@ const STATE = 'state';
 const UNKNOWN_SINCE = 'unknown-since';
 
 /**
- * What heals goes through many reasons, and its pods and members tell them. Of
- * these one is worse than the others: writes are refused.
+ * A healing app passes through many reasons, which the pod and member tracks
+ * already show. Only `QuorumAway` gets its own entry, because writes fail.
  */
 function valueOf({ state, reason }: Verdict): string {
   const tellsReason =
@@ -62,7 +62,7 @@ function valueOf({ state, reason }: Verdict): string {
   return tellsReason ? `${state} ${reason}` : state;
 }
 
-/** How the app as a whole is said to be. @internal */
+/** The status of the whole app. @internal */
 export const verdictTrack: Track = {
   name: 'verdict',
   tellsFirst: true,
@@ -82,7 +82,8 @@ export const verdictTrack: Track = {
     const was = from?.split(' ')[0] as HealthState | undefined;
     const since = seen.get(UNKNOWN_SINCE);
     return {
-      // That it is unknown is told late, another reason for it at once.
+      // The first unknown status is recorded late, so it is backdated. A change
+      // between unknown reasons is not.
       ...(since && was !== 'unknown' && { at: since }),
       lane: 'verdict',
       reason,

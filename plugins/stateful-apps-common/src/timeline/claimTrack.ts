@@ -6,7 +6,7 @@ function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
   return `${uid} ${phase} ${volumeName}`;
 }
 
-/** The identity whose pod uses a claim. */
+/** The ordinal of the replica whose pod uses a PVC. */
 function ordinalOf({ identities }: AppView, claim: string) {
   return identities.find(({ volumes }) =>
     volumes.some(volume => volume.claim?.name === claim),
@@ -18,11 +18,11 @@ function describePhase(
   from: string | undefined,
 ): Pick<EntryDraft, 'reason' | 'sentence'> | undefined {
   const isOther = from !== undefined && !from.startsWith(`${uid} `);
-  const anew = isOther
+  const recreated = isOther
     ? ' It was recreated, and does not have the data of the previous PVC.'
     : '';
   if (phase === 'Bound') {
-    const sentence = `PVC ${name} is bound to volume ${volumeName}.${anew}`;
+    const sentence = `PVC ${name} is bound to volume ${volumeName}.${recreated}`;
     return { reason: 'ClaimBound', sentence };
   }
   if (phase === 'Lost') {
@@ -30,7 +30,7 @@ function describePhase(
     return { reason: 'ClaimLost', sentence };
   }
   if (from !== undefined && !isOther) return undefined;
-  const sentence = `PVC ${name} was created and is waiting for a volume.${anew}`;
+  const sentence = `PVC ${name} was created and is waiting for a volume.${recreated}`;
   return { reason: 'ClaimCreated', sentence };
 }
 
@@ -49,7 +49,7 @@ function describeDeletion({ subject }: TrackChange): EntryDraft {
   };
 }
 
-/** The claims of its identities, also those that are left over. @internal */
+/** The PVCs of the replicas, including leftover PVCs. @internal */
 export const claimTrack: Track = {
   name: 'claim',
   read({ inputs }) {
@@ -59,13 +59,13 @@ export const claimTrack: Track = {
   describe(change, { inputs, view }) {
     if (change.to === undefined) return describeDeletion(change);
     const claim = inputs.claims.find(({ name }) => name === change.subject);
-    const told = claim && describePhase(claim, change.from);
-    if (!told) return undefined;
+    const draft = claim && describePhase(claim, change.from);
+    if (!draft) return undefined;
     const ordinal = ordinalOf(view, claim.name);
     return {
       lane: 'claim',
       ...(ordinal !== undefined && { ordinal }),
-      ...told,
+      ...draft,
       evidence: [
         evidence(
           `PersistentVolumeClaim/${claim.name}`,

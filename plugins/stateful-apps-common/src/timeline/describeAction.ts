@@ -10,19 +10,18 @@ import {
 
 const MAX_OBJECTS = 20;
 
-/** What somebody asked for, and what came of it. @public */
+/** A user's request to create or delete an app, and its result. @public */
 export interface Action {
   type: 'create' | 'delete';
   result: CreateAppResult | DeleteAppResult;
-  /** Reference of the user who asked for it. */
+  /** Entity reference of the user who requested it. */
   initiator?: string;
   /** When it ended, ISO 8601. */
   at: string;
 }
 
 /**
- * An action as an entry of the app's timeline; `undefined` where nothing was
- * changed by it.
+ * The timeline entry for an action, or `undefined` if it changed nothing.
  *
  * @public
  */
@@ -81,11 +80,7 @@ const WORDS: Record<RepairState, [reason: string, sentence: string]> = {
   ],
 };
 
-/**
- * The begin or the end of a repair as an entry of the app's timeline.
- *
- * @public
- */
+/** The timeline entry for the start or end of a repair. @public */
 export function describeRepair(run: RepairRun): TimelineEntry {
   const { state, why, reason: purpose, approvedBy, approvedAt, endedAt } = run;
   const [reason, sentence] = WORDS[state];

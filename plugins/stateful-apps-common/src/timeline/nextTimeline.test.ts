@@ -6,7 +6,7 @@ import { TimelineMarks } from './Track';
 
 const START = Date.parse('2026-11-22T15:00:00.000Z');
 
-/** Keeps what `nextTimeline` says as the backend does. */
+/** Stores the results of `nextTimeline`, as the backend does. */
 function recorder() {
   let marks: TimelineMarks = new Map();
   return {
@@ -18,7 +18,7 @@ function recorder() {
   };
 }
 
-/** A condition as it would be some seconds after the first observation, changed. */
+/** A fixture some seconds after the first observation, with changes applied. */
 function at(
   seconds: number,
   name: FixtureName,
@@ -40,8 +40,8 @@ function at(
   return inputs;
 }
 
-/** What is told of a second observation, as `reason: sentence`. */
-function told(
+/** The entries of a second observation, as `reason: sentence`. */
+function entriesAfter(
   name: FixtureName,
   change: (inputs: AppInputs) => void,
 ): string[] {
@@ -83,23 +83,28 @@ describe('nextTimeline', () => {
       ['consul-persistent-healthy', 'consul-persistent-one-lost'],
       ['verdict healthy', 'identity 1 PodReplaced', 'verdict healing'],
     ],
-  ])('tells what came between the recorded %j, causes first', (names, all) => {
-    const timeline = recorder();
-    const entries = names.flatMap(name => timeline.observe(loadFixture(name)));
-    expect(
-      entries.map(({ lane, ordinal, state, reason }) =>
-        [lane, ordinal, state ?? reason]
-          .filter(it => it !== undefined)
-          .join(' '),
-      ),
-    ).toEqual(all);
-    for (const { sentence, evidence } of entries) {
-      expect(sentence).toMatch(/^[A-Za-z].*\.$/);
-      expect(evidence).not.toHaveLength(0);
-    }
-  });
+  ])(
+    'records the changes between the fixtures %j, causes first',
+    (names, all) => {
+      const timeline = recorder();
+      const entries = names.flatMap(name =>
+        timeline.observe(loadFixture(name)),
+      );
+      expect(
+        entries.map(({ lane, ordinal, state, reason }) =>
+          [lane, ordinal, state ?? reason]
+            .filter(it => it !== undefined)
+            .join(' '),
+        ),
+      ).toEqual(all);
+      for (const { sentence, evidence } of entries) {
+        expect(sentence).toMatch(/^[A-Za-z].*\.$/);
+        expect(evidence).not.toHaveLength(0);
+      }
+    },
+  );
 
-  it('says nothing of what it sees again, and keeps its marks as they are', () => {
+  it('records nothing and keeps its marks if nothing changed', () => {
     const inputs = loadFixture('consul-persistent-healthy');
     const view = assessApp(inputs, 1);
     const { marks } = nextTimeline(new Map(), inputs, view);
@@ -108,7 +113,7 @@ describe('nextTimeline', () => {
     expect(again.marks).toBe(marks);
   });
 
-  it('begins with the verdict, and tells from what to what it changes', () => {
+  it('begins with the status, and records the previous and new state', () => {
     const timeline = recorder();
     const [first] = timeline.observe(loadFixture('consul-no-volume'));
     expect(first).toMatchObject({ state: 'healthy' });
@@ -123,7 +128,7 @@ describe('nextTimeline', () => {
     });
   });
 
-  it('tells when writes are refused in the midst of a recovery and when that is over, and not its other steps', () => {
+  it('records when writes fail and resume during a recovery, but not its other phases', () => {
     const timeline = recorder();
     const verdicts = (
       [
@@ -152,12 +157,12 @@ describe('nextTimeline', () => {
 
   it.each<[string, FixtureName, (inputs: AppInputs) => void, string[]]>([
     [
-      'a pod that ends',
+      'a terminating pod',
       'web-two-identities',
       ({ pods }) => {
         pods[1].deletionTimestamp = '2026-11-22T15:00:31Z';
       },
-      ['PodEnding: The pod web-1 is being deleted.'],
+      ['PodEnding: Pod web-1 is being deleted.'],
     ],
     [
       'a pod that vanishes',
@@ -165,7 +170,7 @@ describe('nextTimeline', () => {
       ({ pods }) => {
         pods.pop();
       },
-      ['PodGone: The pod web-1 is gone without having ended in order.'],
+      ['PodGone: Pod web-1 was deleted without a graceful termination.'],
     ],
     [
       'a pod on another node',
@@ -175,7 +180,7 @@ describe('nextTimeline', () => {
       },
       [
         'PodReplaced: web-1 has a new pod.',
-        'PodMoved: web-1 is on node-3 now, and was on node-2.',
+        'PodMoved: web-1 moved from node-2 to node-3.',
       ],
     ],
     [
@@ -186,16 +191,16 @@ describe('nextTimeline', () => {
         containers[0].lastTermination = { reason: 'OOMKilled', exitCode: 137 };
       },
       [
-        'ContainerRestarted: Containers of consul-single-0 have restarted once by now. consul ended last: OOMKilled, exit code 137.',
+        'ContainerRestarted: Containers of consul-single-0 have restarted once so far. Last termination of consul: OOMKilled, exit code 137.',
       ],
     ],
     [
-      'a node that falls silent',
+      'an unreachable node',
       'web-two-identities',
       ({ nodes }) => {
         nodes.find(it => it.name === 'node-2')!.ready = 'Unknown';
       },
-      ['NodeNotReady: The node node-2 does not report any more. On it: web-1.'],
+      ['NodeNotReady: Node node-2 is unreachable. Pods on it: web-1.'],
     ],
     [
       'a drain that begins',
@@ -203,28 +208,28 @@ describe('nextTimeline', () => {
       ({ nodes }) => {
         nodes.find(it => it.name === 'node-2')!.unschedulable = true;
       },
-      ['NodeCordoned: The node node-2 is cordoned: it takes no new pods.'],
+      ['NodeCordoned: Node node-2 was cordoned and is unschedulable.'],
     ],
     [
-      'a claim that loses its volume',
+      'a PVC that loses its volume',
       'web-two-identities',
       ({ claims }) => {
         Object.assign(claims[0], { phase: 'Lost', volumeName: 'pvc-1' });
       },
-      ['ClaimLost: The claim www-web-0 has lost its volume pvc-1.'],
+      ['ClaimLost: PVC www-web-0 lost its volume pvc-1.'],
     ],
     [
-      'a claim that was made anew',
+      'a recreated PVC',
       'web-two-identities',
       ({ claims }) => {
         Object.assign(claims[0], { uid: 'new', volumeName: 'pvc-2' });
       },
       [
-        'ClaimBound: The claim www-web-0 is bound to the volume pvc-2. It was made anew: what the claim before it held is not on it.',
+        'ClaimBound: PVC www-web-0 is bound to volume pvc-2. It was recreated, and does not have the data of the previous PVC.',
       ],
     ],
     [
-      'a deleted claim',
+      'a deleted PVC',
       'condemned-and-leftover',
       ({ claims }) => {
         claims.splice(
@@ -232,10 +237,10 @@ describe('nextTimeline', () => {
           1,
         );
       },
-      ['ClaimDeleted: The claim www-web-shrinking-3 was deleted.'],
+      ['ClaimDeleted: PVC www-web-shrinking-3 was deleted.'],
     ],
     [
-      'a set that is scaled',
+      'a scaled StatefulSet',
       'web-two-identities',
       ({ statefulSet }) => {
         statefulSet.replicas = 3;
@@ -254,11 +259,11 @@ describe('nextTimeline', () => {
         'LeaderElected: consul-headless-0 was elected leader again, for term 3.',
       ],
     ],
-  ])('tells of %s', (_, name, change, entries) => {
-    expect(told(name, change)).toEqual(entries);
+  ])('records %s', (_, name, change, entries) => {
+    expect(entriesAfter(name, change)).toEqual(entries);
   });
 
-  it('takes a term that is told only later for no election', () => {
+  it('does not treat a late-reported term as an election', () => {
     const timeline = recorder();
     const untold = ({ probes }: AppInputs) => {
       for (const probe of probes.values()) {
@@ -270,7 +275,7 @@ describe('nextTimeline', () => {
     expect(timeline.observe(at(2, 'consul-healthy', untold))).toEqual([]);
   });
 
-  it('tells of a container that crashes for days ever more seldom', () => {
+  it('records the restarts of a crash-looping container less and less often', () => {
     const timeline = recorder();
     const restarts = Array.from({ length: 1000 }, (_, count) => {
       const inputs = at(count * 300, 'single', ({ pods: [pod] }) => {
@@ -283,17 +288,17 @@ describe('nextTimeline', () => {
     expect(restarts).toHaveLength(10);
   });
 
-  it('draws no conclusion from what is not known', () => {
+  it('records nothing from unknown data', () => {
     const blind = (inputs: AppInputs) => {
       for (const item of inputs.freshness) item.state = 'stale';
       Object.assign(inputs, { pods: [], claims: [], nodes: [] });
       inputs.probes = new Map();
     };
-    expect(told('consul-persistent-healthy', blind)).toEqual([]);
+    expect(entriesAfter('consul-persistent-healthy', blind)).toEqual([]);
     const timeline = recorder();
     timeline.observe(at(0, 'consul-persistent-healthy', blind));
     timeline.observe(at(1, 'consul-persistent-healthy', blind));
-    // What is there when it is known at last is no news either.
+    // The first known state only sets the baseline.
     const [verdict, ...rest] = timeline.observe(
       at(2, 'consul-persistent-healthy'),
     );
@@ -301,7 +306,7 @@ describe('nextTimeline', () => {
     expect(rest).toEqual([]);
   });
 
-  it('calls an app unknown only when that lasts, and then from its beginning', () => {
+  it('records an unknown status only if it lasts, and backdates it', () => {
     const timeline = recorder();
     const lose = ({ freshness }: AppInputs) => {
       freshness.find(it => it.resource === 'pods')!.state = 'stale';

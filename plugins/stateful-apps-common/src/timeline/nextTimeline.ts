@@ -11,7 +11,12 @@ import { cordonTrack, nodeTrack, placeTrack } from './nodeTracks';
 import { podTrack, restartTrack } from './podTracks';
 import { Observation, TimelineChange, TimelineMarks, Track } from './Track';
 
-/** All that a timeline follows: causes before what follows from them, for what is seen at one instant. @internal */
+/**
+ * All tracks. Causes come before their effects, which orders entries that have
+ * the same timestamp.
+ *
+ * @internal
+ */
 const TRACKS: readonly Track[] = [
   setTrack,
   nodeTrack,
@@ -29,20 +34,24 @@ const TRACKS: readonly Track[] = [
 
 /** What one observation adds to the timeline. @public */
 export interface NextTimeline {
-  /** To be given to the next call. The same object as before where nothing differs. */
+  /**
+   * Pass this to the next call. It is the same object as before if nothing
+   * changed.
+   */
   marks: TimelineMarks;
-  /** What is to be told, causes first. */
+  /** The new entries, causes first. */
   changes: TimelineChange[];
 }
 
 /**
- * Derives from one observation after another what happened to an app. What is
- * not known at the moment is as it was; what is seen for the first time is no
- * news, but for the verdict, with which each timeline begins.
+ * Derives timeline entries from consecutive observations of an app. A value
+ * that is currently unknown counts as unchanged. A first observation creates no
+ * entries except for the status, which begins every timeline.
  *
- * @param previous - the marks of the previous call; empty at first.
- * @param inputs - the observation.
- * @param view - what was concluded from it.
+ * @param previous - The marks from the previous call; initially empty.
+ * @param inputs - The observation.
+ * @param view - The assessment of that observation.
+ *
  * @public
  */
 export function nextTimeline(
@@ -56,7 +65,7 @@ export function nextTimeline(
   return { marks: isSame(previous, marks) ? previous : marks, changes };
 }
 
-/** Brings the marks of one track up to date, and tells what is new. */
+/** Updates the marks of one track, and returns its new entries. */
 function follow(
   track: Track,
   marks: Map<string, string>,
@@ -81,9 +90,9 @@ function follow(
     if (to === undefined) marks.delete(mark);
     else marks.set(mark, to);
     if (isFirst && !track.tellsFirst) continue;
-    const told = track.describe({ subject, from, to }, now, seen);
-    if (!told) continue;
-    const entry = { at: now.inputs.now, ...told };
+    const draft = track.describe({ subject, from, to }, now, seen);
+    if (!draft) continue;
+    const entry = { at: now.inputs.now, ...draft };
     changes.push({ mark, ...(to !== undefined && { value: to }), entry });
   }
   return changes;

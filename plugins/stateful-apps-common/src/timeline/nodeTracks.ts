@@ -9,7 +9,7 @@ const SENTENCES: Record<NodeFacts['ready'], string> = {
   Unknown: 'is unreachable',
 };
 
-function whoIsOn({ identities }: AppView, node: string): string {
+function describePodsOn({ identities }: AppView, node: string): string {
   const names = identities
     .filter(({ place }) => place?.node === node)
     .map(({ name }) => name);
@@ -29,7 +29,7 @@ export const nodeTrack: Track = {
     return {
       lane: 'cluster',
       reason: node.ready === 'True' ? 'NodeReady' : 'NodeNotReady',
-      sentence: `Node ${subject} ${SENTENCES[node.ready]}.${whoIsOn(
+      sentence: `Node ${subject} ${SENTENCES[node.ready]}.${describePodsOn(
         view,
         subject,
       )}`,
@@ -45,9 +45,14 @@ export const nodeTrack: Track = {
   },
 };
 
-const CLOSED = 'cordoned';
+const CORDONED = 'cordoned';
 
-/** Whether the nodes of its pods take new ones: the first sign of a drain. @internal */
+/**
+ * Whether the nodes of the pods are cordoned, which is the first sign of a
+ * drain.
+ *
+ * @internal
+ */
 export const cordonTrack: Track = {
   name: 'cordon',
   read({ inputs }) {
@@ -55,27 +60,27 @@ export const cordonTrack: Track = {
     return new Map(
       inputs.nodes.map(({ name, unschedulable }) => [
         name,
-        unschedulable ? CLOSED : 'open',
+        unschedulable ? CORDONED : 'open',
       ]),
     );
   },
   describe({ subject, from, to }) {
-    const isClosed = to === CLOSED;
-    if (!to || (!from && !isClosed)) return undefined;
+    const isCordoned = to === CORDONED;
+    if (!to || (!from && !isCordoned)) return undefined;
     return {
       lane: 'cluster',
-      reason: isClosed ? 'NodeCordoned' : 'NodeUncordoned',
-      sentence: isClosed
+      reason: isCordoned ? 'NodeCordoned' : 'NodeUncordoned',
+      sentence: isCordoned
         ? `Node ${subject} was cordoned and is unschedulable.`
         : `Node ${subject} was uncordoned.`,
       evidence: [
-        evidence(`Node/${subject}`, 'spec.unschedulable', String(isClosed)),
+        evidence(`Node/${subject}`, 'spec.unschedulable', String(isCordoned)),
       ],
     };
   },
 };
 
-/** The node that each identity is on. @internal */
+/** The node that each replica runs on. @internal */
 export const placeTrack: Track = {
   name: 'place',
   read({ inputs, view, pods }) {

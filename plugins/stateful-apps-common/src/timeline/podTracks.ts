@@ -48,7 +48,7 @@ function ending(name: string, pod: PodFacts): EntryDraft {
   };
 }
 
-/** The pod behind each identity. @internal */
+/** The pod of each replica. @internal */
 export const podTrack: Track = {
   name: 'pod',
   read({ inputs, view, pods }) {
@@ -67,7 +67,7 @@ export const podTrack: Track = {
     const pod = pods.get(ordinal);
     if (pod && to === pod.uid) return { ...replaced(identity, pod), ordinal };
     if (pod) return { ...ending(name, pod), ordinal };
-    // That it ends was told already.
+    // A graceful deletion already has a `PodEnding` entry.
     if (!from || from.endsWith(ENDING)) return undefined;
     return {
       lane: 'identity',
@@ -79,12 +79,18 @@ export const podTrack: Track = {
   },
 };
 
-/** Also of init containers that have ended, unlike kubectl's count: one that fell would be told as a restart. */
+/**
+ * Unlike kubectl's count, this includes finished init containers: a count that
+ * dropped would be reported as a restart.
+ */
 function restartsOf(pod: PodFacts): number {
   return pod.containers.reduce((sum, it) => sum + it.restartCount, 0);
 }
 
-/** The first of each doubling: a container that crashes for days must not crowd out all else. */
+/**
+ * Rounds down to a power of two, so a container that crashes for days does not
+ * flood the timeline.
+ */
 function milestone(restarts: number): number {
   return restarts === 0 ? 0 : 2 ** Math.floor(Math.log2(restarts));
 }
@@ -101,7 +107,7 @@ function lastEnd({ containers }: PodFacts) {
   );
 }
 
-/** Containers that ended and were started again in the same pod. @internal */
+/** Container restarts within the same pod. @internal */
 export const restartTrack: Track = {
   name: 'restarts',
   read({ inputs, pods }) {

@@ -1,10 +1,6 @@
 import { RepairPlan, RepairRun } from '../../model';
 
-/**
- * A repair as the journal has it at the moment of its approval.
- *
- * @public
- */
+/** A repair as stored in the journal right after its approval. @public */
 export function approvedRun(
   plan: RepairPlan,
   more: Partial<RepairRun> = {},

@@ -1,19 +1,19 @@
 import { loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe } from '../../model';
 
-/** Since when the quorum is seen lost. @public */
+/** When the quorum loss was first observed. @public */
 export const LOST_AT = '2026-11-22T14:35:30Z';
 const NOW = '2026-11-22T14:38:00Z';
 
-/** Node ids that the recorded servers had before they were lost, by ordinal. @public */
+/** The node IDs of the lost servers, by ordinal. @public */
 export const LOST_IDS = {
   1: 'bbcea8df-9dce-c956-bae1-b0ac42ad1d0d',
   2: 'c1a96ede-a93b-a256-5d12-e029eeb0a5fc',
 } as const;
 
 /**
- * The recorded course's cluster that lost two of three, two minutes later, as a
- * backend has it that saw it happen.
+ * The recorded course cluster two minutes after it lost two of three servers,
+ * as seen by a backend that observed the loss.
  *
  * @public
  */
@@ -50,7 +50,7 @@ export function quorumLostInputs(): AppInputs {
   };
 }
 
-/** The same with the data directory on an emptyDir. @public */
+/** Moves the data directory to an emptyDir. @public */
 export function onEmptyDir(inputs: AppInputs): AppInputs {
   const volume = { name: 'data', source: 'emptyDir' };
   const mount = {
@@ -69,8 +69,8 @@ export function onEmptyDir(inputs: AppInputs): AppInputs {
 }
 
 /**
- * The same with the data directory on claims. The lost servers had others, and
- * each claim has a volume that was made for it.
+ * Moves the data directory to PVCs with newly provisioned volumes. The lost
+ * servers had other PVCs.
  *
  * @public
  */
@@ -118,7 +118,7 @@ export function onClaims(inputs: AppInputs): AppInputs {
   };
 }
 
-/** The same with another answer of one server. @public */
+/** Changes the probe of one server. @public */
 export function withProbe(
   inputs: AppInputs,
   ordinal: number,
@@ -132,7 +132,7 @@ export function withProbe(
   };
 }
 
-/** The same with a server of which access control tells nothing but its peers. @public */
+/** Makes ACLs hide everything about a server except its peers. @public */
 export function hideServer(inputs: AppInputs, ordinal: number): AppInputs {
   const message = 'ACL not found';
   return withProbe(inputs, ordinal, ({ kind, podUid, at }) => ({
@@ -141,7 +141,11 @@ export function hideServer(inputs: AppInputs, ordinal: number): AppInputs {
   }));
 }
 
-/** The same without an answer of one server, and without a word of the others on it. @public */
+/**
+ * Removes a server's probe, and its entry in the other servers' member lists.
+ *
+ * @public
+ */
 export function withoutServer(inputs: AppInputs, ordinal: number): AppInputs {
   const { uid, name } = inputs.pods.find(pod => pod.ordinal === ordinal)!;
   const probes = new Map(inputs.probes as Map<string, ConsulProbe>);

@@ -2,10 +2,10 @@ import { AppInputs, RepairRun } from '../../model';
 import { planRepair } from '../planRepair';
 
 /**
- * The repair of a lost quorum as the journal has it right after its approval.
+ * A quorum repair as stored in the journal after its approval.
  *
- * @param done - number of steps that have ended since, each at the instant of
- * the inputs.
+ * @param done - The number of finished steps, each at the time of the inputs.
+ *
  * @public
  */
 export function runOf(inputs: AppInputs, done = 0): RepairRun {

@@ -1,7 +1,7 @@
 import { completedSet } from '../../assess/context';
 import { AppInputs, RepairAction, RepairPlan } from '../../model';
 
-/** What Consul's access control may have to allow for a repair. @public */
+/** The Consul ACL permissions that a repair can require. @public */
 export const CONSUL_RIGHTS = [
   'operator:write',
   'key:read',
@@ -13,7 +13,10 @@ export const CONSUL_RIGHTS = [
 /** @public */
 export type ConsulRight = (typeof CONSUL_RIGHTS)[number];
 
-/** What access control has to allow for an action; nothing for those that go past Consul. */
+/**
+ * The ACL permissions of each action. Actions that bypass Consul's API need
+ * none.
+ */
 const RIGHTS: Partial<Record<RepairAction['type'], readonly ConsulRight[]>> = {
   'remove-peer': ['operator:write'],
   'force-leave': ['operator:write'],
@@ -22,7 +25,11 @@ const RIGHTS: Partial<Record<RepairAction['type'], readonly ConsulRight[]>> = {
   verify: ['key:read', 'key:write'],
 };
 
-/** The rights that Consul's token has to have for the steps of a plan. @public */
+/**
+ * The ACL permissions that the Consul token needs for the steps of a plan.
+ *
+ * @public
+ */
 export function consulRightsOf({
   steps,
 }: Pick<RepairPlan, 'steps'>): ConsulRight[] {
@@ -32,14 +39,14 @@ export function consulRightsOf({
   return [...new Set(rights)];
 }
 
-/** What a person can do after a repair, with a token of their own. */
-const LEFT_TO_PERSONS: ReadonlySet<RepairAction['type']> = new Set<
+/** Actions that an operator can run after the repair, with their own token. */
+const DEFERRABLE: ReadonlySet<RepairAction['type']> = new Set<
   RepairAction['type']
 >(['mend-catalog', 'verify']);
 
 /**
- * Whether a plan can be carried out without a token for Consul. While the
- * quorum is lost nobody can make one.
+ * Whether a plan can run without a Consul token. No token can be created while
+ * quorum is lost.
  *
  * @public
  */
@@ -48,7 +55,7 @@ export function canGoWithoutToken({
 }: Pick<RepairPlan, 'steps'>): boolean {
   return steps.every(
     ({ action }) =>
-      !action || !RIGHTS[action.type] || LEFT_TO_PERSONS.has(action.type),
+      !action || !RIGHTS[action.type] || DEFERRABLE.has(action.type),
   );
 }
 

@@ -50,7 +50,7 @@ function bestFirst(plan: RepairPlan): RepairPlan {
   return { ...plan, steps };
 }
 
-/** Every server that is left votes at once, rather than the best alone. */
+/** Makes every survivor a voter, instead of only the best. */
 function allVoting(plan: RepairPlan): RepairPlan {
   const steps = plan.steps.map(step => {
     const { action } = step;
@@ -61,7 +61,7 @@ function allVoting(plan: RepairPlan): RepairPlan {
   return { ...plan, steps };
 }
 
-/** Each server that is left is told that it is alone, rather than all the same. */
+/** Gives each survivor a `peers.json` with only itself. */
 function eachAlone(plan: RepairPlan): RepairPlan {
   const steps = allVoting(plan).steps.flatMap(step => {
     const { action } = step;
@@ -87,7 +87,7 @@ function withWayBack(plan: RepairPlan): RepairPlan {
 const rebuilt = () => lost('container', 1, 'replaced', 'replaced');
 const restarted = () => lost('emptyDir', 1, 'replaced', 'replaced');
 
-/** The alarm that nobody raises. */
+/** The detection that is disabled. */
 let mockMissing: 'whoReturned' | 'leadsWithoutData' | undefined;
 
 function mockUnlessMissing(name: typeof mockMissing, path: string) {
@@ -110,7 +110,7 @@ afterEach(() => {
   mockMissing = undefined;
 });
 
-/** What is found from a start once these guards let everything pass. */
+/** The violation that is found from a start if these prechecks always pass. */
 function findWithout(
   guards: readonly Guard[],
   start: World,
@@ -122,44 +122,40 @@ function findWithout(
 }
 
 /**
- * What the model does not know, and the test that fails without it:
+ * The model does not cover these prechecks, which have their own tests:
  *
- * | guard                           | test                                        |
- * | ------------------------------- | ------------------------------------------- |
- * | rights for all steps            | `repairs.test.ts`: begins nothing that …    |
- * | drains, and raft's protocol     | `planRepair.test.ts`: refuses …             |
- * | claims that got an old volume   | `fenceOf.test.ts`: may find its data …      |
- * | those of small repairs          | `planSmall.test.ts`: refuse …               |
+ * - Permissions for all steps: the backend's repair tests.
+ * - Drains and the Raft protocol: `planRepair.test.ts`.
+ * - PVCs that are bound to a used volume: `fenceOf.test.ts`.
+ * - Maintenance operations: `planOperation.test.ts`.
  */
-describe('every guard is needed', () => {
-  /** What happens without a guard, from where, and what it breaks. */
+describe('every precheck is needed', () => {
+  /**
+   * What happens without a precheck, the start state, and the violated
+   * invariant.
+   */
   const needed: Array<[string, Guard, World, Invariant]> = [
     [
-      'data that still change are given up',
+      'data that is still changing is given up',
       quorumLostGuard,
       whole('claim'),
       'I8',
     ],
     [
-      'a voter outside of the set is given up by one wrong word',
+      'one wrong confirmation excludes a voter outside the StatefulSet',
       noWayBackGuard,
       outsideVoterWronglyOff(),
       'I1',
     ],
     [
-      'servers go on behind a cut',
+      'servers keep running behind a partition',
       lostServersFencedGuard,
       lost('emptyDir', 1, 'replaced while cut', 'replaced while cut'),
       'I1',
     ],
+    ['a more up-to-date log is excluded', bestSurvivorGuard, unseen(), 'I2'],
     [
-      'a log that is further ahead is left out',
-      bestSurvivorGuard,
-      unseen(),
-      'I2',
-    ],
-    [
-      'a roll-out takes the server that was kept',
+      'a rollout replaces the survivor',
       nobodyElseActsGuard,
       rollingOut(),
       'I4',
@@ -167,14 +163,14 @@ describe('every guard is needed', () => {
     ['no new cluster forms', canFormAgainGuard, withoutPlace(), 'I5'],
   ];
 
-  it.each(needed)('else %s', (_what, guard, start, invariant) => {
-    // The repair is stopped often enough, and mostly that is not what is looked for.
+  it.each(needed)('otherwise %s', (_what, guard, start, invariant) => {
+    // These invariants fail often, and are usually not the expected violation.
     const others: Invariant[] = ['I5', 'G11'];
     const ignores = others.filter(it => it !== invariant);
     expect(findWithout([guard], start, { ignores })).toBe(invariant);
   });
 
-  it('is so for all that a lost quorum is looked at by', () => {
+  it('covers every precheck of a quorum repair', () => {
     const { guards } = planRepair(observe(rebuilt()))!;
     const names = needed.map(([, { name }]) => name);
     expect(names).toEqual(guards.map(({ guard }) => guard));
@@ -182,12 +178,12 @@ describe('every guard is needed', () => {
 
   it.each<[string, Guard[], () => World]>([
     [
-      'two that see claims which wait for servers to be asked for again',
+      'two that detect the retained PVCs of a scale-down',
       [noWayBackGuard, lostServersFencedGuard],
       scaledToOne,
     ],
     [
-      'three that see servers which may come back with their data',
+      'three that detect servers which may return with their data',
       [noWayBackGuard, lostServersFencedGuard, bestSurvivorGuard],
       () => lost('claim', 1, 'off', 'off'),
     ],
@@ -200,14 +196,14 @@ describe('every guard is needed', () => {
     expect(findWithout(guards, start())).toBe('I1');
   });
 
-  it('else nobody says that a server is back whose machine was said to be off', () => {
-    // What a wrong word costs by itself is not what is looked for.
+  it('otherwise the return of a server that was confirmed off goes unnoticed', () => {
+    // The direct cost of a wrong confirmation is not under test.
     const ignores: Invariant[] = ['I2', 'I3', 'I4', 'I5'];
     mockMissing = 'whoReturned';
     expect(findWithout([], wronglyConfirmedOff(), { ignores })).toBe('G12');
   });
 
-  it('else it is called done on a new cluster without the data, which were lost in the middle', () => {
+  it('otherwise a repair that lost its data is reported as done on an empty cluster', () => {
     const start = () => lost('claim', 1, 'replaced', 'replaced');
     mockMissing = 'leadsWithoutData';
     expect(findWithout([], start())).toBeUndefined();
@@ -216,7 +212,7 @@ describe('every guard is needed', () => {
 
   it.each<[string, Partial<Rules>, World, Invariant]>([
     [
-      'it begins though nobody has accepted what is lost',
+      'the repair starts without the loss being accepted',
       { checksConsent: false },
       restarted(),
       'G9',
@@ -228,13 +224,13 @@ describe('every guard is needed', () => {
       'I5',
     ],
     [
-      'it is called done on servers that differed before',
+      'the repair is reported as done with diverged servers',
       { change: dropping('verify') },
       apart(),
       'G11',
     ],
     [
-      'an executor acts that has lost its lock',
+      'an executor acts after losing its lock',
       { checksFence: false },
       restarted(),
       'I6',
@@ -252,7 +248,7 @@ describe('every guard is needed', () => {
       'I8',
     ],
     [
-      'clients write what the restored snapshot takes away',
+      'clients write what the restored snapshot overwrites',
       { change: dropping('hold-clients', 'release-clients') },
       rebuilt(),
       'I4',
@@ -264,30 +260,30 @@ describe('every guard is needed', () => {
       'I5',
     ],
     [
-      'those that are behind outvote the best',
+      'lagging servers outvote the best survivor',
       { change: allVoting },
       outnumbered(),
       'I4',
     ],
     [
-      'two servers lead',
+      'there are two leaders',
       { change: eachAlone },
       lost('emptyDir', 2, 'replaced', 'replaced', 'replaced'),
       'I3',
     ],
     [
-      'it stops where only the way forward is left',
+      'the repair stops after the point of no return',
       { change: withWayBack },
       restarted(),
       'I5',
     ],
     [
-      'it is called done before the others have joined',
+      'the repair is reported as done before the others have joined',
       { change: dropping('await', 'verify') },
       restarted(),
       'G11',
     ],
-  ])('else %s', (_what, rules, start, invariant) => {
+  ])('otherwise %s', (_what, rules, start, invariant) => {
     expect(findWithout([], start, rules)).toBe(invariant);
   });
 });

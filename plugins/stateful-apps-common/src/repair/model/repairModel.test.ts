@@ -20,7 +20,10 @@ import {
 import { Invariant } from './__testUtils__/Violation';
 import { World } from './__testUtils__/World';
 
-/** Every way that things can go from a start, with its shortest way to a violation if there is one. */
+/**
+ * Explores every state from a start, and returns the shortest trace to a
+ * violation, if any.
+ */
 function outcomeOf(start: World) {
   const { violation, trace, ends } = explore([start], RULES);
   return {
@@ -29,7 +32,7 @@ function outcomeOf(start: World) {
   };
 }
 
-describe('every way that the repair of a lost quorum can go', () => {
+describe('every execution of a quorum repair', () => {
   it.each([
     losingMore(lost('container', 1, 'replaced', 'replaced')),
     losingMore(lost('claim', 1, 'replaced', 'replaced')),
@@ -40,11 +43,11 @@ describe('every way that the repair of a lost quorum can go', () => {
     unequal('emptyDir'),
     outnumbered(),
     stale(),
-    // Once the cut heals, their kubelets end them.
+    // Their kubelets stop them once the partition heals.
     lost('emptyDir', 1, 'replaced while cut', 'replaced while cut'),
     unnoticed(),
     unequal('container'),
-  ])('holds all invariants, and can end well: $trace.0', start => {
+  ])('keeps all invariants, and can succeed: $trace.0', start => {
     expect(outcomeOf(start)).toEqual({ isRepaired: true });
   });
 
@@ -67,7 +70,7 @@ describe('every way that the repair of a lost quorum can go', () => {
   });
 
   it.each([wronglyConfirmedOff(), apart()])(
-    'is never called done on two histories: $trace.0',
+    'is never reported as done with diverged logs: $trace.0',
     start => {
       const ignores: Invariant[] = ['I2', 'I3', 'I4', 'I5'];
       const { violation, ends } = explore([start], {

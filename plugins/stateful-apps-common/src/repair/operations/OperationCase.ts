@@ -12,29 +12,33 @@ import {
 import { gatherRepairFacts } from '../consul/facts/gatherRepairFacts';
 import { Survivor } from '../consul/facts/RepairFacts';
 
-/** An app with all that a small repair of it looks at. @internal */
+/** The inputs of a maintenance operation's plan. @internal */
 export interface OperationCase extends ForecastCase {
   rollout: Rollout;
-  /** The tool that makes the objects from a source of its own. */
+  /** The tool that manages the StatefulSet, such as Argo CD. */
   source?: AdviceSource;
   /**
-   * Consul's servers that answer and have data, by their ordinals; empty for
-   * other apps. While clients write, who has the longest log is another one with
-   * each answer, and the plan that is approved has to be the one that was read.
+   * The responding Consul servers that have data; empty for other apps. Sorted
+   * by ordinal, because the longest log changes with every write and the plan
+   * must stay the same until it is approved.
    */
   servers: readonly Survivor[];
 }
 
-/** What a small repair comes to. @internal */
+/** The plan of a maintenance operation. @internal */
 export interface OperationPlan extends Pick<RepairPlan, 'loss' | 'untouched'> {
   guards: GuardResult[];
-  /** What it is good for. */
+  /** The purpose of the operation. */
   why: string;
-  /** Asked for only where all guards pass. */
+  /** Called only if all prechecks pass. */
   steps(): RepairStep[];
 }
 
-/** A plan, or the one thing that keeps it from making sense. @internal */
+/**
+ * A plan, or the failed precheck that makes the operation inapplicable.
+ *
+ * @internal
+ */
 export type OperationResult = OperationPlan | GuardResult;
 
 /** @internal */

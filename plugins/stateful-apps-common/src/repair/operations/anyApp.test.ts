@@ -4,9 +4,9 @@ import { OperationRequest } from './planOperation';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
-describe('small repairs of whatever app', () => {
+describe('maintenance operations on any app', () => {
   it.each(FIXTURE_NAMES)(
-    'say for %s what is refused by which guard, and never throw',
+    'name the refusing precheck for %s, and never throw',
     name => {
       const inputs = loadFixture(name);
       const requests: OperationRequest[] = [

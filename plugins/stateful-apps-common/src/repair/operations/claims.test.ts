@@ -5,7 +5,7 @@ import { planRepair } from '../planRepair';
 
 const RECREATE = { repair: 'recreate-claim', ordinal: 1 } as const;
 
-/** The claim of the second pod has lost its volume. */
+/** The PVC of the second pod has lost its volume. */
 function withLostClaim(
   name: FixtureName,
   change?: Partial<PersistentVolumeFacts>,
@@ -26,7 +26,7 @@ describe('recreate-claim', () => {
     const plan = planRepair(inputs, RECREATE)!;
     expect(plan.refusedBy).toBe('GoneForGood');
     expect(plan.guards.find(it => it.guard === 'GoneForGood')).toMatchObject({
-      sentence: expect.stringMatching(/^web-1 runs, and may still have/),
+      sentence: expect.stringMatching(/^web-1 is running, and may still have/),
       command:
         'kubectl -n common-fixtures cp web-1:/usr/share/nginx/html www-web-1 -c nginx',
     });
@@ -34,7 +34,7 @@ describe('recreate-claim', () => {
     expect(planRepair(inputs, RECREATE)!.refusedBy).toBeUndefined();
   });
 
-  it('has nobody bind an older volume than the claim had last', () => {
+  it('never advises binding the volume of an earlier PVC', () => {
     const inputs = loadFixture('web-two-identities');
     const [, { name, uid }] = inputs.claims;
     const volume = inputs.persistentVolumes.find(
@@ -64,7 +64,7 @@ describe('recreate-claim', () => {
     );
   });
 
-  it('does not bring back data that a repair has left out', () => {
+  it('does not bring back the data of an excluded server', () => {
     const inputs = withLostClaim('consul-persistent-healthy', {});
     const commandIn = (from: AppInputs) =>
       planRepair(from, RECREATE)!.guards.find(it => it.guard === 'GoneForGood')!
@@ -74,7 +74,7 @@ describe('recreate-claim', () => {
     expect(commandIn(after)).toBe('kubectl get pv');
     expect(planRepair(after, RECREATE)!.refusedBy).toBeUndefined();
 
-    // Somebody has freed the volume, and the next claim would get it.
+    // The volume was released, so the next PVC would bind to it.
     const claim = {
       namespace: 'common-fixtures',
       name: 'data-consul-persistent-1',
@@ -86,7 +86,7 @@ describe('recreate-claim', () => {
   });
 });
 
-describe('the pod of a claim that is made anew', () => {
+describe('the pod of a recreated PVC', () => {
   const actionsOf = (
     inputs: AppInputs,
     repair: 'recreate-claim' | 'refresh-volume',
@@ -98,8 +98,8 @@ describe('the pod of a claim that is made anew', () => {
   it.each<['recreate-claim' | 'refresh-volume', AppInputs]>([
     ['recreate-claim', withLostClaim('consul-persistent-healthy')],
     ['refresh-volume', loadFixture('consul-persistent-healthy')],
-  ])('is deleted by %s only where it has a node', (repair, inputs) => {
-    // What is on a lost claim is gone already.
+  ])('is deleted by %s only if it is scheduled', (repair, inputs) => {
+    // The data of a lost PVC is already gone, so nothing is saved.
     const saves = repair === 'refresh-volume' ? ['save-snapshot'] : [];
     expect(actionsOf(inputs, repair)).toEqual([
       ...saves,
@@ -107,7 +107,7 @@ describe('the pod of a claim that is made anew', () => {
       'delete-pods',
       'await',
     ]);
-    // It starts as soon as there is another claim.
+    // An unscheduled pod starts as soon as the new PVC exists.
     delete inputs.pods[1].nodeName;
     expect(actionsOf(inputs, repair)).toEqual([
       ...saves,
@@ -116,7 +116,7 @@ describe('the pod of a claim that is made anew', () => {
     ]);
   });
 
-  it('is left alone where the claim comes by itself', () => {
+  it('is kept if the PVC is recreated automatically', () => {
     const inputs = loadFixture('web-two-identities');
     inputs.claims = inputs.claims.filter((_, index) => index !== 1);
     inputs.persistentVolumes = [];
@@ -126,12 +126,12 @@ describe('the pod of a claim that is made anew', () => {
     const { refusedBy, guards } = planRepair(inputs, RECREATE)!;
     expect(refusedBy).toBe('Applies');
     expect(guards.at(-1)!.sentence).toBe(
-      'Claim www-web-1 is made anew by itself, as web-1 has no node yet.',
+      'PVC www-web-1 is recreated automatically, because web-1 is not scheduled yet.',
     );
   });
 });
 
-describe('a claim that the pod template names', () => {
+describe('a PVC that the pod template names', () => {
   it.each<['recreate-claim' | 'refresh-volume', AppInputs]>([
     ['recreate-claim', withLostClaim('consul-persistent-healthy')],
     ['refresh-volume', loadFixture('consul-persistent-healthy')],
@@ -139,6 +139,8 @@ describe('a claim that the pod template names', () => {
     inputs.statefulSet.claimTemplates = [];
     const plan = planRepair(inputs, { repair, ordinal: 1 })!;
     expect(plan.refusedBy).toBe('Applies');
-    expect(plan.guards[0].sentence).toMatch(/named by the pod template/);
+    expect(plan.guards[0].sentence).toMatch(
+      /pod template names PVC \S+ directly/,
+    );
   });
 });

@@ -2,7 +2,7 @@ import { possibleClients } from '../../assess/__testUtils__/possibleClients';
 import { planRepair } from '../planRepair';
 
 describe('clients of a cluster that runs elsewhere', () => {
-  it('are no servers to repair', () => {
+  it('are not repaired as servers', () => {
     const inputs = possibleClients(() => ({ isClient: true }));
     expect(planRepair(inputs)).toBeUndefined();
     expect(

@@ -8,7 +8,7 @@ import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
-/** A small repair that is carried out, and the cluster as it is seen meanwhile. */
+/** A running maintenance operation, and the observed cluster. */
 class Story {
   run: RepairRun;
 
@@ -18,7 +18,7 @@ class Story {
     this.run = approvedRun(plan, { request, setUid });
   }
 
-  /** Time goes on, and all servers say again what they said. */
+  /** Advances time, and repeats every server's last probe. */
   later(seconds: number, change: (inputs: AppInputs) => AppInputs = it => it) {
     const now = new Date(
       Date.parse(this.inputs.now) + seconds * 1000,
@@ -32,7 +32,7 @@ class Story {
     this.inputs = change({ ...this.inputs, now, probes });
   }
 
-  /** Carries out what is to be done, and what is to be waited for comes at once. */
+  /** Executes the next move. Anything that it waits for happens immediately. */
   next() {
     const move = nextMove(this.run, this.inputs);
     if (move.move === 'do' || move.move === 'pass') {
@@ -52,7 +52,7 @@ function begin(name: FixtureName, request: OperationRequest): Story {
   return new Story(loadFixture(name), request);
 }
 
-/** Another server leads. */
+/** Makes another server the leader. */
 function ledBy(ordinal: number) {
   return (inputs: AppInputs): AppInputs => {
     const { podIP } = inputs.pods.find(pod => pod.ordinal === ordinal)!;
@@ -71,7 +71,7 @@ function ledBy(ordinal: number) {
   };
 }
 
-/** Another pod has taken the place of one, with the same server in it. */
+/** Replaces a pod, keeping its server. */
 function replaced(ordinal: number) {
   return (inputs: AppInputs): AppInputs => {
     const pod = inputs.pods.find(it => it.ordinal === ordinal)!;
@@ -87,7 +87,7 @@ function replaced(ordinal: number) {
   };
 }
 
-/** A server ends again and again, and the others have noticed. */
+/** A server is crash-looping, and the others have noticed. */
 function crashed(ordinal: number) {
   return (inputs: AppInputs): AppInputs => {
     const pod = inputs.pods.find(it => it.ordinal === ordinal)!;
@@ -126,8 +126,8 @@ function crashed(ordinal: number) {
   };
 }
 
-describe('a small repair that is carried out', () => {
-  it('has the leader hand over before its pod goes, and waits until all vote again', () => {
+describe('a running maintenance operation', () => {
+  it('transfers leadership before deleting the pod, and waits for all voters', () => {
     const story = begin('consul-persistent-healthy', {
       repair: 'restart-pod',
       ordinal: 0,
@@ -136,7 +136,7 @@ describe('a small repair that is carried out', () => {
     story.later(5);
     expect(story.next()).toMatchObject({
       move: 'wait',
-      why: 'consul-persistent-0 still leads.',
+      why: 'consul-persistent-0 is still the leader.',
     });
     story.later(1, ledBy(1));
     expect(story.next()).toMatchObject({ move: 'pass', step: 1 });
@@ -144,20 +144,20 @@ describe('a small repair that is carried out', () => {
     story.later(5);
     expect(story.next()).toMatchObject({
       move: 'wait',
-      why: 'consul-persistent-0 has not ended yet.',
+      why: 'consul-persistent-0 has not terminated yet.',
     });
     story.later(5, replaced(0));
     expect(story.next()).toMatchObject({ move: 'pass', step: 3 });
     expect(story.next()).toMatchObject({ move: 'end', state: 'done' });
   });
 
-  it('has the leader hand over to one that stays before fewer servers are wanted', () => {
+  it('transfers leadership to a remaining server before a scale-down', () => {
     const inputs = ledBy(2)(loadFixture('consul-persistent-healthy'));
     const request = { repair: 'scale', replicas: 2 } as const;
     const story = new Story(inputs, request);
     const [{ sentence, commands }] = story.run.plan.steps;
     expect(sentence).toBe(
-      'consul-persistent-2 leads: have it hand over to consul-persistent-0.',
+      'Transfer leadership from consul-persistent-2 to consul-persistent-0.',
     );
     expect(commands[0]).toMatch(
       /exec consul-persistent-2 .*transfer-leader -id="\$\(.*exec consul-persistent-0 .*cat \/consul\/data\/node-id\)"$/,
@@ -174,7 +174,7 @@ describe('a small repair that is carried out', () => {
     });
   });
 
-  it('does not begin where the quorum hangs on one server by now', () => {
+  it('does not start if no server failure is tolerated any more', () => {
     const story = begin('consul-persistent-healthy', {
       repair: 'restart-pod',
       ordinal: 1,
@@ -186,18 +186,18 @@ describe('a small repair that is carried out', () => {
     expect(story.next()).toMatchObject({
       move: 'end',
       state: 'stopped',
-      why: expect.stringContaining('Meanwhile the quorum is lost'),
+      why: expect.stringContaining('Quorum would be lost temporarily'),
     });
   });
 
-  it('is seen to have removed the voter before it is done', () => {
+  it('is done only after the voter is seen to be removed', () => {
     const nodeId = 'ba0b6297-5080-582b-e070-916700525ef2';
     const story = begin('consul-ghost-peer', { repair: 'remove-peer', nodeId });
     expect(story.next()).toEqual({ move: 'do', step: 0 });
     story.later(5);
     expect(story.next()).toMatchObject({
       move: 'wait',
-      why: 'It is still in raft.',
+      why: 'The peer is still in the Raft configuration.',
     });
     story.later(5, inputs =>
       [0, 1, 2].reduce(
@@ -213,13 +213,13 @@ describe('a small repair that is carried out', () => {
     expect(story.next()).toMatchObject({ move: 'end', state: 'done' });
   });
 
-  it('is done once the set has been seen to change', () => {
+  it('is done once the change to the StatefulSet is visible', () => {
     const story = begin('web-two-identities', { repair: 'restart' });
     expect(story.next()).toEqual({ move: 'do', step: 0 });
     story.later(5);
     expect(story.next()).toMatchObject({
       move: 'wait',
-      why: 'The change of the StatefulSet is not seen yet.',
+      why: 'The change to the StatefulSet is not visible yet.',
     });
     const updateRevision = 'web-next';
     story.later(5, inputs => ({
@@ -231,7 +231,7 @@ describe('a small repair that is carried out', () => {
     }));
     expect(story.next()).toMatchObject({
       move: 'wait',
-      why: 'Not as it is to be yet: web-0 and web-1.',
+      why: 'Waiting for pods: web-0 and web-1.',
     });
     story.later(5, inputs => ({
       ...inputs,
@@ -240,7 +240,7 @@ describe('a small repair that is carried out', () => {
     expect(story.next()).toMatchObject({ move: 'pass' });
   });
 
-  it('restarts one server after the other as long as all are well', () => {
+  it('restarts one server at a time while all are healthy', () => {
     const story = begin('consul-persistent-healthy', { repair: 'restart' });
     const deleted: number[] = [];
     let move = story.next();
@@ -272,11 +272,13 @@ describe('a small repair that is carried out', () => {
       if (request.repair === 'restart-pod') story.later(5, ledBy(2));
       story.later(5);
       story.next();
-      // Nobody works on it for a day.
+      // No backend works on it for a day.
       story.later(86_400, crashed(failed));
       expect(nextMove(story.run, story.inputs, 5_000)).toMatchObject({
         move: 'wait',
-        why: expect.stringContaining('That has to be well first.'),
+        why: expect.stringContaining(
+          'The operation cannot continue until this is resolved.',
+        ),
       });
       expect(nextMove(story.run, story.inputs, 601_000)).toMatchObject({
         move: 'end',
@@ -285,7 +287,7 @@ describe('a small repair that is carried out', () => {
     },
   );
 
-  it('deletes nothing where nothing could be saved first', () => {
+  it('deletes nothing if the snapshot could not be saved', () => {
     const story = begin('consul-persistent-healthy', {
       repair: 'refresh-volume',
       ordinal: 2,
@@ -298,11 +300,11 @@ describe('a small repair that is carried out', () => {
     story.run = { ...story.run, steps };
     expect(story.next()).toEqual({ move: 'end', state: 'stopped', why });
     const report = describeRun({ ...story.run, state: 'stopped' });
-    expect(report).toContain('nothing is left half done');
+    expect(report).toContain('left no partial changes');
     expect(report).toContain('The repair lost nothing');
   });
 
-  it('lets a pod go that is being deleted and does not end', () => {
+  it('force-deletes a pod that is stuck in Terminating', () => {
     const inputs = loadFixture('node-lost-terminating');
     const { ordinal = 0 } = inputs.pods.find(it => it.deletionTimestamp)!;
     const request = { repair: 'release-pod', ordinal } as const;
@@ -311,7 +313,7 @@ describe('a small repair that is carried out', () => {
     const statefulSet = { ...inputs.statefulSet, annotations };
     const story = new Story({ ...inputs, statefulSet }, request);
     expect(nextMove(story.run, story.inputs)).toEqual({ move: 'do', step: 0 });
-    // Its executor died before it did so.
+    // Its executor crashed before the deletion.
     const [first, ...others] = story.run.steps;
     const steps = [{ ...first, startedAt: story.inputs.now }, ...others];
     story.run = { ...story.run, steps };
@@ -319,7 +321,7 @@ describe('a small repair that is carried out', () => {
     expect(nextMove(story.run, inputs)).toMatchObject({ move: 'wait' });
   });
 
-  it('says what stays when it is cancelled', () => {
+  it('lists the remaining changes when it is cancelled', () => {
     const story = begin('consul-persistent-healthy', { repair: 'restart' });
     story.next();
     story.run = { ...story.run, isCancelled: true };
@@ -327,20 +329,20 @@ describe('a small repair that is carried out', () => {
     expect(move).toEqual({
       move: 'end',
       state: 'stopped',
-      why: 'It was cancelled. What it had begun is not taken back: Delete consul-persistent-2.',
+      why: 'The repair was cancelled. These steps had started and are not rolled back: Delete pod consul-persistent-2.',
     });
     const report = describeRun({ ...story.run, state: 'stopped' });
-    expect(report).toContain('**It ended early.**');
+    expect(report).toContain('**The repair stopped early.**');
   });
 
-  it('ends between two servers when it is cancelled, and calls a person when one does not come back', () => {
+  it('stops between two servers when cancelled, and requires an operator if a server does not return', () => {
     const story = begin('consul-persistent-healthy', { repair: 'restart' });
     expect(story.next()).toEqual({ move: 'do', step: 0 });
     story.later(601);
     expect(story.next()).toMatchObject({
       move: 'end',
       state: 'needs-person',
-      why: expect.stringContaining('Go on by hand with step 2 of 8'),
+      why: expect.stringContaining('Continue manually with step 2 of 8'),
     });
     story.run = { ...story.run, isCancelled: true };
     expect(story.next()).toMatchObject({ move: 'end', state: 'stopped' });

@@ -5,7 +5,11 @@ import { hasLeaderGuard, listServersCommand } from './guards';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { pickServer } from './targets';
 
-/** A failed member is taken out of the gossip, rather than after the 72 hours that Consul waits. @internal */
+/**
+ * Removes a failed member from gossip without waiting Consul's 72 hours.
+ *
+ * @internal
+ */
 export function planForceLeave(
   subject: OperationCase,
   member: string,
@@ -20,7 +24,8 @@ export function planForceLeave(
       command,
     });
   }
-  // Its successor has the same name, and is not known to the others before it has left.
+  // A replacement has the same name, and the others do not know it until the
+  // failed member has left.
   const running = entries.find(
     ({ gossip, slot }) =>
       gossip.seenAliveBy.some(ordinal => ordinal !== slot?.ordinal) ||
@@ -43,8 +48,8 @@ export function planForceLeave(
       found,
     );
   }
-  const asked = pickServer(subject);
-  if ('guard' in asked) return asked;
+  const server = pickServer(subject);
+  if ('guard' in server) return server;
   const isAway = entries.some(
     entry => entry.raft?.voter && consul?.serverStatuses.get(entry) !== 'gone',
   );
@@ -69,14 +74,14 @@ export function planForceLeave(
     steps: () => [
       {
         sentence: `Force-leave ${member}, which removes it and its services from the cluster.`,
-        commands: [leaveCommand(context.set, asked.name, member)],
+        commands: [leaveCommand(context.set, server.name, member)],
         expects:
           '“consul members” lists it as left. If it is still running, it rejoins automatically.',
-        action: { type: 'force-leave', server: asked.pin, member },
+        action: { type: 'force-leave', server: server.pin, member },
       },
       awaitLeaderStep(
         subject,
-        asked.name,
+        server.name,
         'The other servers still have a leader.',
         'Wait until the other servers have applied the change.',
       ),

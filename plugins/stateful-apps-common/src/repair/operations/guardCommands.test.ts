@@ -8,7 +8,7 @@ const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 const SET = /^kubectl -n common-fixtures get statefulset \S+ -o yaml$/;
 const LEADER = / exec ghost-0 .* consul operator raft list-peers -stale$/;
 
-describe('each guard of a small repair', () => {
+describe('each precheck of a maintenance operation', () => {
   it.each<
     [FixtureName, OperationRequest, Partial<Record<RepairGuard, RegExp>>]
   >([
@@ -51,7 +51,7 @@ describe('each guard of a small repair', () => {
       { repair: 'scale', replicas: 2 },
       { Applies: /^kubectl -n common-fixtures get pods,pvc -o wide$/ },
     ],
-  ])('has a command by which a person can see it: %s', (name, request, all) => {
+  ])('has a command to check it manually: %s', (name, request, all) => {
     const { guards } = planRepair(loadFixture(name), request)!;
     expect(guards.map(({ guard }) => guard)).toEqual(Object.keys(all));
     for (const { guard, command } of guards) {
@@ -59,7 +59,7 @@ describe('each guard of a small repair', () => {
     }
   });
 
-  it('has its facts on a voter from the server that told them', () => {
+  it('cites the reporting server as evidence about a voter', () => {
     const request = { repair: 'remove-peer', nodeId: GHOST } as const;
     const { guards } = planRepair(loadFixture('consul-ghost-peer'), request)!;
     const { evidence } = guards.find(it => it.guard === 'GoneForGood')!;

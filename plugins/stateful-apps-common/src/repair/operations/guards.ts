@@ -10,7 +10,11 @@ import {
 import { nobodyElseActsGuard } from '../consul/guards/nobodyElseActs';
 import { failedGuard, OperationCase } from './OperationCase';
 
-/** The line that has one of Consul's servers tell what all of them know. @internal */
+/**
+ * Runs a command that shows cluster-wide state on one of the Consul servers.
+ *
+ * @internal
+ */
 export function listServersCommand(
   { servers, context: { set } }: OperationCase,
   command: string,
@@ -19,15 +23,16 @@ export function listServersCommand(
   return execCommand(set, first, command);
 }
 
-/** Whether all comes back by itself, and nothing is lost. */
-function isBorne(
+/** Whether the app recovers automatically and loses no data. */
+function isTolerated(
   { view }: OperationCase,
   { outcome, steps, notKnown }: Forecast,
-  wantsLess: boolean,
+  isScaleDown: boolean,
 ): boolean {
   if (steps.some(({ blockers }) => blockers.length > 0)) return false;
-  if (outcome === 'reduced') return wantsLess;
-  // How another app bears it nobody can tell; of its pods and volumes all is known.
+  if (outcome === 'reduced') return isScaleDown;
+  // For kind `other`, the app's own behavior is always unknown, so known pods
+  // and volumes are enough.
   if (outcome === 'unknown') {
     return view.kind === 'other' && notKnown.length === 0;
   }
@@ -35,10 +40,10 @@ function isBorne(
 }
 
 /**
- * How the quorum that there is now would be lost for a while. A single server
- * has none to keep.
+ * Describes a temporary loss of the current quorum, if there would be one. A
+ * single server has no quorum to keep.
  */
-function lostMeanwhile(
+function temporaryQuorumLoss(
   { view }: OperationCase,
   { steps }: Forecast,
 ): string | undefined {
@@ -49,7 +54,7 @@ function lostMeanwhile(
   return lost && `Quorum would be lost temporarily. ${lost.quorum?.sentence}`;
 }
 
-function wordsFor(
+function describeOutcome(
   outcome: ForecastOutcome,
   sentence: string,
   passes: boolean,
@@ -62,19 +67,20 @@ function wordsFor(
 }
 
 /**
- * Asks the forecast, with all that is not known at its worst.
+ * Checks the forecast, assuming the worst case for everything unknown.
  *
- * @param wantsLess - whether fewer pods than now are what is asked for.
+ * @param isScaleDown - Whether the request is for fewer pods.
+ *
  * @internal
  */
 export function forecastAllowsGuard(
   subject: OperationCase,
   question: ForecastQuestion,
-  wantsLess = false,
+  isScaleDown = false,
 ): GuardResult {
   const atWorst = runQuestion(subject, question, false);
-  const lost = lostMeanwhile(subject, atWorst);
-  const passes = isBorne(subject, atWorst, wantsLess) && !lost;
+  const lost = temporaryQuorumLoss(subject, atWorst);
+  const passes = isTolerated(subject, atWorst, isScaleDown) && !lost;
   const { outcome, sentence, steps } = passes
     ? atWorst
     : answerQuestion(subject, question);
@@ -82,7 +88,7 @@ export function forecastAllowsGuard(
   return {
     guard: 'QuorumKept',
     outcome: passes ? 'pass' : refusal,
-    sentence: wordsFor(outcome, sentence, passes, lost),
+    sentence: describeOutcome(outcome, sentence, passes, lost),
     evidence: steps.map((step, index) =>
       evidence(
         `StatefulSet/${subject.view.ref.name}`,
@@ -96,7 +102,11 @@ export function forecastAllowsGuard(
   };
 }
 
-/** What changes raft or needs a copy of its data has to have a leader with a quorum behind it. @internal */
+/**
+ * Changing Raft or copying its data requires a leader with a quorum.
+ *
+ * @internal
+ */
 export function hasLeaderGuard(subject: OperationCase): GuardResult {
   const { consul, view } = subject;
   const leader = consul?.quorum.leader;
@@ -125,10 +135,11 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
 }
 
 /**
- * As for a lost quorum, as far as it matters here.
+ * The `NobodyElseActs` precheck for a maintenance operation.
  *
- * @param changes - `set`: a tool that puts back what its source says would undo
- * it. `rollout`: the same, and a roll-out that is under way is what it is about.
+ * @param changes - With `set`, a GitOps sync would revert the change. With
+ * `rollout`, the same applies, but a rollout in progress is expected.
+ *
  * @internal
  */
 export function noOtherActorGuard(

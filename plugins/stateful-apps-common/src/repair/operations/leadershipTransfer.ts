@@ -9,7 +9,7 @@ import { Survivor } from '../consul/facts/RepairFacts';
 import { awaitLeaderStep } from '../consul/steps/sharedSteps';
 import { OperationCase } from './OperationCase';
 
-/** The first server that stays, votes and is not far behind, by the leader's word. */
+/** The first remaining voter that the leader reports as nearly up to date. */
 function findSuccessor(
   { consul }: OperationCase,
   leader: Survivor,
@@ -68,12 +68,14 @@ export function warnOfElection(
 }
 
 /**
- * Has a leader hand over before its pod goes, so that nobody waits for an
+ * Transfers leadership before the leader's pod is deleted, which avoids an
  * election.
  *
- * @param leaving - ordinals of the pods that go.
- * @returns no steps if none of them is the leader, no server can take over, or the
- * leader's version lacks the command. The prechecks do not count on a transfer.
+ * @param leaving - The ordinals of the pods to delete.
+ * @returns no steps if none of them is the leader, no server can take over, or
+ * the leader's version lacks the command. The prechecks do not count on a
+ * transfer.
+ *
  * @internal
  */
 export function transferLeadershipSteps(
@@ -87,7 +89,8 @@ export function transferLeadershipSteps(
   if (!next) return [];
   const { name } = next;
   const { dataPath } = leader.pin;
-  // Its id of then: it may have been replaced by a step before.
+  // The command reads the node ID when it runs, because an earlier step may
+  // have replaced the server.
   const nodeId = execCommand(
     context.set,
     name,

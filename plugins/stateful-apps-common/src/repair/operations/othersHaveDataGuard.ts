@@ -10,10 +10,11 @@ import { versionOf } from './leadershipTransfer';
 import { failedGuard, OperationCase } from './OperationCase';
 
 /**
- * Autopilot's word of every other server: it is a voter, is reached and has
- * caught up.
+ * Checks that autopilot reports every other server as a healthy, up-to-date
+ * voter.
  *
- * @param ordinal - of the server whose data are given up.
+ * @param ordinal - The server whose data is deleted.
+ *
  * @internal
  */
 export function othersHaveDataGuard(
@@ -60,9 +61,9 @@ export function othersHaveDataGuard(
   );
   const behind = others.filter(slot => {
     const server = servers.find(it => it.ordinal === slot.ordinal);
-    const word = health?.find(it => it.nodeId === server?.nodeId);
-    const isWell = identities.get(slot.ordinal)?.state === 'healthy';
-    return !isWell || !word?.healthy || !word.voter;
+    const reported = health?.find(it => it.nodeId === server?.nodeId);
+    const isHealthy = identities.get(slot.ordinal)?.state === 'healthy';
+    return !isHealthy || !reported?.healthy || !reported.voter;
   });
   const found = {
     evidence: (health ?? []).map(({ nodeId, healthy, voter, lastIndex }) =>

@@ -3,7 +3,7 @@ import { AppInputs, ConsulProbe, RepairAction, RepairGuard } from '../../model';
 import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 
-/** What the plugin would do, in short; a person's commands stand beside it. */
+/** A summary of the plan's actions. */
 function actions(inputs: AppInputs, request: OperationRequest): string[] {
   return planRepair(inputs, request)!.steps.map(({ action, commands }) => {
     expect(commands.length).toBeGreaterThan(0);
@@ -57,7 +57,7 @@ function withoutLogs(inputs: AppInputs): AppInputs {
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
-describe('small repairs', () => {
+describe('maintenance operations', () => {
   it.each<[FixtureName, OperationRequest, string[]]>([
     [
       'consul-ghost-peer',
@@ -164,7 +164,7 @@ describe('small repairs', () => {
       { repair: 'scale', replicas: 0 },
       ['change {"replicas":0}', 'await ready'],
     ],
-  ])('of %s by %j', (name, request, expected) => {
+  ])('are planned for %s and %j', (name, request, expected) => {
     const inputs = loadFixture(name);
     expect(planRepair(inputs, request)).not.toHaveProperty('refusedBy');
     expect(actions(inputs, request)).toEqual(expected);
@@ -182,25 +182,25 @@ describe('small repairs', () => {
       /is alive/,
     ],
     [
-      'to take a voter out without a leader who agrees',
+      'to remove a peer without a leader',
       loadFixture('consul-no-leader'),
       { repair: 'remove-peer', nodeId: '98ff92a6-90b8-61c1-751b-e398fd250d8f' },
       'HasLeader',
-      /Without a leader nothing of this can be done/,
+      /This operation requires a leader/,
     ],
     [
-      'to take a voter out where no server tells its log',
+      'to remove a peer if no server reports its log',
       withoutLogs(loadFixture('consul-ghost-peer')),
       { repair: 'remove-peer', nodeId: GHOST },
       'HasLeader',
-      /none can be asked for it/,
+      /no server can run this operation/,
     ],
     [
-      'to have a member leave where no server tells its log',
+      'to force-leave a member if no server reports its log',
       withoutLogs(loadFixture('consul-one-lost-healing')),
       { repair: 'force-leave', member: 'consul-headless-2' },
       'HasLeader',
-      /none can be asked for it/,
+      /no server can run this operation/,
     ],
     [
       'a member that has not failed',
@@ -210,49 +210,49 @@ describe('small repairs', () => {
       /it is alive in gossip/,
     ],
     [
-      'the restart of a server on which the quorum hangs',
+      'the restart of a server that the quorum depends on',
       loadFixture('consul-one-lost-healing'),
       { repair: 'restart-pod', ordinal: 1 },
       'QuorumKept',
-      /quorum is lost/,
+      /Quorum is lost/,
     ],
     [
-      'the restart of a server while none leads',
+      'the restart of a server without a leader',
       loadFixture('consul-no-leader'),
       { repair: 'restart-pod', ordinal: 1 },
       'HasLeader',
-      /Without a leader nothing of this can be done/,
+      /This operation requires a leader/,
     ],
     [
-      'a restart of all servers while none leads',
+      'a restart of all servers without a leader',
       loadFixture('consul-electing'),
       { repair: 'restart' },
       'HasLeader',
-      /Without a leader nothing of this can be done/,
+      /This operation requires a leader/,
     ],
     [
       'the restart of the only server, with its data in the container',
       loadFixture('consul-leader-probe'),
       { repair: 'restart-pod', ordinal: 0 },
       'QuorumKept',
-      /All data are lost/,
+      /All data is lost/,
     ],
     [
       'to empty the volume of the leader',
       loadFixture('consul-persistent-healthy'),
       { repair: 'refresh-volume', ordinal: 0 },
       'OthersHaveData',
-      /consul-persistent-0 leads/,
+      /consul-persistent-0 is the leader/,
     ],
     [
       'to empty a volume while another server catches up',
       loadFixture('consul-persistent-one-lost'),
       { repair: 'refresh-volume', ordinal: 2 },
       'OthersHaveData',
-      /consul-persistent-1 does not vote, or has not caught up/,
+      /consul-persistent-1 is not a voter, or has not caught up/,
     ],
     [
-      'to make the claim of a server anew that runs and is needed',
+      'to recreate the PVC of a running server that is needed',
       withoutVolumeOf(
         withLostClaim(
           loadFixture('consul-persistent-one-lost'),
@@ -262,77 +262,77 @@ describe('small repairs', () => {
       ),
       { repair: 'recreate-claim', ordinal: 2 },
       'OthersHaveData',
-      /consul-persistent-1 does not vote, or has not caught up/,
+      /consul-persistent-1 is not a voter, or has not caught up/,
     ],
     [
-      'to release a pod whose machine may be on',
+      'to force-delete a pod whose host may be on',
       loadFixture('node-lost-terminating'),
       { repair: 'release-pod', ordinal: 0 },
       'GoneForGood',
-      /may still run on/,
+      /may still be running on/,
     ],
     [
-      'to replace a pod that is on its way out',
+      'to replace a pod that is terminating',
       loadFixture('terminating-stuck'),
       { repair: 'restart-pod', ordinal: 1 },
       'Applies',
-      /is being deleted already/,
+      /is already being deleted/,
     ],
     [
-      'to release a pod whose node answers',
+      'to force-delete a pod on a ready node',
       loadFixture('terminating-stuck'),
       { repair: 'release-pod', ordinal: 1 },
       'Applies',
       /finalizer/,
     ],
     [
-      'a claim that is there',
+      'a PVC that exists',
       loadFixture('consul-persistent-healthy'),
       { repair: 'recreate-claim', ordinal: 0 },
       'Applies',
-      /No claim/,
+      /No PVC/,
     ],
     [
-      'a roll-out whose newest revision is broken',
+      'a rollout whose newest revision is broken',
       loadFixture('rollout-stuck'),
       { repair: 'free-rollout' },
       'Applies',
-      /go back to the revision before/,
+      /roll back to the previous revision/,
     ],
     [
-      'a roll-back without a revision before',
+      'a rollback without a previous revision',
       loadFixture('web-two-identities'),
       { repair: 'roll-back' },
       'Applies',
-      /one revision only/,
+      /no previous revision/,
     ],
     [
-      'a restart in the middle of a roll-out',
+      'a restart during a rollout',
       loadFixture('rolling-update'),
       { repair: 'restart' },
       'NobodyElseActs',
-      /Roll-out/,
+      /Rollout/,
     ],
     [
-      'as many replicas as there are',
+      'the current replica count',
       loadFixture('web-two-identities'),
       { repair: 'scale', replicas: 2 },
       'Applies',
-      /2 replicas already/,
+      /already scaled to 2/,
     ],
     [
       'a Consul without servers',
       loadFixture('consul-persistent-healthy'),
       { repair: 'scale', replicas: 0 },
       'QuorumKept',
-      /no quorum/,
+      /Scaling to 0 loses quorum/,
     ],
     [
-      'more servers than nodes that take them',
+      'more servers than schedulable nodes',
       loadFixture('consul-port-blocked'),
       { repair: 'scale', replicas: 5 },
       'QuorumKept',
-      /stay away/,
+      /stay down/,
     ],
   ])('refuse %s', (_what, inputs, request, guard, words) => {
     const plan = planRepair(inputs, request)!;
@@ -341,7 +341,7 @@ describe('small repairs', () => {
     expect(plan.steps).toEqual([]);
   });
 
-  it('have the same server take over, whoever has answered last or has the longest log', () => {
+  it('pick the same new leader regardless of probe order and log length', () => {
     const inputs = loadFixture('consul-no-volume');
     const planWith = (
       change: (pod: string, probe: ConsulProbe) => ConsulProbe[],
@@ -357,7 +357,7 @@ describe('small repairs', () => {
     };
     const steps = planWith((_, probe) => [probe]);
     expect(steps[0].sentence).toBe(
-      'consul-0 leads: have it hand over to consul-1.',
+      'Transfer leadership from consul-0 to consul-1.',
     );
     const ahead = planWith((pod, probe) => [
       pod === 'consul-2'
@@ -370,7 +370,7 @@ describe('small repairs', () => {
     ).toEqual(steps);
   });
 
-  it('make a lost claim anew, unless its volume is still there', () => {
+  it('recreate a lost PVC, unless its volume still exists', () => {
     const inputs = loadFixture('consul-persistent-healthy');
     const name = 'data-consul-persistent-1';
     const request = { repair: 'recreate-claim', ordinal: 1 } as const;
@@ -383,7 +383,7 @@ describe('small repairs', () => {
     ]);
   });
 
-  it('are nothing for apps that have no servers that copy from each other', () => {
+  it('that need replication do not apply to other apps', () => {
     const inputs = loadFixture('web-two-identities');
     expect(
       planRepair(inputs, { repair: 'refresh-volume', ordinal: 0 }),

@@ -16,20 +16,25 @@ import { planRestart, planRestartPod } from './restart';
 import { planFreeRollout, planRollBack } from './rollout';
 import { planScale } from './scale';
 
-/** All that touches one server, one claim or the set itself. @internal */
+/**
+ * A request for a maintenance operation on one server, one PVC or the
+ * StatefulSet.
+ *
+ * @internal
+ */
 export type OperationRequest = Exclude<
   RepairRequest,
   { repair: 'quorum' | 'restore' }
 >;
 
-/** What only Consul has, or can give back. */
-const OF_CONSUL: ReadonlySet<OperationRequest['repair']> = new Set([
+/** Operations that rely on Consul's membership or replication. */
+const CONSUL_ONLY: ReadonlySet<OperationRequest['repair']> = new Set([
   'remove-peer',
   'force-leave',
   'refresh-volume',
 ]);
 
-function answer(
+function dispatch(
   subject: OperationCase,
   request: OperationRequest,
 ): OperationResult {
@@ -75,7 +80,8 @@ function answer(
 }
 
 /**
- * @returns `undefined` where the request makes no sense for this app.
+ * @returns `undefined` if the request does not apply to this kind of app.
+ *
  * @internal
  */
 export function planOperation(
@@ -85,10 +91,10 @@ export function planOperation(
   const { status } = inputs.statefulSet;
   const subject = createOperationCase(inputs);
   const isConsul = subject.view.kind === 'consul';
-  if (OF_CONSUL.has(request.repair) && !isConsul) return undefined;
-  const found = answer(subject, request);
+  if (CONSUL_ONLY.has(request.repair) && !isConsul) return undefined;
+  const found = dispatch(subject, request);
   const guards = ('guard' in found ? [found] : found.guards).map(guard => ({
-    // Where nothing shows more of what a guard is about.
+    // The default for a precheck without a more specific command.
     command: showPodsCommand(inputs.statefulSet),
     ...guard,
   }));

@@ -11,7 +11,12 @@ import {
 import { podToReplace } from './targets';
 import { volumeIsGoneGuard } from './volumeIsGoneGuard';
 
-/** A claim that is gone, or has lost its volume, is made anew: for the same pod where that has no node yet, else for the next one. @internal */
+/**
+ * Recreates a PVC that is missing or lost its volume. An unscheduled pod starts
+ * on the new PVC; a scheduled pod is replaced.
+ *
+ * @internal
+ */
 export function planRecreateClaim(
   subject: OperationCase,
   ordinal: number,
@@ -50,10 +55,11 @@ export function planRecreateClaim(
     pod.phase !== 'Running' || gossip === 'failed' || gossip === 'left';
   return {
     guards: [
-      // An empty server gets the data from a leader, or else from nobody.
+      // An empty server can get the data only from a leader.
       ...(isConsul ? [hasLeaderGuard(subject)] : []),
       volumeIsGoneGuard(subject, pod, claimName),
-      // A server that still runs may vote, also one that is just silent, and has what its volume had.
+      // A running server may still vote and have its volume's data, even if it
+      // does not respond.
       ...(isConsul && !isGone ? [othersHaveDataGuard(subject, ordinal)] : []),
       noOtherActorGuard(subject),
       ...(claim || pod.nodeName

@@ -10,7 +10,12 @@ import {
 } from './steps';
 import { pickServer, podToReplace } from './targets';
 
-/** One server starts anew on an empty claim, and copies the data from the others. @internal */
+/**
+ * Deletes one server's PVC, so that the server restarts empty and resyncs from
+ * the others.
+ *
+ * @internal
+ */
 export function planRefreshVolume(
   subject: OperationCase,
   ordinal: number,
@@ -35,8 +40,8 @@ export function planRefreshVolume(
       `The pod template names PVC ${claim.name} directly. Kubernetes does not recreate it, and it may also hold the data of other servers.`,
     );
   }
-  const asked = pickServer(subject);
-  if ('guard' in asked) return asked;
+  const server = pickServer(subject);
+  if ('guard' in server) return server;
   return {
     guards: [
       hasLeaderGuard(subject),
@@ -52,7 +57,7 @@ export function planRefreshVolume(
     },
     untouched: ['the StatefulSet', 'all other pods and their PVCs'],
     steps: () => [
-      saveSnapshotStep(subject, asked),
+      saveSnapshotStep(subject, server),
       deleteClaimStep(
         claim,
         `Delete PVC ${claim.name} and its data. The PVC remains until its pod is deleted.`,

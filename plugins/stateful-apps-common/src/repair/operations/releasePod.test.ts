@@ -8,16 +8,16 @@ const lost = loadFixture('node-lost-terminating');
 const plan = (inputs: AppInputs) =>
   planRepair(inputs, { repair: 'release-pod', ordinal: 0 })!;
 
-describe('to release a pod', () => {
+describe('force-deleting a pod', () => {
   const annotations = annotatedBy(
     plan(lost).guards[0].command!,
     'ada@example.com',
   );
   const said = { ...lost, statefulSet: { ...lost.statefulSet, annotations } };
 
-  it('takes the word of a person that its machine is off', () => {
+  it('accepts a host-off confirmation', () => {
     const { guards, steps } = plan(said);
-    expect(guards[0].sentence).toContain('by the word of ada@example.com');
+    expect(guards[0].sentence).toContain('ada@example.com confirmed');
     expect(steps.map(({ action }) => action)).toMatchObject([
       {
         type: 'delete-pods',
@@ -28,13 +28,13 @@ describe('to release a pod', () => {
     ]);
   });
 
-  it('waits for its servers also where nobody may ask them', () => {
-    const probingOff = 'Members are not asked.';
+  it('waits for the servers even if they cannot be queried', () => {
+    const probingOff = 'Members are not probed.';
     const { steps } = plan({ ...said, probes: new Map(), probingOff });
     expect(steps.at(-1)!.action).toEqual({ type: 'await', until: 'voters' });
   });
 
-  it('does not wait for a pod that another lost node holds, whatever its server said last', () => {
+  it('does not wait for a pod on another lost node, whatever its server last reported', () => {
     const { nodeName } = said.pods.find(({ ordinal }) => ordinal === 1)!;
     const nodes = said.nodes.map(node =>
       node.name === nodeName ? { ...node, ready: 'Unknown' as const } : node,
@@ -45,7 +45,7 @@ describe('to release a pod', () => {
     }
   });
 
-  it('does not wait either for a pod whose node is not ready, or deleted', () => {
+  it('does not wait for a pod whose node is not ready or was deleted', () => {
     const { nodeName } = said.pods.find(({ ordinal }) => ordinal === 1)!;
     const node = said.nodes.find(({ name }) => name === nodeName)!;
     const rest = said.nodes.filter(other => other !== node);
@@ -58,18 +58,18 @@ describe('to release a pod', () => {
 
   it.each<[string, Partial<AppInputs>]>([
     [
-      'on an earlier outage',
+      'of an earlier outage',
       { nodes: said.nodes.map(node => ({ ...node, readySince: said.now })) },
     ],
     [
-      'where nobody knows whether its node is back',
+      'if the state of its node is unknown',
       {
         freshness: said.freshness.map(item =>
           item.resource === 'nodes' ? { ...item, state: 'stale' } : item,
         ),
       },
     ],
-  ])('does not take it %s', (_what, changes) => {
+  ])('rejects the confirmation %s', (_what, changes) => {
     const { refusedBy, steps } = plan({ ...said, ...changes });
     expect({ refusedBy, steps }).toEqual({
       refusedBy: 'GoneForGood',

@@ -7,7 +7,10 @@ import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, deletePodsStep } from './steps';
 import { podOf } from './targets';
 
-/** A node that does not answer may still run the pod. That its machine is off only a person can know. */
+/**
+ * An unreachable node may still run the pod, so an operator must confirm that
+ * its host is off.
+ */
 function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
   const command = shellCommand`kubectl get node ${nodeName}`;
   if (!isLive(context, 'nodes')) {
@@ -55,7 +58,10 @@ function estimateDataLoss(
   } satisfies LossStatement;
 }
 
-/** To wait for it would keep back its own release, as an app has one repair at a time. */
+/**
+ * Whether another pod is on a lost node. Waiting for it would block its own
+ * force-delete, because an app runs one repair at a time.
+ */
 function isAnotherHeld({ context }: OperationCase, { uid }: PodFacts): boolean {
   return context.slots.some(
     ({ pod }) =>
@@ -65,7 +71,11 @@ function isAnotherHeld({ context }: OperationCase, { uid }: PodFacts): boolean {
   );
 }
 
-/** A pod that a lost node holds is let go, so that its identity gets another one. @internal */
+/**
+ * Force-deletes a pod on a lost node, so that the StatefulSet can recreate it.
+ *
+ * @internal
+ */
 export function planReleasePod(
   subject: OperationCase,
   ordinal: number,
@@ -84,8 +94,9 @@ export function planReleasePod(
     );
   }
   const loss = estimateDataLoss(subject, pod);
-  // Nobody votes again before the quorum is repaired, for which this pod has to go first.
-  const canBeWhole =
+  // No server becomes a voter before the quorum repair, which needs this pod
+  // deleted first.
+  const canBecomeHealthy =
     !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
   return {
     guards: [isOff(subject, pod)],
@@ -100,7 +111,7 @@ export function planReleasePod(
         }),
         isPointOfNoReturn: true,
       },
-      ...(canBeWhole
+      ...(canBecomeHealthy
         ? [
             awaitHealthyStep(subject, {
               pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,

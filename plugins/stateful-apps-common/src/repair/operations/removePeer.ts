@@ -7,8 +7,8 @@ import { hasLeaderGuard, listServersCommand } from './guards';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { pickServer } from './targets';
 
-/** What each fate means for a server that is to be given up. */
-const SAID: Record<ServerStatus, [GuardResult['outcome'], string]> = {
+/** The precheck's outcome and message for each status of the peer. */
+const RESULTS: Record<ServerStatus, [GuardResult['outcome'], string]> = {
   gone: ['pass', 'is not running, and its data is gone.'],
   alive: ['fail', 'is alive.'],
   away: [
@@ -21,14 +21,19 @@ const SAID: Record<ServerStatus, [GuardResult['outcome'], string]> = {
   ],
 };
 
-/** Raft's servers by their ids, and what has become of each. */
+/** The Raft peer with this ID, and its status. */
 function findPeer({ consul }: OperationCase, nodeId: string) {
   return [...(consul?.serverStatuses ?? [])].find(
     ([entry]) => entry.raft && entry.nodeId === nodeId,
   );
 }
 
-/** A voter that no longer exists is taken out of raft, so that the quorum is counted without it. @internal */
+/**
+ * Removes a voter that no longer exists, so that it no longer counts towards
+ * the quorum.
+ *
+ * @internal
+ */
 export function planRemovePeer(
   subject: OperationCase,
   nodeId: string,
@@ -50,7 +55,7 @@ export function planRemovePeer(
       ),
     });
   }
-  const [{ name, gossip }, fate] = peer;
+  const [{ name, gossip }, status] = peer;
   const found = [
     configurationFact(
       context,
@@ -58,9 +63,9 @@ export function planRemovePeer(
       `${name} (${nodeId}), ${gossip.status} in gossip`,
     ),
   ];
-  const asked = pickServer(subject);
-  if ('guard' in asked) return asked;
-  const [outcome, sentence] = SAID[fate];
+  const server = pickServer(subject);
+  if ('guard' in server) return server;
+  const [outcome, sentence] = RESULTS[status];
   return {
     guards: [
       hasLeaderGuard(subject),
@@ -79,13 +84,13 @@ export function planRemovePeer(
       return [
         {
           sentence: `Remove the stale Raft peer ${name}.`,
-          commands: [execCommand(context.set, asked.name, command)],
+          commands: [execCommand(context.set, server.name, command)],
           expects: `“Removed peer with id "${nodeId}"”.`,
-          action: { type: 'remove-peer', server: asked.pin, nodeId },
+          action: { type: 'remove-peer', server: server.pin, nodeId },
         },
         awaitLeaderStep(
           subject,
-          asked.name,
+          server.name,
           'The other servers still have a leader.',
           'Wait until the other servers have applied the change.',
         ),

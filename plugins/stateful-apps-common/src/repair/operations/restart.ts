@@ -10,7 +10,11 @@ import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
 import { podToReplace } from './targets';
 
-/** One pod is replaced by another; a leader hands over first. @internal */
+/**
+ * Deletes one pod to restart it. A leader transfers leadership first.
+ *
+ * @internal
+ */
 export function planRestartPod(
   subject: OperationCase,
   ordinal: number,
@@ -44,7 +48,10 @@ export function planRestartPod(
   };
 }
 
-/** Followers first, the highest ordinal first; the leader last, so that there is one change of leaders only. */
+/**
+ * Followers first, by descending ordinal. The leader is last, so leadership
+ * changes only once.
+ */
 function restartOrder({ context, servers }: OperationCase) {
   const leader = servers.find(({ isLeader }) => isLeader);
   return context.slots
@@ -58,8 +65,8 @@ function restartOrder({ context, servers }: OperationCase) {
 }
 
 /**
- * A roll-out replaces the next server as soon as one is ready, whether it votes
- * or not, and so may lose the quorum. Here each votes before the next one goes.
+ * A rollout continues as soon as a pod is ready, even if it is not a voter yet,
+ * and can lose quorum. This plan waits until each server is a voter.
  */
 function restartServers(subject: OperationCase): OperationResult {
   const order = restartOrder(subject);
@@ -93,7 +100,7 @@ function restartServers(subject: OperationCase): OperationResult {
   };
 }
 
-/** All pods are replaced, one after the other. @internal */
+/** Replaces all pods, one at a time. @internal */
 export function planRestart(subject: OperationCase): OperationResult {
   const { context, view } = subject;
   const { name, status } = context.set;

@@ -10,9 +10,8 @@ import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
 import { brokenPods } from './targets';
 
 /**
- * A roll-out waits for a broken pod, also where the template was put right
- * since (kubernetes#67250): that pod is deleted, and made anew by the template
- * of now.
+ * A rollout waits for a broken pod even after the template is fixed
+ * (kubernetes#67250). Deleting that pod recreates it from the current template.
  *
  * @internal
  */
@@ -49,7 +48,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
     ),
     untouched: ['the StatefulSet and its PVCs', 'all pods that are ready'],
     steps: () => [
-      // One that is not ready may lead all the same.
+      // A pod that is not ready can still be the leader.
       ...transferLeadershipSteps(subject, ordinals),
       deletePodsStep(old),
       awaitHealthyStep(subject),
@@ -57,7 +56,10 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
   };
 }
 
-/** Only the pods that are replaced: all of them at once at worst, one after the other at best. */
+/**
+ * Forecasts the loss of only the affected pods, all at once. If that fails, a
+ * rolling update may still pass.
+ */
 function allows(subject: OperationCase, ordinals: number[]): GuardResult {
   const atOnce = forecastAllowsGuard(subject, {
     type: 'delete-pods',
@@ -68,7 +70,12 @@ function allows(subject: OperationCase, ordinals: number[]): GuardResult {
     : forecastAllowsGuard(subject, { type: 'roll-out' });
 }
 
-/** The pod template of the revision before comes back, as `kubectl rollout undo` does it. @internal */
+/**
+ * Restores the pod template of the previous revision, like
+ * `kubectl rollout undo`.
+ *
+ * @internal
+ */
 export function planRollBack(subject: OperationCase): OperationResult {
   const { context } = subject;
   const { set, inputs } = context;

@@ -9,7 +9,7 @@ import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, changeSetStep } from './steps';
 
-/** Another number of replicas. @internal */
+/** Changes the replica count. @internal */
 export function planScale(
   subject: OperationCase,
   replicas: number,
@@ -39,7 +39,7 @@ export function planScale(
     );
   }
   const question = { type: 'scale', replicas } as const;
-  const isLess = replicas < before;
+  const isScaleDown = replicas < before;
   const leaving = context.slots.flatMap(({ ordinal }) =>
     ordinal >= startOrdinal + replicas ? [ordinal] : [],
   );
@@ -72,7 +72,7 @@ export function planScale(
   return {
     guards: [
       noOtherActorGuard(subject, 'set'),
-      forecastAllowsGuard(subject, question, isLess),
+      forecastAllowsGuard(subject, question, isScaleDown),
     ],
     why: warnOfElection(
       subject,
@@ -82,7 +82,7 @@ export function planScale(
     ...(loss && { loss }),
     untouched: [
       (deletesClaims && 'the remaining pods and their PVCs') ||
-        (isLess
+        (isScaleDown
           ? 'the PVCs of the removed pods, which a later scale-up reuses'
           : 'the existing pods'),
     ],
@@ -95,7 +95,7 @@ export function planScale(
           {
             sentence: `Scale ${name} to ${replicas}.`,
             command: shellCommand`scale statefulset/${name} --replicas=${replicas}`,
-            expects: isLess
+            expects: isScaleDown
               ? 'The pods with the highest ordinals are deleted.'
               : 'New pods are created.',
           },

@@ -6,10 +6,10 @@ import { OperationRequest } from './planOperation';
 const inputs = replacePods([1], 120);
 const [{ from }] = inputs.history;
 
-describe('a server that runs on without its pod', () => {
+describe('a server that keeps running without its pod', () => {
   it.each<[string, OperationRequest, RepairGuard, RegExp]>([
     [
-      'taken out of raft',
+      'removed from Raft',
       { repair: 'remove-peer', nodeId: from.nodeId! },
       'GoneForGood',
       /is alive/,
@@ -18,7 +18,7 @@ describe('a server that runs on without its pod', () => {
       'relied on while another one restarts',
       { repair: 'restart-pod', ordinal: 2 },
       'QuorumKept',
-      /is not known/,
+      /is unknown/,
     ],
   ])('is not %s', (_, request, guard, words) => {
     const plan = planRepair(inputs, request)!;

@@ -7,10 +7,11 @@ import { snapshotFile } from '../consul/steps/commands';
 import { OperationCase } from './OperationCase';
 
 /**
- * Waits until the app is as it is wanted: Consul's servers all vote and have
- * caught up, the pods of other apps are ready.
+ * Waits until all Consul servers are up-to-date voters, or until all pods of
+ * another app are ready.
  *
- * @param pod - a server that can be asked meanwhile.
+ * @param pod - A server that can be queried in the meantime.
+ *
  * @internal
  */
 export function awaitHealthyStep(
@@ -55,17 +56,21 @@ type Change = Extract<RepairAction, { type: 'change-set' }>['change'];
 export function changeSetStep(
   { context: { set } }: OperationCase,
   change: Change,
-  told: { sentence: string; command: string; expects: string },
+  text: { sentence: string; command: string; expects: string },
 ): RepairStep {
   return {
-    sentence: told.sentence,
-    commands: [`kubectl -n ${quote(set.namespace ?? '')} ${told.command}`],
-    expects: told.expects,
+    sentence: text.sentence,
+    commands: [`kubectl -n ${quote(set.namespace ?? '')} ${text.command}`],
+    expects: text.expects,
     action: { type: 'change-set', setUid: set.uid, change },
   };
 }
 
-/** Before its pod: the next pod would take it as it is. @internal */
+/**
+ * Must run before the pod is deleted, or the next pod would reuse the PVC.
+ *
+ * @internal
+ */
 export function deleteClaimStep(
   { name, namespace, uid }: ClaimFacts,
   sentence: string,
@@ -81,7 +86,7 @@ export function deleteClaimStep(
   };
 }
 
-/** The StatefulSet makes others of these names. @internal */
+/** Deletes pods, which the StatefulSet then recreates. @internal */
 export function deletePodsStep(
   pods: readonly PodFacts[],
   options: { isForced?: boolean; sentence?: string } = {},
@@ -108,9 +113,8 @@ export function deletePodsStep(
 }
 
 /**
- * Has the pod of a claim that was deleted make room for the next one. One
- * without a node does not hold its claim and starts on the new one: it may run
- * by the time when this step comes.
+ * Deletes the pod of a deleted PVC. An unscheduled pod is kept: it does not
+ * hold its PVC, and may already be running on the new PVC by this step.
  *
  * @internal
  */
@@ -123,7 +127,7 @@ export function replaceClaimPodSteps(
 
 const IN_POD = '/tmp/consul.snap';
 
-/** Saves all that the servers have before one of them gives it up. @internal */
+/** Saves the cluster's data before one server's copy is deleted. @internal */
 export function saveSnapshotStep(
   subject: OperationCase,
   { name, pin }: Survivor,

@@ -3,7 +3,11 @@ import { Survivor } from '../consul/facts/RepairFacts';
 import { listServersCommand } from './guards';
 import { failedGuard, OperationCase } from './OperationCase';
 
-/** @returns the pod of an identity, or why there is none to do anything with. @internal */
+/**
+ * @returns the replica's pod, or a failed precheck if it has none.
+ *
+ * @internal
+ */
 export function podOf(
   { context }: OperationCase,
   ordinal: number,
@@ -13,7 +17,12 @@ export function podOf(
   return pod ?? failedGuard('Applies', `Pod ${name} does not exist.`);
 }
 
-/** @returns the pod of an identity that is to give way to another, or why it cannot. @internal */
+/**
+ * @returns the pod to replace, or a failed precheck if it is missing or already
+ * terminating.
+ *
+ * @internal
+ */
 export function podToReplace(
   subject: OperationCase,
   ordinal: number,
@@ -24,7 +33,11 @@ export function podToReplace(
     : failedGuard('Applies', `${pod.name} is already being deleted.`);
 }
 
-/** Pods that do not get ready by themselves, the lowest ordinal first. @internal */
+/**
+ * Pods that will not become ready without intervention, by ascending ordinal.
+ *
+ * @internal
+ */
 export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
   return context.slots.flatMap(({ ordinal, pod, role }) => {
     const identity = identities.get(ordinal);
@@ -37,7 +50,11 @@ export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
   });
 }
 
-/** The server that is asked for what all of them take in: the leader, if it answers itself. @internal */
+/**
+ * The server that receives cluster-wide requests: the leader, if it responds.
+ *
+ * @internal
+ */
 export function pickServer(subject: OperationCase): Survivor | GuardResult {
   const { servers } = subject;
   return (

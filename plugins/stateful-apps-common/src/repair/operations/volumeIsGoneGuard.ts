@@ -23,7 +23,10 @@ function pass(
   };
 }
 
-/** A volume that is still there has the data: it is bound again rather than replaced, unless they must not come back. */
+/**
+ * A volume that still exists has the data, and should be bound again, unless it
+ * may hold an excluded server's data.
+ */
 function objectIsGone(
   { context }: OperationCase,
   pod: PodFacts,
@@ -42,7 +45,7 @@ function objectIsGone(
   }
   const mounted = pod.volumes.find(({ claimName }) => claimName === claim);
   const { claimUids } = inputs.incarnations?.[pod.ordinal ?? NaN] ?? {};
-  // Volumes of earlier claims of this name may have been kept, too.
+  // Volumes of earlier PVCs with this name may have been retained too.
   const { uid = claimUids?.[mounted?.name ?? ''] } =
     context.claims.get(claim) ?? {};
   const volumes = [...persistentVolumes.values()].filter(
@@ -51,7 +54,7 @@ function objectIsGone(
       it.claim.namespace === set.namespace &&
       (!uid || !it.claim.uid || it.claim.uid === uid),
   );
-  // The uid of a former claim keeps the next one from its volume.
+  // A volume that still has a former PVC's UID does not bind to the next PVC.
   const volume = volumes.find(it => !it.claim?.uid) ?? volumes[0];
   if (!volume) return pass(`No volume of PVC ${claim} remains.`);
   const { name, phase } = volume;
@@ -83,7 +86,7 @@ function objectIsGone(
       );
 }
 
-/** A volume stays mounted when its object is gone. */
+/** A volume stays mounted after its PersistentVolume is deleted. */
 function stillMounted(
   { context }: OperationCase,
   pod: PodFacts,
@@ -105,9 +108,10 @@ function stillMounted(
 }
 
 /**
- * Whether nothing is left of what was on a claim.
+ * Checks that none of a PVC's data remains.
  *
- * @param pod - that uses it.
+ * @param pod - The pod that uses the PVC.
+ *
  * @internal
  */
 export function volumeIsGoneGuard(
@@ -116,7 +120,7 @@ export function volumeIsGoneGuard(
   claim: string,
 ): GuardResult {
   const result = objectIsGone(subject, pod, claim);
-  // Consul's servers have copies of each other, which is another guard's matter.
+  // Consul replicates its data, which `OthersHaveData` checks.
   const isOnlyCopy = subject.view.kind !== 'consul' && pod.phase === 'Running';
   return isOnlyCopy && result.outcome === 'pass'
     ? stillMounted(subject, pod, claim)

@@ -196,7 +196,7 @@ describe('nextMove of a restore', () => {
       why: 'It broke. Nothing was restored.',
     });
     expect(describeRun({ ...early, state: 'stopped' })).toContain(
-      'nothing is left half done',
+      'left no partial changes',
     );
     const late = runAt(
       RESTORE,

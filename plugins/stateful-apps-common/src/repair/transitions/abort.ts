@@ -2,26 +2,28 @@ import { RepairAction, RepairMove, RepairRun } from '../../model';
 import { describeLeftovers, requireOperator } from './instructions';
 import { startedChanges } from './progress';
 
-/** What takes back what a step changed, by the type of its action. */
-const TAKES_BACK: Partial<Record<RepairAction['type'], RepairAction['type']>> =
-  {
-    'prove-copy': 'remove-rescue',
-    'hold-clients': 'release-clients',
-  };
+/** The action that rolls back each reversible action. */
+const ROLLBACKS: Partial<Record<RepairAction['type'], RepairAction['type']>> = {
+  'prove-copy': 'remove-rescue',
+  'hold-clients': 'release-clients',
+};
 
-/** Whether a later step was begun out of turn: the repair is ending. */
+/**
+ * Whether a later step started out of order, which means that the repair is
+ * rolling back.
+ */
 export function isAborting({ steps }: RepairRun, step: number): boolean {
   return steps.slice(step + 1).some(({ startedAt }) => startedAt !== undefined);
 }
 
 /**
- * Ends a repair before its point of no return, once all that it changed is as it
- * was. A step that began counts, whether it was done or not.
+ * Rolls back and stops a repair before its point of no return. Every started
+ * step is rolled back, whether or not it finished.
  */
 export function abortEarly(run: RepairRun, why: string): RepairMove {
   const { plan, steps } = run;
   for (const [index, { action }] of plan.steps.entries()) {
-    const back = action && TAKES_BACK[action.type];
+    const back = action && ROLLBACKS[action.type];
     if (!back || !steps[index].startedAt) continue;
     const step = plan.steps.findIndex(it => it.action?.type === back);
     if (steps[step]?.outcome === 'failed')
@@ -31,7 +33,10 @@ export function abortEarly(run: RepairRun, why: string): RepairMove {
   return { move: 'end', state: 'stopped', why };
 }
 
-/** Ends a small repair that has begun. What it did is not taken back, and so it is named. */
+/**
+ * Stops a maintenance operation that has started, and lists its changes, which
+ * are not rolled back.
+ */
 export function abortHalfway(run: RepairRun, why: string): RepairMove {
   const begun = startedChanges(run).join(' ');
   return {
@@ -42,11 +47,11 @@ export function abortHalfway(run: RepairRun, why: string): RepairMove {
 }
 
 /**
- * Ends a repair whose point of no return was decided on, and of which nothing
- * was done: what it has prepared may not stay. A `peers.json` would be read at
- * the next start of Consul, whenever that is.
+ * Stops a repair whose point of no return was journaled but had no effect. What
+ * it prepared must be removed, because Consul would read a leftover
+ * `peers.json` at its next start.
  *
- * @param isTooLate - whether that was tried for long enough.
+ * @param isTooLate - Whether the removal has timed out.
  */
 export function undoAndAbort(
   run: RepairRun,

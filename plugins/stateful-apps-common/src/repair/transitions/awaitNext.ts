@@ -19,14 +19,14 @@ const CONDITIONS: Record<RepairCondition, Condition> = {
   ready: readyCondition,
 };
 
-/** A change of a moment ago may not be seen yet. */
+/** A recent change may not be visible yet. */
 const SEEN_MS = 2_000;
 
 /**
- * The move of a step that waits for something, or that looks at it more closely
- * once it is seen. Only what was said after the step before counts.
+ * The move of an `await` step, or of a `verify` step, which first waits for the
+ * voters. Only probes from after the previous step count.
  *
- * @returns the reason where it will not be seen any more.
+ * @returns the reason as a string if the condition can no longer be met.
  */
 export function awaitNext(
   run: RepairRun,
@@ -42,9 +42,10 @@ export function awaitNext(
     [...inputs.probes].filter(([, { at }]) => Date.parse(at) > since),
   );
   const now = { ...inputs, probes };
-  // A lost quorum is known by what comes after it alone.
-  const isSmall = run.request.repair !== 'quorum';
-  const unseen = isSmall ? pendingEffect(run, step, now) : undefined;
+  // A quorum repair needs no check for pending effects: its conditions did not
+  // hold before it.
+  const isMaintenance = run.request.repair !== 'quorum';
+  const unseen = isMaintenance ? pendingEffect(run, step, now) : undefined;
   const { isMet, isHopeless, sentence } = unseen
     ? { isMet: false, isHopeless: false, sentence: unseen }
     : check(now, run);
@@ -57,9 +58,9 @@ export function awaitNext(
   if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
     return { move: 'wait', step, why: sentence };
   }
-  const wayOn =
+  const instructions =
     until === 'leader'
       ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
       : rejoinInstructions(run, now);
-  return `${sentence} The step timed out.${wayOn}`;
+  return `${sentence} The step timed out.${instructions}`;
 }

@@ -25,10 +25,10 @@ function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
 }
 
 /**
- * Asks the guards of a small repair that has begun once more, before it changes
- * anything else: another server may have failed since.
+ * Reruns the prechecks of a started maintenance operation before its next
+ * change, because another server may have failed since.
  *
- * @returns what is against it now.
+ * @returns why the operation cannot continue, if it cannot.
  */
 function recheckGuards(
   { plan, request }: RepairRun,
@@ -37,11 +37,14 @@ function recheckGuards(
 ): string | undefined {
   const { action } = plan.steps[step];
   if (!action || !isLeftToDo(inputs, action)) return undefined;
-  // Once the template is back, what is left is a roll-out that broken pods hold up.
+  // After the template is restored, only the broken pods that block the rollout
+  // remain.
   const isBack =
     request.repair === 'roll-back' && action.type === 'delete-pods';
-  const asked: RepairRequest = isBack ? { repair: 'free-rollout' } : request;
-  const refusal = planRepair(inputs, asked)?.guards.find(
+  const remaining: RepairRequest = isBack
+    ? { repair: 'free-rollout' }
+    : request;
+  const refusal = planRepair(inputs, remaining)?.guards.find(
     ({ outcome }) => outcome !== 'pass',
   );
   return (
@@ -50,25 +53,29 @@ function recheckGuards(
   );
 }
 
-/** What has come between a plan and its next step. */
+/** How the current state has drifted from a plan. */
 export interface PlanDrift {
-  /** It is no longer the right plan. */
+  /** Why the plan no longer applies. */
   stop?: string;
-  /** Whether it is cannot be told at this moment. */
+  /** Why it is currently unknown whether the plan applies. */
   wait?: string;
 }
 
-/** Two plans with the same answer save the same servers and leave out the same. */
+/** Two plans with the same result keep and exclude the same servers. */
 function choiceOf({ strategy, survivors, leftOut }: RepairPlan): string {
   return JSON.stringify([strategy, survivors, [...(leftOut ?? [])].sort()]);
 }
 
 /**
- * A small repair changes itself what it rests on: once it has begun, the pods
- * and processes that it still means have to be there, and its guards have to
- * pass for what is left.
+ * A maintenance operation changes the state that its plan was based on. Once it
+ * has started, only its remaining targets must be unchanged, and the prechecks
+ * must pass for the remaining work.
  */
-function restHolds(run: RepairRun, step: number, inputs: AppInputs): PlanDrift {
+function checkRemainingSteps(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): PlanDrift {
   const { plan, steps } = run;
   const left = plan.steps
     .filter((_, index) => !steps[index].startedAt)
@@ -80,9 +87,9 @@ function restHolds(run: RepairRun, step: number, inputs: AppInputs): PlanDrift {
 }
 
 /**
- * Whether all that a plan rests on still holds: the set and its revision, every
- * pod and process that it means, the guards with the fences among them, and what
- * was chosen by them.
+ * Checks that a plan still applies: the StatefulSet and its revision, every
+ * targeted pod and process, the prechecks including fencing, and the chosen
+ * strategy and survivors.
  */
 export function checkPlanDrift(
   run: RepairRun,
@@ -99,7 +106,7 @@ export function checkPlanDrift(
     return { stop: 'The StatefulSet was deleted and recreated.' };
   }
   if (hasBegun && request.repair !== 'quorum') {
-    return restHolds(run, step, inputs);
+    return checkRemainingSteps(run, step, inputs);
   }
   if (plan.revision && plan.revision !== status.updateRevision) {
     return { stop: 'The pod template of the StatefulSet was changed.' };

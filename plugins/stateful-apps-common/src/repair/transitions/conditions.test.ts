@@ -4,7 +4,7 @@ import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { runOf } from '../__testUtils__/runOf';
 import { votersCondition } from './conditions';
 
-/** Three voters that were well for 41 s when they were last asked. */
+/** Three voters that had been healthy for 41 s at the last probe. */
 function configured(
   stabilizationMs?: number,
   since: Partial<ConsulProbe> = {},
@@ -21,23 +21,32 @@ function configured(
   };
 }
 
-describe('that all servers vote', () => {
-  it('takes as long as an operator has set since the cluster formed', () => {
+describe('the voters condition', () => {
+  it('waits for a stabilization time that was changed after the cluster formed', () => {
     const inputs = configured(10_000, { stabilizationMs: 42_000 });
     const run = runOf(quorumLostInputs());
     expect(votersCondition.check(inputs, run)).toEqual({
       isMet: false,
-      sentence: 'All servers vote, and have yet to be well for 42 s.',
+      sentence:
+        'All servers are voters, but have not been stable for 42 s yet.',
     });
   });
 
   it.each<[number | undefined, boolean, string]>([
-    [undefined, true, 'All 3 servers vote, and are well.'],
-    [40_000, true, 'All 3 servers vote, and are well.'],
-    [42_000, false, 'All servers vote, and have yet to be well for 42 s.'],
-    [3_600_000, false, 'All servers vote, and have yet to be well for 60 s.'],
+    [undefined, true, 'All 3 servers are healthy voters.'],
+    [40_000, true, 'All 3 servers are healthy voters.'],
+    [
+      42_000,
+      false,
+      'All servers are voters, but have not been stable for 42 s yet.',
+    ],
+    [
+      3_600_000,
+      false,
+      'All servers are voters, but have not been stable for 60 s yet.',
+    ],
   ])(
-    'takes as long as autopilot is configured, %s ms, and no more than a minute',
+    'waits for the configured stabilization time, %s ms, but at most a minute',
     (stabilizationMs, isMet, sentence) => {
       const run = runOf(quorumLostInputs());
       expect(votersCondition.check(configured(stabilizationMs), run)).toEqual({

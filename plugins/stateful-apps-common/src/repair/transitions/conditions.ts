@@ -18,16 +18,22 @@ import { leadsWithoutData } from './leadsWithoutData';
 
 /** What a step waits for. */
 export interface Condition {
-  /** Whether it is seen, or never will be, and the sentence that says so or what is missing. */
+  /**
+   * Whether the condition is met or can never be met, with a message that
+   * describes the state.
+   */
   check(
     inputs: AppInputs,
     run: RepairRun,
   ): { isMet: boolean; isHopeless?: boolean; sentence: string };
-  /** After this time it will not come by itself. */
+  /** How long to wait for the condition. */
   limitMs: number;
 }
 
-/** The kubelet waits up to five minutes before it starts a container again that has ended often, and an election takes some 12 s more. */
+/**
+ * The kubelet's restart backoff is up to five minutes, and an election takes
+ * about 12 s more.
+ */
 export const leaderCondition: Condition = {
   limitMs: 7 * 60_000,
   check(inputs, run) {
@@ -58,14 +64,14 @@ export const readyCondition: Condition = {
           : [],
       ),
     );
-    // Others are not what a repair of one pod is about.
-    const meant = context.slots.filter(
+    // An operation on one pod does not wait for the other pods.
+    const targets = context.slots.filter(
       ({ ordinal }) => !('ordinal' in request) || ordinal === request.ordinal,
     );
     const keepsRevision = (ordinal: number) =>
       set.updateStrategy === 'OnDelete' ||
       ordinal < set.startOrdinal + set.partition;
-    const waiting = meant.filter(
+    const waiting = targets.filter(
       ({ role, pod, ordinal }) =>
         role === 'condemned' ||
         !pod ||
@@ -87,21 +93,30 @@ export const readyCondition: Condition = {
   },
 };
 
-/** Autopilot's `ServerStabilizationTime`, as Consul has it by itself. Of a cluster that has just formed all servers vote at once. */
+/**
+ * The default of autopilot's `ServerStabilizationTime`. In a new cluster, all
+ * servers are voters before they are stable.
+ */
 const STABLE_MS = 10_000;
-/** Longer than this no repair waits for it. */
+/** The longest stabilization time that a repair waits for. */
 const LONGEST_STABLE_MS = 60_000;
 
-/** The leader's clock and ours are further apart than that: neither can be held against the other. */
-const APART_MS = 60_000;
+/**
+ * With more clock skew than this, the leader's timestamps cannot be compared
+ * with the backend's.
+ */
+const MAX_SKEW_MS = 60_000;
 
-/** For how long servers have to be well: as it is set by now, or else as it was for a cluster that forms. */
+/**
+ * How long servers must be healthy: autopilot's current setting, or else the
+ * value in the server's configuration.
+ */
 function stableTimeOf({ stabilizationMs, config }: ConsulProbe): number {
   const wantedMs = stabilizationMs ?? config?.stabilizationMs ?? STABLE_MS;
   return Math.min(Math.max(wantedMs, STABLE_MS), LONGEST_STABLE_MS);
 }
 
-/** Whether a server was well for long enough when it was last heard of. */
+/** Whether a server had been healthy for long enough at the last probe. */
 function isStable(
   { autopilot, at }: ConsulProbe,
   nodeId: string,
@@ -110,7 +125,7 @@ function isStable(
   const { stableSince = at } =
     autopilot?.servers.find(it => it.nodeId === nodeId) ?? {};
   const stableMs = Date.parse(at) - Date.parse(stableSince);
-  return stableMs >= wantedMs || stableMs < -APART_MS;
+  return stableMs >= wantedMs || stableMs < -MAX_SKEW_MS;
 }
 
 /** Only the leader is asked for autopilot's health. If it runs outside the StatefulSet, each server's own state has to do. */
@@ -125,7 +140,10 @@ function follows(context: AssessContext, view: ServerView): boolean {
   );
 }
 
-/** The name of a lost server is free after 30 s, and a new one votes 20 s after it has joined. */
+/**
+ * A lost server's name is released after 30 s, and a new server becomes a voter
+ * 20 s after it joins.
+ */
 export const votersCondition: Condition = {
   limitMs: 10 * 60_000,
   check(inputs, run) {

@@ -16,7 +16,9 @@ function isSetChanged(
     : status.updateRevision !== change.from;
 }
 
-/** What an action has yet to change, by what is seen. */
+/**
+ * Describes the effect of an action that is not visible yet, if there is one.
+ */
 export function pendingChange(
   inputs: AppInputs,
   action: RepairAction,
@@ -62,10 +64,10 @@ export function pendingChange(
 }
 
 /**
- * What the steps before did and is not seen yet. What was so before looks the
- * same as what is so again.
+ * Describes an effect of an earlier step that is not visible yet. Without this
+ * check, the healthy state before a change would pass as recovery from it.
  *
- * @returns `undefined` once all of it is seen.
+ * @returns `undefined` once all effects are visible.
  */
 export function pendingEffect(
   { plan, steps }: RepairRun,

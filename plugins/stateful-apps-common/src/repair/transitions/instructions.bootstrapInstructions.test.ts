@@ -3,7 +3,7 @@ import { nextMove } from '../nextMove';
 
 const lost = quorumLostInputs();
 
-/** What is said once nobody waits any more for a leader after the point of no return. */
+/** The final message after waiting for a leader has timed out. */
 function whyNoLeader(inputs: typeof lost): string {
   const { steps } = runOf(inputs).plan;
   const run = runOf(inputs, steps.findIndex(it => it.isPointOfNoReturn) + 1);
@@ -13,12 +13,12 @@ function whyNoLeader(inputs: typeof lost): string {
   return 'why' in move ? move.why! : '';
 }
 
-it('has all pods deleted once more where no new cluster forms', () => {
+it('advises deleting all pods again if no new cluster forms', () => {
   const why = whyNoLeader(lost);
-  expect(why).toContain('delete all pods once more, as in step 4.');
-  expect(why).toContain('Go on by hand with step 5 of 11');
+  expect(why).toContain('delete all pods again, as in step 4.');
+  expect(why).toContain('Continue manually with step 5 of 11');
 });
 
-it('has no pod deleted where the data are in it', () => {
+it('never advises deleting a pod that holds the data', () => {
   expect(whyNoLeader(onEmptyDir(lost))).not.toContain('delete all pods');
 });

@@ -13,8 +13,8 @@ const step = runOf(lost).plan.steps.findIndex(
   ({ action }) => action?.type === 'recover-peers',
 );
 
-/** The survivor was told that it is all there is, and nobody knows whether it heard. */
-function told(outcome?: 'failed' | 'done'): RepairRun {
+/** A run whose `peers.json` step has started, with this outcome. */
+function recovering(outcome?: 'failed' | 'done'): RepairRun {
   const run = runOf(lost, step + 1);
   const steps = run.steps.map((it, index) =>
     index === step ? { ...it, outcome } : it,
@@ -22,37 +22,37 @@ function told(outcome?: 'failed' | 'done'): RepairRun {
   return { ...run, steps };
 }
 
-describe('a survivor that has started again since it was told that it is all there is', () => {
+describe('a survivor that has restarted since it got peers.json', () => {
   const [first, ...others] = lost.pods;
   const inputs = { ...lost, pods: [{ ...first, uid: 'next' }, ...others] };
 
-  it('may lead, and that is looked at also where the step has failed', () => {
-    expect(nextMove(told('failed'), inputs)).toMatchObject({
+  it('may be the leader, which is checked even if the step failed', () => {
+    expect(nextMove(recovering('failed'), inputs)).toMatchObject({
       move: 'pass',
       step,
     });
   });
 
-  it('is not told again by a person who has not looked for a leader', () => {
+  it('is not recovered again before an operator has checked for a leader', () => {
     const returned = withProbe(inputs, 1, probe => ({
       ...probe,
       nodeId: LOST_IDS[1],
     }));
-    expect(nextMove(told(), returned)).toMatchObject({
+    expect(nextMove(recovering(), returned)).toMatchObject({
       state: 'needs-person',
       why: expect.stringContaining('with step 3 of 6: Wait for a leader.'),
     });
   });
 });
 
-describe('two servers of which one has not started again since they were told', () => {
+describe('two servers, one of which has not restarted since it got peers.json', () => {
   const [first, second, ...others] = lost.pods;
 
-  /** Both were told, and the step has failed, or was passed since. */
-  function toldBoth(outcome: 'failed' | 'done' = 'failed'): RepairRun {
-    const run = told(outcome);
+  /** Both got the file, and the step then failed or passed. */
+  function recoveringBoth(outcome: 'failed' | 'done' = 'failed'): RepairRun {
+    const run = recovering(outcome);
     const { action } = run.plan.steps[step];
-    if (action?.type !== 'recover-peers') throw new Error('It is another way.');
+    if (action?.type !== 'recover-peers') throw new Error('The step failed.');
     const [pin] = action.servers;
     const { nodeId = '' } = lost.probes.get(second.uid) as ConsulProbe;
     const { containerId = '' } = second.containers.find(
@@ -63,49 +63,49 @@ describe('two servers of which one has not started again since they were told', 
     return run;
   }
 
-  it('are left to a person, who is told where a peers.json may still lie', () => {
+  it('are handed to an operator, with the location of the leftover peers.json', () => {
     const next = { ...first, uid: 'next' };
     const inputs = { ...lost, pods: [next, second, ...others] };
-    expect(nextMove(toldBoth(), inputs)).toEqual({
+    expect(nextMove(recoveringBoth(), inputs)).toEqual({
       move: 'end',
       state: 'needs-person',
       why: expect.stringContaining(
-        'The file raft/peers.json may still lie in consul-1: delete it',
+        'The file raft/peers.json may still exist in consul-1: delete it',
       ),
     });
   });
 
-  describe('and that is the best one', () => {
+  describe('if that is the best survivor', () => {
     const next = { ...second, uid: 'next' };
     const inputs = { ...lost, pods: [first, next, ...others] };
-    const file = 'The file raft/peers.json may still lie in consul-0';
+    const file = 'The file raft/peers.json may still exist in consul-0';
 
-    it('wait for it, as it leads once it starts again', () => {
-      expect(nextMove(toldBoth(), inputs)).toEqual({
+    it('wait for it, because it becomes the leader when it restarts', () => {
+      expect(nextMove(recoveringBoth(), inputs)).toEqual({
         move: 'pass',
         step,
         found:
-          'consul-0 leads once it starts again. Whether it does is seen next.',
+          'consul-0 becomes the leader when it restarts. The next step checks that.',
       });
     });
 
-    it('keep the file by which it leads, also once that took too long', () => {
+    it('keep its peers.json, even after a timeout', () => {
       const now = new Date(Date.parse(lost.now) + 421_000).toISOString();
-      const move = nextMove(toldBoth('done'), { ...inputs, now });
+      const move = nextMove(recoveringBoth('done'), { ...inputs, now });
       expect(move).toMatchObject({
         state: 'needs-person',
-        why: expect.stringContaining(`${file}: leave it there`),
+        why: expect.stringContaining(`${file}: keep it`),
       });
       expect(move).not.toMatchObject({ why: expect.stringMatching(/delete/) });
     });
 
-    it('lose the file where a server is back that was left out', () => {
+    it('must delete its peers.json if an excluded server has returned', () => {
       const returned = withProbe(inputs, 2, probe => ({
         ...probe,
         nodeId: LOST_IDS[2],
       }));
       for (const outcome of ['failed', 'done'] as const) {
-        expect(nextMove(toldBoth(outcome), returned)).toMatchObject({
+        expect(nextMove(recoveringBoth(outcome), returned)).toMatchObject({
           state: 'needs-person',
           why: expect.stringContaining(`${file}: delete it`),
         });
@@ -113,12 +113,15 @@ describe('two servers of which one has not started again since they were told', 
     });
   });
 
-  it('go on once both have', () => {
+  it('continue once both have restarted', () => {
     const pods = [first, second].map(pod => ({
       ...pod,
       uid: `${pod.uid}-new`,
     }));
     const inputs = { ...lost, pods: [...pods, ...others] };
-    expect(nextMove(toldBoth(), inputs)).toMatchObject({ move: 'pass', step });
+    expect(nextMove(recoveringBoth(), inputs)).toMatchObject({
+      move: 'pass',
+      step,
+    });
   });
 });

@@ -8,8 +8,8 @@ const [best, weaker] = lost.pods;
 const idOf = ({ uid }: { uid: string }) =>
   (lost.probes.get(uid) as ConsulProbe).nodeId!;
 
-/** Two servers were told that they are all there is, and so many steps are done since. */
-function toldTwo(since = 0): RepairRun {
+/** Two servers got `peers.json`, and this many steps have finished since. */
+function recoveringTwo(since = 0): RepairRun {
   const { steps } = runOf(lost).plan;
   const told = steps.findIndex(it => it.action?.type === 'recover-peers');
   const run = runOf(lost, told + 1 + since);
@@ -24,11 +24,11 @@ function toldTwo(since = 0): RepairRun {
   return run;
 }
 
-/** What is said once nobody waits any more. */
+/** The final message after the wait has timed out. */
 function whyIn(
   inputs: AppInputs,
   silent: { uid: string },
-  run = toldTwo(),
+  run = recoveringTwo(),
 ): string {
   const now = new Date(Date.parse(inputs.now) + 601_000).toISOString();
   const probes = new Map(
@@ -40,21 +40,21 @@ function whyIn(
   return 'why' in move ? move.why! : '';
 }
 
-describe('where none of two that were to go on leads', () => {
+describe('if neither of two recovered servers becomes the leader', () => {
   const kubectl = 'kubectl -n common-fixtures';
 
-  it('has the commands by which the other goes on alone, after the data of the best are gone', () => {
+  it('lists the commands to delete the data of the best survivor, then recover the other alone', () => {
     const why = whyIn(lost, best);
     const parts = [
-      'Nothing was heard of consul-0 since',
-      'consul-0 has the longest log, and what only it has would be lost',
+      'There has been no response from consul-0',
+      'consul-0 has the longest log, and entries that only it has would be lost',
       `${kubectl} delete pvc data-consul-0 --wait=false && ${kubectl} delete pod consul-0`,
-      'Wait until that has ended',
+      'Wait for the deletion to finish',
       `[{"id":"${idOf(weaker)}","address":"${
         weaker.podIP
       }:8300","non_voter":false}]`,
       'kill -QUIT',
-      'Go on by hand with step 3',
+      'Continue manually with step 3',
     ];
     const places = parts.map(part => why.indexOf(part));
     expect(places).not.toContain(-1);
@@ -62,47 +62,51 @@ describe('where none of two that were to go on leads', () => {
     expect(why).not.toContain(idOf(best));
   });
 
-  it('gives up nothing while the best answers', () => {
+  it('deletes no data while the best survivor responds', () => {
     const why = whyIn(lost, weaker);
-    expect(why).toContain('Ask for this repair anew');
-    expect(why).toContain('peers.json may still lie in consul-0: leave it');
+    expect(why).toContain('Start this repair again');
+    expect(why).toContain('peers.json may still exist in consul-0: keep it');
     expect(why).not.toContain('delete');
   });
 
-  it('leaves one on a lost node to another plan, which asks for a word on its machine', () => {
+  it('leaves a server on a lost node to a new plan, which requires a host-off confirmation', () => {
     const nodes = lost.nodes.map(node =>
       node.name === best.nodeName
         ? { ...node, ready: 'Unknown' as const }
         : node,
     );
     const why = whyIn({ ...lost, nodes }, best);
-    expect(why).toContain('ask for this repair anew');
+    expect(why).toContain('start this repair again');
     expect(why).not.toContain('delete');
   });
 });
 
-describe('where the best of them leads, and the other does not start again', () => {
+describe('if the best survivor is the leader and the other does not restart', () => {
   const led = withProbe(lost, 0, ({ raft, raftServers = [], ...probe }) => ({
     ...probe,
     leader: `${best.podIP}:8300`,
     raft: { ...raft, state: 'Leader' },
     raftServers: raftServers.filter(({ nodeId }) => nodeId === idOf(best)),
   }));
-  const { steps } = toldTwo().plan;
+  const { steps } = recoveringTwo().plan;
   const joining =
-    steps.findIndex(it => it.sentence === 'Watch the others join.') -
+    steps.findIndex(
+      it => it.sentence === 'Wait for the other servers to join.',
+    ) -
     steps.findIndex(it => it.isPointOfNoReturn) -
     1;
 
-  it('has the command by which the other joins anew', () => {
-    const why = whyIn(led, weaker, toldTwo(joining));
+  it('lists the command that makes the other rejoin empty', () => {
+    const why = whyIn(led, weaker, recoveringTwo(joining));
     const kubectl = 'kubectl -n common-fixtures';
     expect(why).toContain(
-      `Nothing was heard of consul-1 since, and consul-0 leads. If consul-1 does not start again, delete its data, and it joins anew: “${kubectl} delete pvc data-consul-1 --wait=false && ${kubectl} delete pod consul-1”.`,
+      `There has been no response from consul-1, and consul-0 is the leader. If consul-1 does not start again, delete its data, so that it rejoins empty: “${kubectl} delete pvc data-consul-1 --wait=false && ${kubectl} delete pod consul-1”.`,
     );
   });
 
-  it('gives up nothing once nobody leads', () => {
-    expect(whyIn(lost, weaker, toldTwo(joining))).not.toContain('joins anew');
+  it('deletes no data once there is no leader', () => {
+    expect(whyIn(lost, weaker, recoveringTwo(joining))).not.toContain(
+      'rejoins empty',
+    );
   });
 });

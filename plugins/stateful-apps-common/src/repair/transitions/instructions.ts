@@ -9,11 +9,11 @@ import { unreadPeers } from './progress';
 import { whoReturned } from './whoReturned';
 
 /**
- * What a person does where no new cluster forms to restore the data into. A
- * server that has met one of before waits for it, and does not form another: so
- * it is where a machine is lost while the pods are deleted.
+ * Instructions for a rebuild in which no new cluster forms. A server that has
+ * met a former server waits for it instead of bootstrapping, which happens if a
+ * host is lost while the pods are deleted.
  *
- * @returns nothing where no new cluster has to form.
+ * @returns an empty string if the repair is not a rebuild.
  */
 export function bootstrapInstructions({ plan: { steps } }: RepairRun): string {
   const isRebuilt = steps.some(it => it.action?.type === 'restore-snapshot');
@@ -24,30 +24,29 @@ export function bootstrapInstructions({ plan: { steps } }: RepairRun): string {
 }
 
 /**
- * What a person does where none of the servers that were to go on together
- * leads. The best of them alone has a vote: where it does not start again, the
- * others wait for it for ever.
+ * Instructions for recovered servers that elect no leader. Only the best
+ * survivor is a voter, so the others wait indefinitely if it does not restart.
  *
- * @param inputs - with what was said since they were told.
- * @returns nothing where none of them answers.
+ * @param inputs - With only the probes since the recovery.
+ * @returns an empty string if none of the servers responds.
  */
 export function continueWithoutInstructions(
   { plan }: RepairRun,
   inputs: AppInputs,
 ): string {
-  const [told] = plan.steps.flatMap(({ action }) =>
+  const [recovery] = plan.steps.flatMap(({ action }) =>
     action?.type === 'recover-peers' ? [action] : [],
   );
-  if (!told) return '';
-  // Its pod may be another by now.
-  const answers = ({ nodeId }: ServerPin) =>
+  if (!recovery) return '';
+  // Match by node ID, because the pod may have been replaced.
+  const responds = ({ nodeId }: ServerPin) =>
     [...inputs.probes.values()].some(
       probe => probe.kind === 'consul' && probe.nodeId === nodeId,
     );
-  const left = told.servers.filter(answers);
-  const failed = told.servers.filter(server => !left.includes(server));
+  const left = recovery.servers.filter(responds);
+  const failed = recovery.servers.filter(server => !left.includes(server));
   if (left.length === 0) return '';
-  const [best] = told.servers;
+  const [best] = recovery.servers;
   if (left.includes(best)) {
     return ` ${best.pod} is running, but may not have read its peers.json. Start this repair again to get a plan for the current state.`;
   }
@@ -55,32 +54,33 @@ export function continueWithoutInstructions(
   const context = createContext(inputs);
   const pods = failed.map(({ pod }) => pod);
   const slots = context.slots.filter(({ name }) => pods.includes(name));
-  const giveUp = discardDataCommand(context, slots);
+  const discard = discardDataCommand(context, slots);
   const isHeld = slots.some(({ pod }) => isOnLostNode(context, pod));
   const names = listNames(pods);
   const [its, it] = failed.length > 1 ? ['their', 'them'] : ['its', 'it'];
   const why = ` There has been no response from ${names}, and no leader can be elected without ${best.pod}. Bring ${it} back if you can: ${best.pod} has the longest log, and entries that only it has would be lost.`;
-  if (!giveUp || isHeld) {
+  if (!discard || isHeld) {
     return `${why} Otherwise, start this repair again: its plan shows how to recover without ${it}.`;
   }
   const alone = left.map(({ pod }) => pod);
   const peers = peersOf(
-    told.peers.filter(({ id }) => left.some(({ nodeId }) => nodeId === id)),
+    recovery.peers.filter(({ id }) => left.some(({ nodeId }) => nodeId === id)),
   );
   const others = listNames(alone);
-  // A `peers.json` that is left lying is read at the next start, whenever that is.
+  // The restart must follow immediately: Consul reads a leftover `peers.json`
+  // at its next start.
   const recover = recoverCommands(context.set, left, peers).join(
     '”, then immediately “',
   );
-  return `${why} Otherwise, first delete ${its} data: “${giveUp}”. Wait for the deletion to finish, because no server may ever start on that data again. Only then recover ${others} without ${it}: “${recover}”.`;
+  return `${why} Otherwise, first delete ${its} data: “${discard}”. Wait for the deletion to finish, because no server may ever start on that data again. Only then recover ${others} without ${it}: “${recover}”.`;
 }
 
 /**
- * What a person does about servers that were kept beside the best one and do not
- * start again: another leads with the data by now, and they can join it empty.
+ * Instructions for other survivors that do not restart. The leader has the data
+ * by now, so they can rejoin empty.
  *
- * @param inputs - with what was said since they could have joined.
- * @returns nothing where all of them answer, or nobody leads.
+ * @param inputs - With only the probes since they could have joined.
+ * @returns an empty string if all of them respond, or if there is no leader.
  */
 export function rejoinInstructions(
   { plan }: RepairRun,
@@ -105,12 +105,15 @@ export function rejoinInstructions(
     silent.length > 1
       ? ['do not start', 'their', 'they rejoin']
       : ['does not start', 'its', 'it rejoins'];
-  const giveUp = discardDataCommand(context, silent);
-  const how = giveUp ? `: “${giveUp}”` : '';
+  const discard = discardDataCommand(context, silent);
+  const how = discard ? `: “${discard}”` : '';
   return ` There has been no response from ${names}, and ${quorum.leader} is the leader. If ${names} ${start} again, delete ${its} data, so that ${joins} empty${how}.`;
 }
 
-/** What a repair has put in place and not taken away again, for the person who goes on. */
+/**
+ * Lists the temporary changes that a repair has not reverted, for the operator
+ * who continues it.
+ */
 export function describeLeftovers({ plan, steps }: RepairRun): string {
   const isLeft = (puts: string, takes: string) => {
     const has = (type: string, isSo: (step: number) => boolean) =>
@@ -137,18 +140,18 @@ export function describeLeftovers({ plan, steps }: RepairRun): string {
 
 const MAY_REMAIN = ' The file raft/peers.json may still exist in';
 
-/** Whether the best server is still the one that is to lead. */
+/** Whether the best survivor is still expected to become the leader. */
 function isAwaited(run: RepairRun, inputs: AppInputs): boolean {
   const { quorum } = assessConsul(createContext(inputs));
   return !quorum.leader && !whoReturned(run, inputs);
 }
 
 /**
- * What a person does with each `peers.json` that may not have been read. By
- * that of the best server alone somebody leads: it stays, unless another one
- * leads by now, or a server is back that was left out.
+ * Instructions for each `peers.json` that may be unread. The best survivor
+ * needs its file to become the leader, so that file is kept unless there is a
+ * leader already or an excluded server has returned.
  *
- * @param inputs - left out where the app is not seen.
+ * @param inputs - `undefined` if the app is not visible.
  */
 function unreadPeersInstructions(run: RepairRun, inputs?: AppInputs): string {
   const unread = unreadPeers(run, inputs).map(({ pod }) => pod);
@@ -167,11 +170,11 @@ function unreadPeersInstructions(run: RepairRun, inputs?: AppInputs): string {
 }
 
 /**
- * Ends a repair where nothing may be undone and nothing more be done alone, and
- * says where it stands. Nobody is asked to tell servers once more that they are
- * all there is: one of them may lead by now, and a person looks for it first.
+ * Ends a repair that can neither roll back nor continue, and names the step at
+ * which an operator continues. That is never the `peers.json` step: a server
+ * may be the leader already, so the operator checks for a leader first.
  *
- * @param inputs - left out where the app is not seen.
+ * @param inputs - `undefined` if the app is not visible.
  */
 export function requireOperator(
   run: RepairRun,
@@ -180,8 +183,8 @@ export function requireOperator(
   inputs?: AppInputs,
 ): RepairMove {
   const { plan, steps } = run;
-  const isTold = plan.steps[step].action?.type === 'recover-peers';
-  const next = isTold ? step + 1 : step;
+  const isRecovery = plan.steps[step].action?.type === 'recover-peers';
+  const next = isRecovery ? step + 1 : step;
   const began = steps[next].startedAt !== undefined;
   const left = describeLeftovers(run) + unreadPeersInstructions(run, inputs);
   return {

@@ -8,7 +8,7 @@ import { runOf } from '../__testUtils__/runOf';
 import { leaderCondition, votersCondition } from './conditions';
 
 const run = runOf(onEmptyDir(quorumLostInputs()));
-/** None of its servers is the one that was to go on with its data. */
+/** None of these servers is the recovered survivor. */
 const inputs = loadFixture('consul-healthy');
 const [{ nodeId }] = [...inputs.probes.values()] as ConsulProbe[];
 const highest = {
@@ -26,22 +26,22 @@ function secondsLater(seconds: number): string {
 describe.each([
   ['a leader', leaderCondition],
   ['voters', votersCondition],
-])('who waits for %s after a repair in place', (_what, { check }) => {
+])('waiting for %s after a restart in place', (_what, { check }) => {
   const look = (lost: RaftRecord['lost'], [survivor] = run.plan.survivors) => {
     const plan = { ...run.plan, survivors: [survivor] };
     const raft = { highest, servers: [], ...(lost && { lost }) };
     return check({ ...inputs, raft }, { ...run, plan });
   };
 
-  it('waits no more once new servers have begun from nothing', () => {
+  it('stops once new servers have formed an empty cluster', () => {
     expect(look({ at: secondsLater(30), highest })).toEqual({
       isMet: false,
       isHopeless: true,
-      sentence: expect.stringMatching(/leads a new cluster that has no data/),
+      sentence: expect.stringMatching(/is the leader of a new, empty cluster/),
     });
   });
 
-  it('minds neither a loss of before nor one that left servers with data', () => {
+  it('ignores an earlier loss, and a loss that left servers with data', () => {
     const at = secondsLater(30);
     const met = { isMet: true };
     expect(look({ at: secondsLater(-30), highest })).toMatchObject(met);
@@ -51,7 +51,7 @@ describe.each([
     expect(look({ at, highest }, voting)).toMatchObject(met);
   });
 
-  it('lets others lead who have taken over all data by then', () => {
+  it('accepts another leader that has replicated all data', () => {
     expect(look(undefined)).toMatchObject({ isMet: true });
   });
 });

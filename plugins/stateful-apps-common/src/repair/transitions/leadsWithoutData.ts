@@ -1,19 +1,21 @@
 import { AppInputs, RepairRun } from '../../model';
 import { Condition } from './conditions';
 
-/** Whether new servers have begun from nothing since the repair was approved. Else others may have the data of one that is gone by now. */
+/**
+ * Whether new servers formed an empty cluster after the approval. Otherwise,
+ * other servers may have replicated the data of a survivor that is gone.
+ */
 function isLostSince({ raft }: AppInputs, { approvedAt }: RepairRun): boolean {
   const { at = '', outdated } = raft?.lost ?? {};
   return !outdated && Date.parse(at) > Date.parse(approvedAt);
 }
 
 /**
- * Looks whether servers have formed a cluster of their own while those were
- * replaced that were to go on with their data.
+ * Detects that the survivors were replaced during a restart in place, and new
+ * servers formed an empty cluster.
  *
- * @param voters - raft's node ids.
- * @returns what is said then; `undefined` also where the data are restored into
- * a new cluster.
+ * @param voters - Raft node IDs.
+ * @returns the failed condition, or `undefined` otherwise and for a rebuild.
  */
 export function leadsWithoutData(
   inputs: AppInputs,

@@ -1,6 +1,6 @@
 import { AppInputs, PodPin, RepairAction, ServerPin } from '../../model';
 
-/** Every pod and process that an action means. */
+/** Every pod and process that an action targets. */
 export function pinsOf(
   action: RepairAction | undefined,
 ): Array<PodPin | ServerPin> {
@@ -11,9 +11,9 @@ export function pinsOf(
 }
 
 /**
- * What has become of a pod or process that is another by now.
+ * Describes how a targeted pod or process has changed, if it has.
  *
- * @param mayEnd - whether it is still the same while its pod is being deleted.
+ * @param mayEnd - Whether a terminating pod counts as unchanged.
  */
 export function describePinChange(
   { pods, probes }: AppInputs,
@@ -36,13 +36,13 @@ export function describePinChange(
     : undefined;
 }
 
-/** Whether one of the pods or processes that these actions mean is another by now. */
+/** Describes the first target of these actions that has changed, if any has. */
 export function findChangedPin(
   inputs: AppInputs,
   actions: ReadonlyArray<RepairAction | undefined>,
 ): string | undefined {
   for (const action of actions) {
-    // A pod is let go by force because it is being deleted and does not end.
+    // The target of a force-delete is usually stuck in Terminating.
     const mayEnd =
       action?.type === 'delete-pods' && action.gracePeriodSeconds === 0;
     for (const pin of pinsOf(action)) {

@@ -8,7 +8,7 @@ const CHANGES_NOTHING = new Set<RepairAction['type'] | undefined>([
   'await',
 ]);
 
-/** What a small repair has begun to change, in the words of its steps. */
+/** The sentences of the started steps that change something. */
 export function startedChanges({ plan, steps }: RepairRun): string[] {
   return plan.steps.flatMap(({ action, sentence }, index) =>
     steps[index].startedAt && !CHANGES_NOTHING.has(action?.type)
@@ -17,14 +17,14 @@ export function startedChanges({ plan, steps }: RepairRun): string[] {
   );
 }
 
-/** Since when a step could be done: the end of the one before it. */
+/** When a step became due: the end of the previous step. */
 export function dueSince({ steps, approvedAt }: RepairRun, step: number) {
   return Date.parse(steps[step - 1]?.endedAt ?? approvedAt);
 }
 
 /**
- * Whether a step has been due for longer than it takes at most. Time in which
- * nobody worked on the repair does not count.
+ * Whether a step has been due for longer than its limit. Time in which no
+ * backend worked on the repair does not count.
  */
 export function hasTimedOut(
   run: RepairRun,
@@ -36,7 +36,12 @@ export function hasTimedOut(
   return Math.min(Date.parse(now) - dueSince(run, step), workedMs) > limit;
 }
 
-/** Whether the point of no return has begun; nobody knows how far it came then. @public */
+/**
+ * Whether the point of no return has started, so the repair may already have
+ * made irreversible changes.
+ *
+ * @public
+ */
 export function isForwardOnly({ plan, steps }: RepairRun): boolean {
   return plan.steps.some(
     ({ isPointOfNoReturn }, index) =>
@@ -44,7 +49,9 @@ export function isForwardOnly({ plan, steps }: RepairRun): boolean {
   );
 }
 
-/** Whether a step is the point of no return, and all that it means is still as it was. */
+/**
+ * Whether a step is the point of no return, and all its targets are unchanged.
+ */
 export function isUntouched(
   { plan }: RepairRun,
   step: number,
@@ -55,13 +62,12 @@ export function isUntouched(
 }
 
 /**
- * The servers in which a `peers.json` may lie that was not read: those that
- * were given one, and whose process is still the one of before. They would take
- * it for true at their next start, whenever that is. Where it was taken away
- * again, that is not written down.
+ * The servers that may have an unread `peers.json`: they were given the file,
+ * and have not restarted. They would apply it at their next start. A removal of
+ * the file is not taken into account.
  *
- * @param inputs - left out where the app is not seen: until the step is done,
- * any of them may be one.
+ * @param inputs - `undefined` if the app is not visible. Every server then
+ * counts until the step is done.
  */
 export function unreadPeers(
   { plan, steps }: RepairRun,
@@ -77,12 +83,11 @@ export function unreadPeers(
 }
 
 /**
- * Whether there may be a leader though nobody knows what became of the step
- * that tells servers who is left. The best one reads its `peers.json` whenever
- * it starts, and leads by it. Any other that has not read its own is left to a
- * person.
+ * Checks whether there may be a leader although the outcome of the `peers.json`
+ * step is unknown. The best survivor becomes the leader whenever it restarts.
+ * An unread file on any other server requires an operator.
  *
- * @returns what is said of it.
+ * @returns the note for the step, or `undefined` if the repair cannot continue.
  */
 export function mayHaveLeader(
   run: RepairRun,
@@ -99,7 +104,7 @@ export function mayHaveLeader(
     : 'All surviving servers have restarted. The next step checks for a leader.';
 }
 
-/** What the steps have left to a person, with the commands that do it. */
+/** The work that the steps left to an operator, with its commands. */
 export function unfinishedWork({ plan, steps }: RepairRun): string {
   return steps
     .flatMap(({ outcome, notes }, index) => {

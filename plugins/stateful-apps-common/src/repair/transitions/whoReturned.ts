@@ -2,8 +2,8 @@ import { firstAliveServer } from '../../assess/consul/leave';
 import { AppInputs, RepairRun } from '../../model';
 
 /**
- * A server that was left out and is there again, by its own word or by gossip
- * since the point of no return. Its log and the present one have grown apart.
+ * Detects an excluded server that responds, or is alive in gossip, after the
+ * point of no return. Its log has diverged from the current log.
  */
 export function whoReturned(
   { plan, steps }: RepairRun,

@@ -2,20 +2,22 @@ import { evidence } from '../../assess/checks/check';
 import { AppView, MemberView } from '../../model';
 import { Observation, Track } from '../Track';
 
-/** A server of the app's own cluster, with the identity that runs it. @internal */
+/** A server of the app's cluster, with the replica that runs it. @internal */
 export interface Server {
   member: MemberView;
-  /** Left out for one without an identity in the set. */
+  /** Absent for a server outside the StatefulSet. */
   ordinal?: number;
 }
 
-/** What raft calls a server that gossip has no name for; several may have it. */
+/**
+ * Raft's name for any server that gossip does not know, so it is not unique.
+ */
 const NAMELESS = '(unknown)';
 
 /**
- * The servers that are known, by name. Clients are no part of it: a cluster may
- * have thousands, which come and go. `undefined` where nobody tells who belongs
- * to the cluster.
+ * The known servers by name, or `undefined` if no server reports the
+ * membership. Client agents are omitted, because a cluster can have thousands
+ * that come and go.
  *
  * @internal
  */
@@ -25,21 +27,21 @@ function servers(view: AppView): ReadonlyMap<string, Server> | undefined {
     if (member.role !== 'server' || member.name === NAMELESS) continue;
     all.set(member.name, { member });
   }
-  let told = false;
+  let isReported = false;
   for (const { member, ordinal } of view.identities) {
     if (!member) continue;
     all.set(member.name, { member, ordinal });
-    told = told || member.gossip !== 'unknown';
+    isReported = isReported || member.gossip !== 'unknown';
   }
-  return told ? all : undefined;
+  return isReported ? all : undefined;
 }
 
 const LEADER = 'leader';
 const NONE = 'none';
-/** Stands for a term that the leader does not tell. */
-const UNTOLD = '?';
+/** Placeholder for a term that the leader does not report. */
+const UNKNOWN_TERM = '?';
 
-/** The term that the leader itself tells. */
+/** The term that the leader itself reports. */
 function termOf({ inputs, view, pods }: Observation): number | undefined {
   const ordinal = servers(view)?.get(view.quorum?.leader ?? '')?.ordinal;
   const pod = ordinal === undefined ? undefined : pods.get(ordinal);
@@ -47,7 +49,7 @@ function termOf({ inputs, view, pods }: Observation): number | undefined {
   return probe?.kind === 'consul' ? probe.raft?.term : undefined;
 }
 
-/** Who leads, and since which election. @internal */
+/** The leader and its term. @internal */
 export const leaderTrack: Track = {
   name: 'leader',
   read(now, before) {
@@ -59,9 +61,11 @@ export const leaderTrack: Track = {
     }
     const last = before(LEADER);
     const term = termOf(now);
-    // One that does not tell its term is the one of before, as far as is known.
+    // Without a reported term, assume that there was no new election.
     const isSame = term === undefined && last?.startsWith(`${leader} `);
-    return new Map([[LEADER, isSame ? last : `${leader} ${term ?? UNTOLD}`]]);
+    return new Map([
+      [LEADER, isSame ? last : `${leader} ${term ?? UNKNOWN_TERM}`],
+    ]);
   },
   describe({ from, to }, { view }) {
     if (to === NONE) {
@@ -75,11 +79,12 @@ export const leaderTrack: Track = {
       };
     }
     const leader = view.quorum?.leader;
-    if (!leader || !to || from === `${leader} ${UNTOLD}`) return undefined;
+    if (!leader || !to || from === `${leader} ${UNKNOWN_TERM}`)
+      return undefined;
     const ordinal = servers(view)?.get(leader)?.ordinal;
     const term = to.slice(leader.length + 1);
     const again = from?.startsWith(`${leader} `) ? ' again' : '';
-    const when = term === UNTOLD ? '' : `, for term ${term}`;
+    const when = term === UNKNOWN_TERM ? '' : `, for term ${term}`;
     return {
       lane: 'member',
       ...(ordinal !== undefined && { ordinal }),
@@ -108,7 +113,7 @@ const REASONS = new Map([
   ['failed', 'MemberFailed'],
 ]);
 
-/** Which servers gossip knows, and how. @internal */
+/** The gossip status of each server. @internal */
 export const memberTrack: Track = {
   name: 'member',
   read({ view }) {
@@ -138,7 +143,11 @@ export const memberTrack: Track = {
   },
 };
 
-/** The id that each Consul server keeps in its data directory. @internal */
+/**
+ * The node ID that each Consul server keeps in its data directory.
+ *
+ * @internal
+ */
 export const nodeIdTrack: Track = {
   name: 'node-id',
   read({ view }) {
@@ -168,7 +177,7 @@ export const nodeIdTrack: Track = {
 const VOTER = 'voter';
 const NO_VOTE = 'no vote';
 
-/** Which servers have a vote in raft. @internal */
+/** Which servers are Raft voters. @internal */
 export const voterTrack: Track = {
   name: 'voter',
   read({ view }) {

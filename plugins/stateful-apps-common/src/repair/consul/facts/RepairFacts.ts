@@ -5,44 +5,49 @@ import { AdviceSource, Evidence, ServerPin } from '../../../model';
 import { PodTermination } from './knownServers';
 
 /**
- * Whether a server that is left out can start again with its old data.
+ * Whether an excluded server can start again with its old data.
  *
  * - `fenced`: it never can.
- * - `waiting`: the proof takes some more time.
- * - `open`: it may run, or come back, and somebody has to see to it.
+ * - `waiting`: the proof needs more time.
+ * - `open`: it may be running or return, and an operator must act.
  *
  * @internal
  */
 export interface Fence {
   state: 'fenced' | 'waiting' | 'open';
-  /** Why, as the end of a sentence that begins with the server's name. */
+  /** The rest of a sentence that begins with the server's name. */
   why: string;
   evidence: Evidence[];
-  /** The command by which a person sees it, or says what only a person can know. */
+  /** A command that shows the state, or records an operator's confirmation. */
   command?: string;
-  /** The node whose Lease tells it. */
+  /** The node whose Lease proves that the server has stopped. */
   lease?: string;
 }
 
-/** A server that was in raft, or may have been. @internal */
+/** A server that was, or may have been, a Raft peer. @internal */
 export interface KnownServer {
-  /** Left out where it was never asked. */
+  /** Absent if the server was never queried. */
   nodeId?: string;
   name: string;
-  /** Where raft or gossip had it last, without the port. */
+  /** Its last address in Raft or gossip, without the port. */
   host?: string;
-  /** Of its pod, where nothing else tells of it. */
+  /** The termination of its pod, if that is the only record of the server. */
   ending?: PodTermination;
-  /** Set where only gossip tells of it. */
+  /** Set if the server is known only from gossip. */
   isGossip?: true;
 }
 
-/** A server that was in raft once, or may have been, and that is no survivor. @internal */
+/** A known server that did not survive. @internal */
 interface LostServer extends KnownServer {
   fence: Fence;
 }
 
-/** A server of the set that answers and has a part in raft, and so the data. @internal */
+/**
+ * A server of the StatefulSet that responds and is a Raft peer, and so has the
+ * data.
+ *
+ * @internal
+ */
 export interface Survivor {
   ordinal: number;
   /** Name of its pod. */
@@ -50,37 +55,37 @@ export interface Survivor {
   nodeId: string;
   /** Its name in Consul. */
   nodeName: string;
-  /** `ip:port` of the raft transport, at its present pod. */
+  /** `ip:port` of the Raft transport in its current pod. */
   address: string;
   lastTerm: number;
   lastIndex: number;
-  /** Version of raft's protocol, where it tells. */
+  /** The Raft protocol version, if reported. */
   protocolVersion?: number;
-  /** What it answers for the leader; `''` for none. */
+  /** The leader that it reports; `''` for none. */
   leader?: string;
   isLeader: boolean;
-  /** The process that has the data, and no other. */
+  /** Identifies the exact process that has the data. */
   pin: ServerPin;
   /** Image of its container. */
   image: string;
-  /** Whether its data outlive its container. */
+  /** Whether its data survives a container restart. */
   keepsData: boolean;
-  /** When it was asked, ISO 8601. */
+  /** When it was queried, ISO 8601. */
   askedAt: string;
 }
 
-/** Everything that the guards and the steps of a repair look at. @internal */
+/** The inputs of the prechecks and steps of a quorum repair. @internal */
 export interface RepairFacts {
   context: AssessContext;
   consul: ConsulFinding;
   rollout: Rollout;
-  /** The tool that makes the objects from a source of its own. */
+  /** The tool that manages the StatefulSet, such as Argo CD. */
   source?: AdviceSource;
-  /** The furthest ahead first. */
+  /** The most up-to-date server first. */
   survivors: readonly Survivor[];
-  /** Names of the pods whose servers answer and are empty. */
+  /** Pods whose servers respond and are empty. */
   newcomers: readonly string[];
-  /** Names of the pods whose servers run and do not tell their log. */
+  /** Running pods whose servers do not report their Raft log. */
   silent: readonly string[];
   lost: readonly LostServer[];
 }

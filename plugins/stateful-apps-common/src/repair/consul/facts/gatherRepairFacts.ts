@@ -15,10 +15,9 @@ import { RepairFacts, Survivor } from './RepairFacts';
 import { isEmptyServer } from './serverState';
 
 /**
- * A machine that Kubernetes does not have any more may register again, with its
- * disks: a server starts on them for as long as its claim stands.
+ * Treats every volume that still has a PVC as reachable. A deleted Node can
+ * register again with its disks, and a server would then start on the old data.
  *
- * @returns the same, as if every disk could be reached whose volume is claimed.
  * @internal
  */
 function withDeletedNodes(inputs: AppInputs): AppInputs {
@@ -35,15 +34,18 @@ function withPort(host: string, port: string): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** What a server has of the log; `undefined` where it does not tell, or has no part in raft. */
+/**
+ * The server as a survivor, or `undefined` if it does not report its log or is
+ * not a Raft peer.
+ */
 function survivorOf(
   context: AssessContext,
   { slot, probe }: ServerView,
 ): Survivor | undefined {
   const { raft, nodeId, leader, at, raftServers = [] } = probe;
   const own = raftServers.find(server => server.nodeId === nodeId);
-  const hasPart = raftServers.length > 0 || (probe.peers?.length ?? 0) > 0;
-  if (!nodeId || !hasPart || !raft?.lastLogIndex || !raft.lastLogTerm) {
+  const isPeer = raftServers.length > 0 || (probe.peers?.length ?? 0) > 0;
+  if (!nodeId || !isPeer || !raft?.lastLogIndex || !raft.lastLogTerm) {
     return undefined;
   }
   const container = serverContainer(context, slot);
@@ -89,7 +91,10 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
   const newcomers = consul.views
     .filter(isEmptyServer)
     .map(({ slot }) => slot.name);
-  const told = new Set([...survivors.map(({ name }) => name), ...newcomers]);
+  const reporting = new Set([
+    ...survivors.map(({ name }) => name),
+    ...newcomers,
+  ]);
   const alive = new Set(consul.views.map(({ probe }) => probe.nodeId));
   return {
     context,
@@ -99,7 +104,9 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
     survivors,
     newcomers,
     silent: context.slots
-      .filter(({ pod, name }) => pod?.phase === 'Running' && !told.has(name))
+      .filter(
+        ({ pod, name }) => pod?.phase === 'Running' && !reporting.has(name),
+      )
       .map(({ name }) => name),
     lost: knownServers(context, consul)
       .filter(({ nodeId }) => !nodeId || !alive.has(nodeId))
@@ -111,8 +118,8 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
 }
 
 /**
- * The nodes whose Leases a plan for a lost quorum has to know: those that ran a
- * lost server and are ready.
+ * The nodes whose Leases a quorum repair plan needs: ready nodes that ran a
+ * lost server.
  *
  * @public
  */

@@ -11,7 +11,7 @@ function fenceIn(from: AppInputs) {
   return guards.find(({ guard }) => guard === 'LostServersFenced')!;
 }
 
-describe('a server that only gossip tells of', () => {
+describe('a server known only from gossip', () => {
   function withMember(change: Partial<ConsulMemberFacts> = {}): AppInputs {
     const member: ConsulMemberFacts = {
       name: 'machine-7',
@@ -28,11 +28,11 @@ describe('a server that only gossip tells of', () => {
     }));
   }
 
-  it('may have been in raft, until a person has it leave', () => {
+  it('may have been a Raft peer, until it is force-left', () => {
     expect(fenceIn(withMember())).toMatchObject({
       outcome: 'fail',
       sentence: expect.stringMatching(
-        /^machine-7 .* ran where nobody has seen it.* have it leave by the command/,
+        /^machine-7 .* ran in an unknown location.* force-leave it with the command/,
       ),
       command:
         'kubectl -n common-fixtures exec consul-0 -c consul -- consul force-leave machine-7',
@@ -41,7 +41,7 @@ describe('a server that only gossip tells of', () => {
     expect(after.refusedBy).toBeUndefined();
   });
 
-  it('holds up nothing where it is a client, or had left raft before', () => {
+  it('does not block the repair if it is a client or had left Raft', () => {
     expect(fenceIn(withMember({ role: 'client' })).outcome).toBe('pass');
     const end = { lastTerm: 2, lastIndex: 40, ordinal: 0, at: LOST_AT };
     const raft = {
@@ -53,20 +53,22 @@ describe('a server that only gossip tells of', () => {
   });
 });
 
-describe('a server of the set that was never asked', () => {
-  /** It ran on a machine that is gone by now. */
+describe('a server of the StatefulSet that was never queried', () => {
+  /** It ran on a host that is now gone. */
   const unasked = { podUid: 'unasked', nodeName: 'node-9', claimUids: {} };
 
-  /** It took the place of the lost server, and the pod of now its own. */
+  /** It replaced the lost server, and was then replaced by the current pod. */
   function between(at: string): IdentityChange[] {
     return [{ ...first, at, to: unasked }, { ...first, from: unasked }, second];
   }
 
-  it('may have joined after anybody was last asked', () => {
+  it('may have joined after the last probe', () => {
     const history = between('2026-11-22T14:35:10Z');
     expect(fenceIn({ ...inputs, history })).toMatchObject({
       outcome: 'fail',
-      sentence: expect.stringMatching(/^consul-1 may still run on node-9/),
+      sentence: expect.stringMatching(
+        /^consul-1 may still be running on node-9/,
+      ),
     });
   });
 
@@ -75,7 +77,7 @@ describe('a server of the set that was never asked', () => {
     expect(fenceIn({ ...inputs, history }).outcome).toBe('pass');
   });
 
-  it('is of the past where a later one of its name was in raft', () => {
+  it('is ignored if a later server with its name was a Raft peer', () => {
     const earlier = { ...first, from: unasked, to: first.from };
     const history = [earlier, first, second];
     expect(fenceIn({ ...inputs, history }).outcome).toBe('pass');

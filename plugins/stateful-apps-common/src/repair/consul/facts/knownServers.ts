@@ -5,13 +5,12 @@ import { IdentityChange } from '../../../model';
 import { KnownServer } from './RepairFacts';
 import { lossSeenSince } from './serverState';
 
-/** A pod that is there no more, and when that was seen. @internal */
+/** A pod that no longer exists, and when that was observed. @internal */
 export type PodTermination = Omit<IdentityChange, 'to'>;
 
 /**
- * The pods of the set that are there no more, the latest first. With
- * `OrderedReady` one may go without a successor for as long as another is not
- * ready.
+ * The StatefulSet's former pods, newest first. With `OrderedReady`, a pod has
+ * no replacement while another pod is not ready.
  *
  * @internal
  */
@@ -28,10 +27,10 @@ export function podTerminationsOf({
   return [...missing, ...[...inputs.history].reverse()];
 }
 
-/** Verdicts tell since when in whole seconds. */
+/** A status's `since` has whole seconds. */
 const SECOND_MS = 1_000;
 
-/** Without a leader nobody is taken into raft. */
+/** A server that started after quorum was lost cannot have joined Raft. */
 function cameAfterLoss(
   context: AssessContext,
   { from }: PodTermination,
@@ -44,25 +43,26 @@ function cameAfterLoss(
 }
 
 /**
- * Servers whose pods ended after raft's configuration was last told: each may
- * have joined meanwhile, also one that was never asked. What an identity ran
- * before a server that is told of had left raft by then.
+ * Servers whose pods terminated after the Raft configuration was last reported.
+ * Each may have joined in between, even if it was never queried. A replica's
+ * servers from before a reported server had already left Raft.
  *
- * @param told - raft's ids of the servers that are told of.
+ * @param reported - The Raft IDs of the reported servers.
+ *
  * @internal
  */
 function terminatedServers(
   context: AssessContext,
-  told: ReadonlySet<string>,
+  reported: ReadonlySet<string>,
 ): KnownServer[] {
   const { inputs, set } = context;
-  const isTold = (nodeId = '') => told.has(nodeId);
+  const isReported = (nodeId = '') => reported.has(nodeId);
   const past = new Set<number>();
   return podTerminationsOf(context).flatMap((ending): KnownServer[] => {
     const { ordinal, from } = ending;
     const last = inputs.incarnations?.[ordinal];
-    if (isTold(from.nodeId) || isTold(last?.nodeId)) past.add(ordinal);
-    // Without a node its containers were never started.
+    if (isReported(from.nodeId) || isReported(last?.nodeId)) past.add(ordinal);
+    // A pod that was never scheduled never ran.
     const hasRun = from.nodeName !== undefined;
     if (past.has(ordinal) || !hasRun || cameAfterLoss(context, ending)) {
       return [];
@@ -74,36 +74,41 @@ function terminatedServers(
 }
 
 /**
- * Servers that gossip alone tells of: those outside of the set, and those that
- * ended before they were asked. One that has left did so by itself, or a person
- * had it leave.
+ * Servers known only from gossip: those outside the StatefulSet, and those that
+ * stopped before they were queried. A member with the status `left` left
+ * gracefully or was force-left.
  *
- * @param told - raft's ids of the servers that are told of otherwise.
+ * @param reported - The Raft IDs of servers known from other sources.
+ *
  * @internal
  */
 function gossipedServers(
   context: AssessContext,
   { serverStatuses }: ConsulFinding,
-  told: ReadonlySet<string>,
+  reported: ReadonlySet<string>,
 ): KnownServer[] {
-  const asked = new Set(
+  const queried = new Set(
     podTerminationsOf(context).map(({ from }) => from.nodeId),
   );
   return [...serverStatuses.keys()].flatMap((entry): KnownServer[] => {
     const { nodeId, name, address: host, role, gossip, slot } = entry;
-    if (!nodeId || told.has(nodeId) || asked.has(nodeId)) return [];
-    // What runs in a pod of now answers, or is silent there.
+    if (!nodeId || reported.has(nodeId) || queried.has(nodeId)) return [];
+    // A server in a current pod is already counted as responding or silent.
     if (slot || role === 'client' || gossip.status === 'left') return [];
     return [{ nodeId, name, isGossip: true, ...(host && { host }) }];
   });
 }
 
-/** The servers of every raft configuration, by raft's ids: that of each survivor, and the last one that we saw. */
+/**
+ * The servers in each survivor's Raft configuration and in the last remembered
+ * one, by Raft ID.
+ */
 function configuredServers(
   { inputs, set }: AssessContext,
   { views }: ConsulFinding,
 ): Map<string, KnownServer> {
-  // The configuration calls lost servers `(unknown)`; we may have seen them.
+  // The configuration lists lost servers as `(unknown)`, but the history may
+  // have their names.
   const names = new Map(
     inputs.history.flatMap(({ from, ordinal }) =>
       from.nodeId ? [[from.nodeId, `${set.name}-${ordinal}`]] : [],
@@ -114,8 +119,8 @@ function configuredServers(
     ...(inputs.raft?.servers ?? []),
     ...views.flatMap(({ probe }) => probe.raftServers ?? []),
   ]) {
-    const told = node === '(unknown)' ? address : node;
-    const name = names.get(nodeId) ?? known.get(nodeId)?.name ?? told;
+    const reported = node === '(unknown)' ? address : node;
+    const name = names.get(nodeId) ?? known.get(nodeId)?.name ?? reported;
     const host = hostOf(address);
     known.set(nodeId, { nodeId, name, ...(host && { host }) });
   }
@@ -123,8 +128,8 @@ function configuredServers(
 }
 
 /**
- * Every server of which anybody tells that it was in raft, or may have been.
- * One that left while there was a leader is none of them: raft keeps it out.
+ * Every server that was, or may have been, a Raft peer. Servers that left while
+ * there was a leader are omitted, because Raft keeps them out.
  *
  * @internal
  */
@@ -134,10 +139,10 @@ export function knownServers(
 ): KnownServer[] {
   const configured = configuredServers(context, consul);
   const { former = [] } = context.inputs.raft ?? {};
-  const told = new Set([...configured.keys(), ...former]);
+  const reported = new Set([...configured.keys(), ...former]);
   return [
     ...configured.values(),
-    ...terminatedServers(context, told),
-    ...gossipedServers(context, consul, told),
+    ...terminatedServers(context, reported),
+    ...gossipedServers(context, consul, reported),
   ];
 }

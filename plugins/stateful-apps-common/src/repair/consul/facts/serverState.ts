@@ -5,8 +5,8 @@ import { locateData } from '../../../assess/volumes/dataLocation';
 import { PodFacts, PodVolumeFacts, StatefulSetFacts } from '../../../model';
 
 /**
- * Whether a server is empty. One that access control hides tells its peers all
- * the same; whoever has a log has some.
+ * Whether a server has no data. A server behind ACLs still reports its peers,
+ * and every server with a log has peers.
  *
  * @internal
  */
@@ -19,7 +19,12 @@ export function isEmptyServer(view: ServerView): boolean {
   );
 }
 
-/** Whether nobody is left who could end a pod: its node does not answer, or is gone. @internal */
+/**
+ * Whether the pod's node is not ready or was deleted, so no kubelet can stop
+ * the pod.
+ *
+ * @internal
+ */
 export function isOnLostNode(
   context: AssessContext,
   pod: PodFacts | undefined,
@@ -32,9 +37,9 @@ export function isOnLostNode(
 }
 
 /**
- * Whether a claim that is deleted with its pod is made anew with the next one,
- * as it is of this pod alone. Nobody makes another of a claim that the pod
- * template names, and all pods may be on it.
+ * Whether a deleted PVC belongs to this pod only, and is recreated with it. A
+ * PVC that the pod template names directly is not recreated, and all pods may
+ * share it.
  *
  * @internal
  */
@@ -50,9 +55,10 @@ export function isClaimRecreated(
 }
 
 /**
- * The volume that the data directory of an identity lies on.
+ * The volume that holds a replica's data directory.
  *
- * @returns `undefined` where it is part of the container.
+ * @returns `undefined` if the directory is in the container.
+ *
  * @internal
  */
 export function dataVolumeOf(
@@ -63,9 +69,10 @@ export function dataVolumeOf(
 }
 
 /**
- * Since when the quorum is seen lost without a break.
+ * When the current, uninterrupted quorum loss was first observed.
  *
- * @returns `undefined` where it was not so the last time.
+ * @returns `undefined` if the previous status was not a quorum loss.
+ *
  * @internal
  */
 export function lossSeenSince({ inputs }: AssessContext): string | undefined {

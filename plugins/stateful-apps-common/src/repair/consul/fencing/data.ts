@@ -9,10 +9,13 @@ import { PodTermination } from '../facts/knownServers';
 import { Fence } from '../facts/RepairFacts';
 import { dataVolumeOf, isEmptyServer } from '../facts/serverState';
 
-/** What a shortened name has at least of the claim's uid. */
+/** A shortened volume name keeps at least this much of the PVC's UID. */
 const MIN_UID_LENGTH = 8;
 
-/** Provisioners name a volume after the claim that they make it for, some by the start of its uid. */
+/**
+ * Provisioners name a volume after the UID of its PVC, and some use only the
+ * start of the UID.
+ */
 function isMadeFor({ uid }: ClaimFacts, volumeName: string): boolean {
   const end = volumeName.slice(volumeName.lastIndexOf('-') + 1);
   return (
@@ -22,11 +25,12 @@ function isMadeFor({ uid }: ClaimFacts, volumeName: string): boolean {
 }
 
 /**
- * Whether a claim may have got a volume that was written to before: one that
- * was kept and bound again, or one that a person made. Where directories are
- * kept, a provisioner may find the former one under the claim's name.
+ * Whether a PVC may be bound to a previously used volume: a retained volume, or
+ * a manually created one. If directories are retained, a provisioner may also
+ * find the old directory under the PVC's name.
  *
- * @returns `true` where nothing is known of the volume that it has.
+ * @returns `true` if nothing is known about the bound volume.
+ *
  * @internal
  */
 function isOnUsedVolume(
@@ -35,7 +39,7 @@ function isOnUsedVolume(
 ): boolean {
   const { phase, volumeName } = claim;
   const volume = persistentVolumes.get(volumeName ?? '');
-  // One that was kept is bound again only once a person has freed it.
+  // A retained volume is bound again only after an operator releases it.
   if (!volume) return volumeName !== undefined && phase !== 'Lost';
   const { source } = volume;
   const isKept = volume.reclaimPolicy === 'Retain';
@@ -49,10 +53,10 @@ function isOnUsedVolume(
 }
 
 /**
- * Whether the server that runs now has begun with an empty log, which proves
- * that no other one is left where it writes. One that has joined since is known
- * by its own id in the configuration, and one that began on the log of another
- * is not in it.
+ * Whether the current server started with an empty log, which proves that its
+ * directory has no old data. A server that has joined since is in the
+ * configuration under its own ID; a server that started on another server's log
+ * is not.
  */
 function hasStartedEmpty(view: ServerView | undefined): boolean {
   if (!view) return false;
@@ -62,13 +66,15 @@ function hasStartedEmpty(view: ServerView | undefined): boolean {
 }
 
 /**
- * Whether data are left of a server whose pod was replaced, on which the next
- * one could start as the same server.
+ * Checks whether a replaced pod left data on which its replacement could start
+ * as the same server.
  *
- * @param nodeId - of the server, if it was ever asked.
- * @param ending - of its pod.
- * @param now - what runs under its name now, if it answers; it has another id.
- * @returns `undefined` where none are left.
+ * @param nodeId - The lost server's ID, if it was ever queried.
+ * @param ending - The termination of its pod.
+ * @param now - The server now running under its name, if it responds. It has
+ * another ID.
+ * @returns `undefined` if no data remains.
+ *
  * @internal
  */
 export function fenceOfData(
@@ -87,9 +93,10 @@ export function fenceOfData(
     };
   }
   const volume = dataVolumeOf(context, slot);
-  const isAnew = volume?.claimName !== undefined && hasStartedEmpty(now);
-  // One that does not tell its id may be the same on the same claim.
-  if (isAnew && now?.probe.nodeId) return undefined;
+  const isFresh = volume?.claimName !== undefined && hasStartedEmpty(now);
+  // A server that does not report its ID may be the same server on the same
+  // PVC.
+  if (isFresh && now?.probe.nodeId) return undefined;
   if (keepsRaftData(context, slot, nodeId, 'pod')) {
     return {
       state: 'open',
@@ -103,7 +110,7 @@ export function fenceOfData(
       ],
     };
   }
-  if (isAnew) return undefined;
+  if (isFresh) return undefined;
   const claim = context.claims.get(volume?.claimName ?? '');
   const former = from.claimUids[volume?.name ?? ''];
   if (!claim || !former || former === claim.uid) return undefined;

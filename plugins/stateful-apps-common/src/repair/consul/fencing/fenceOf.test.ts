@@ -19,16 +19,16 @@ describe('fenceOf', () => {
   const inputs = quorumLostInputs();
 
   it.each<[string, (probes: Map<string, MemberProbe>, uid: string) => void]>([
-    ['does not answer', (probes, uid) => probes.delete(uid)],
+    ['does not respond', (probes, uid) => probes.delete(uid)],
     [
-      'does not say who it is',
+      'does not report its node ID',
       (probes, uid) => {
         const { nodeId: _, ...probe } = probes.get(uid) as ConsulProbe;
         probes.set(uid, probe);
       },
     ],
   ])(
-    'waits for a server that is alive to the others and %s at the moment',
+    'waits for a server that is alive in gossip and %s at the moment',
     (_, silence) => {
       const silent = inputs.pods.find(({ ordinal }) => ordinal === 1)!;
       const member = { port: 8301, status: 'alive', role: 'server' } as const;
@@ -55,7 +55,7 @@ describe('fenceOf', () => {
       expect(guards.find(it => it.guard === 'LostServersFenced')).toMatchObject(
         {
           outcome: 'unknown',
-          sentence: expect.stringContaining('does not answer at the moment'),
+          sentence: expect.stringContaining('is not responding at the moment'),
         },
       );
       expect(steps).toEqual([]);
@@ -63,7 +63,7 @@ describe('fenceOf', () => {
   );
 });
 
-describe('a lost server whose pod got a new claim', () => {
+describe('a lost server whose pod got a new PVC', () => {
   const inputs = onClaims(quorumLostInputs());
   const [, claim] = inputs.claims;
   const [, volume] = inputs.persistentVolumes;
@@ -97,34 +97,37 @@ describe('a lost server whose pod got a new claim', () => {
   }
 
   it.each<[string, Partial<PersistentVolumeFacts>]>([
-    ['was made for the claim', {}],
-    ['was made for the claim, and stays', { reclaimPolicy: 'Retain' }],
+    ['was provisioned for the PVC', {}],
     [
-      'has a shortened name, and stays',
+      'was provisioned for the PVC and is retained',
+      { reclaimPolicy: 'Retain' },
+    ],
+    [
+      'has a shortened name and is retained',
       { name: 'pvc-3d1c9a5277f0', reclaimPolicy: 'Retain' },
     ],
-    ['is a directory that goes with the claim', { source: 'hostPath' }],
-  ])('is gone where the volume %s', (_, change) => {
+    ['is a directory that is deleted with the PVC', { source: 'hostPath' }],
+  ])('is fenced if the volume %s', (_, change) => {
     expect(fenceIn(pending(onVolume(change))).outcome).toBe('pass');
   });
 
   it.each<[string, Partial<PersistentVolumeFacts>]>([
-    ['was kept and bound again', KEPT],
-    ['was there before', { name: 'disk-7', creationTimestamp: EARLIER }],
+    ['was retained and bound again', KEPT],
+    ['is older than the PVC', { name: 'disk-7', creationTimestamp: EARLIER }],
     [
-      'is a directory that somebody chose',
+      'is a directory that an operator chose',
       { name: 'disk-7', source: 'hostPath' },
     ],
-    ['is a directory that stays', { source: 'local', reclaimPolicy: 'Retain' }],
+    ['is a retained directory', { source: 'local', reclaimPolicy: 'Retain' }],
     ['is a directory of a file server', { source: 'nfs' }],
-  ])('may find its data where the volume %s', (_, change) => {
+  ])('may find its old data if the volume %s', (_, change) => {
     const found = onVolume(change);
     expect(fenceIn(pending(found))).toMatchObject({
       outcome: 'unknown',
       sentence: expect.stringMatching(/^consul-1 .* may find its old data/),
       command: expect.stringContaining('describe pvc data-consul-1'),
     });
-    // Until the new server has answered, and is empty.
+    // It is fenced once the new server responds and is empty.
     const used = withProbe(found, 1, probe => ({
       ...probe,
       raft: { ...probe.raft!, lastLogIndex: 40 },
@@ -134,9 +137,9 @@ describe('a lost server whose pod got a new claim', () => {
   });
 
   it.each<[string, Partial<ClaimFacts>, string]>([
-    ['may find its data on a volume of which nothing is known', {}, 'unknown'],
+    ['may find its data on an unknown volume', {}, 'unknown'],
     [
-      'is gone while its claim waits for a volume',
+      'is fenced while its PVC waits for a volume',
       { phase: 'Pending', volumeName: undefined },
       'pass',
     ],
@@ -149,11 +152,11 @@ describe('a lost server whose pod got a new claim', () => {
   });
 });
 
-describe('a lost server that has no other pod', () => {
+describe('a lost server without a replacement pod', () => {
   it.each([
-    ['has ended once its kubelet must have heard of it', LOST_AT, 'pass'],
-    ['may still be ending', '2026-11-22T14:37:30Z', 'unknown'],
-  ])('%s, whatever its identity waits for', (_, goneAt, outcome) => {
+    ['is fenced once its kubelet must have seen the deletion', LOST_AT, 'pass'],
+    ['may still be terminating', '2026-11-22T14:37:30Z', 'unknown'],
+  ])('%s, whatever its replica is waiting for', (_, goneAt, outcome) => {
     const inputs = withoutServer(quorumLostInputs(), 1);
     const [{ from }, ...history] = inputs.history;
     const { guards } = planRepair({
@@ -171,7 +174,7 @@ describe('a lost server that has no other pod', () => {
   });
 });
 
-describe('a lost server of an identity that is not wanted any more', () => {
+describe('a lost server of a replica that was scaled away', () => {
   const inputs = onClaims(quorumLostInputs());
   const { claims, history, statefulSet } = inputs;
   const [{ from }] = history;
@@ -180,8 +183,8 @@ describe('a lost server of an identity that is not wanted any more', () => {
   const [mount] = inputs.pods[0].mounts.slice(-1);
 
   it.each<[string, ClaimFacts[], string]>([
-    ['may come back from its claim', [...claims, left], 'fail'],
-    ['is gone with its claim', claims, 'pass'],
+    ['may return from its PVC', [...claims, left], 'fail'],
+    ['is gone with its PVC', claims, 'pass'],
   ])('%s', (_, found, outcome) => {
     const { guards } = planRepair({
       ...inputs,

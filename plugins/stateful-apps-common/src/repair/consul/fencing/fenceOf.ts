@@ -15,8 +15,8 @@ import { fenceOfNode } from './node';
 import { fenceOfUnknownServer } from './unknownServer';
 
 /**
- * Kubernetes keeps a pod whose node cannot say that it has ended. It takes two
- * things of a person: the word that the machine is off, and to let the pod go.
+ * Kubernetes keeps a pod whose node cannot confirm that it stopped. An operator
+ * must confirm that the host is off, and then force-delete the pod.
  */
 function fenceOnLostNode(
   context: AssessContext,
@@ -41,10 +41,11 @@ function fenceOnLostNode(
 }
 
 /**
- * Of a server whose pod was not replaced: another container may run there by
- * now, or it is the server itself.
+ * Fences a server whose pod was not replaced. The pod may run a new container,
+ * or still the same server.
  *
- * @param view - what answers in the pod now.
+ * @param view - The server that responds in the pod now.
+ *
  * @internal
  */
 function fenceInPod(
@@ -73,7 +74,7 @@ function fenceInPod(
   );
 }
 
-/** The end of the pod that ran it, the latest first. */
+/** The latest termination of a pod that ran the server. */
 function endingOf(
   context: AssessContext,
   { nodeId, name }: KnownServer,
@@ -88,7 +89,7 @@ function endingOf(
   );
 }
 
-/** The identity whose pod of now was seen to run it. */
+/** The replica whose current pod was observed running the server. */
 function holderOf(
   context: AssessContext,
   { nodeId }: KnownServer,
@@ -96,7 +97,10 @@ function holderOf(
   return context.slots.find(slot => wasSeenIn(context, slot, nodeId));
 }
 
-/** Its pod is there no more: its node has to have ended it, and its data have to be gone. */
+/**
+ * Fences a server whose pod is gone: its node must have stopped it, and its
+ * data must be gone.
+ */
 function fenceAfter(
   context: AssessContext,
   views: readonly ServerView[],
@@ -145,10 +149,10 @@ function withoutMemberList(views: readonly ServerView[]): Fence | undefined {
 }
 
 /**
- * Proves that a server that is left out cannot start again with its old raft
- * directory. If it could, raft would take it for one of its own, and two
- * histories would grow under the same numbers without an error. That its node
- * does not answer, or that its pod is being deleted, is no proof.
+ * Proves that an excluded server cannot start again with its old Raft
+ * directory. If it could, Raft would accept it as a peer, and the logs would
+ * diverge at the same indexes without an error. An unreachable node or a
+ * Terminating pod is no proof.
  *
  * @internal
  */
@@ -178,7 +182,7 @@ export function fenceOf(
         slot.pod.podIP === host &&
         views.every(view => view.slot !== slot || !view.probe.nodeId),
     );
-    // A server that is busy may answer the next question.
+    // A busy server may respond to the next probe.
     return isSilent
       ? {
           state: 'waiting',

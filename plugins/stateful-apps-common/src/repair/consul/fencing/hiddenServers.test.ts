@@ -6,14 +6,14 @@ import {
 } from '../../__testUtils__';
 import { planRepair } from '../../planRepair';
 
-it('knows empty servers that access control hides by their peers', () => {
+it('recognizes empty servers behind ACLs by their peers', () => {
   const inputs = [1, 2].reduce(hideServer, onEmptyDir(quorumLostInputs()));
   const plan = planRepair(inputs)!;
   expect(plan.guards.filter(({ outcome }) => outcome !== 'pass')).toEqual([]);
   expect(plan.strategy).toBe('restart-in-place');
 });
 
-it('knows by them that no old data were found on volumes of which nothing is known', () => {
+it('uses their peers to rule out old data on unknown volumes', () => {
   const inputs = { ...onClaims(quorumLostInputs()), persistentVolumes: [] };
   const hidden = [1, 2].reduce(hideServer, inputs);
   expect(planRepair(hidden)!.refusedBy).toBeUndefined();

@@ -7,25 +7,35 @@ import {
   hostOffEvidence,
 } from '../../confirmations';
 
-/** By which an administrator tells Kubernetes the same for all pods of a node. */
+/**
+ * The taint that tells Kubernetes a node is shut down. It is shown as evidence
+ * only.
+ */
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-/** What is known of a machine whose node is not ready, or gone. @internal */
+/** A host whose Node is not ready or was deleted. @internal */
 export interface LostHost {
-  /** Who has said that it is off for good; only a person can know. */
+  /**
+   * The user who confirmed that it is permanently off, which the plugin cannot
+   * detect.
+   */
   saidBy?: string;
   evidence: Evidence[];
-  /** What it is like and what to do, as the end of a sentence that begins with its name. */
+  /**
+   * Its state and what to do, as the rest of a sentence that begins with its
+   * name.
+   */
   advice: string;
-  /** The command by which a person says that it is off. */
+  /** The command that confirms it is off. */
   command: string;
 }
 
 /**
- * Looks for the word of a person on this outage. One on an earlier outage does
- * not count: the machine was on again since.
+ * Looks for a host-off confirmation for this outage. A confirmation for an
+ * earlier outage does not count, because the host has been on since.
  *
- * @param podUid - of the pod that it ran.
+ * @param podUid - The UID of the pod that it ran.
+ *
  * @internal
  */
 export function findLostHost(
@@ -35,13 +45,13 @@ export function findLostHost(
 ): LostHost {
   const node = context.nodes.get(name);
   const outage = node?.readySince ?? podUid;
-  const word = hostOffConfirmations(context).find(
+  const confirmation = hostOffConfirmations(context).find(
     it => it.node === name && it.outage === outage,
   );
   const taint = node?.taints.find(({ key }) => key === OUT_OF_SERVICE);
   const object = `Node/${name}`;
   return {
-    ...(word && { saidBy: word.who }),
+    ...(confirmation && { saidBy: confirmation.who }),
     evidence: [
       evidence(
         object,
@@ -50,7 +60,7 @@ export function findLostHost(
         node?.readySince,
       ),
       ...(taint ? [evidence(object, 'spec.taints', taint.key)] : []),
-      ...(word ? [hostOffEvidence(context, word)] : []),
+      ...(confirmation ? [hostOffEvidence(context, confirmation)] : []),
     ],
     advice: `${
       node ? 'is unreachable' : 'no longer exists in Kubernetes'

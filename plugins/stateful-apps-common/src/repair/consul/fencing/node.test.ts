@@ -34,20 +34,20 @@ function fenceIn(from: AppInputs) {
   return guards.find(({ guard }) => guard === 'LostServersFenced')!;
 }
 
-/** Somebody types what the guard asks for. */
-function saidOff(from: AppInputs, who?: string): AppInputs {
+/** Runs the precheck's confirmation command. */
+function confirmOff(from: AppInputs, who?: string): AppInputs {
   const annotations = annotatedBy(fenceIn(from).command!, who);
   return { ...from, statefulSet: { ...from.statefulSet, annotations } };
 }
 
 describe('a node that is ready', () => {
-  it('has ended a server only once its kubelet renewed its Lease late enough', () => {
+  it('counts a server as stopped only after a late enough Lease renewal', () => {
     expect(nodesToHear(inputs).sort()).toEqual(['node-1', 'node-2']);
     expect(fenceIn(inputs).outcome).toBe('pass');
     expect(fenceIn(withLease({ renewedAt: LOST_AT }))).toMatchObject({
       outcome: 'fail',
       sentence: expect.stringMatching(
-        /may still run on node-2, whose kubelet has not been heard of since/,
+        /may still be running on node-2\. .* its kubelet has been silent since/,
       ),
     });
     expect(fenceIn(withLease({ renewedAt: inputs.now }))).toMatchObject({
@@ -55,14 +55,14 @@ describe('a node that is ready', () => {
     });
   });
 
-  it('has to hear of the deletion first where its kubelet was silent until now', () => {
+  it('waits for a kubelet that was silent until now to see the deletion', () => {
     expect(fenceIn(withLease({ resumedAt: LATER }))).toMatchObject({
       outcome: 'unknown',
-      sentence: expect.stringContaining('in 50 s it is certain'),
+      sentence: expect.stringContaining('counts as stopped in 50 s'),
     });
   });
 
-  it('has to hear of the deletion first where it came back with a clock that is slow', () => {
+  it('waits for the kubelet of a returned node with a slow clock', () => {
     const aheadMs = -300_000;
     const back = new Date(Date.parse(LATER) + aheadMs).toISOString();
     const slow = withNode(withLease({ aheadMs }), 'node-2', {
@@ -70,12 +70,12 @@ describe('a node that is ready', () => {
     });
     expect(fenceIn(slow)).toMatchObject({
       outcome: 'unknown',
-      sentence: expect.stringContaining('in 50 s it is certain'),
+      sentence: expect.stringContaining('counts as stopped in 50 s'),
     });
   });
 
-  it('proves nothing where its Lease cannot be read', () => {
-    const unknown = 'the right is missing';
+  it('proves nothing if its Lease cannot be read', () => {
+    const unknown = 'permission denied';
     const { nodeLeases, ...unread } = inputs;
     expect(fenceIn(unread).outcome).toBe('unknown');
     expect(fenceIn(withLease({ renewedAt: undefined, unknown }))).toMatchObject(
@@ -84,35 +84,35 @@ describe('a node that is ready', () => {
   });
 });
 
-describe('the word of a person that a machine is off', () => {
+describe('a host-off confirmation', () => {
   const cut = withNode(inputs, 'node-2', {
     ready: 'Unknown',
     readySince: LOST_AT,
   });
 
-  it('names who said it, and is of one outage alone', () => {
-    const said = saidOff(cut, 'ada');
+  it('names the user, and covers only one outage', () => {
+    const said = confirmOff(cut, 'ada');
     expect(fenceIn(said)).toMatchObject({
       outcome: 'pass',
-      sentence: expect.stringContaining('by the word of ada'),
+      sentence: expect.stringContaining('ada confirmed is permanently off'),
     });
     const back = withNode(said, 'node-2', { ready: 'True', readySince: LATER });
     expect(fenceIn(back).outcome).toBe('unknown');
     const cutAgain = withNode(said, 'node-2', { readySince: LATER });
     expect(fenceIn(cutAgain)).toMatchObject({
       outcome: 'fail',
-      sentence: expect.stringContaining('may still run on node-2'),
+      sentence: expect.stringContaining('may still be running on node-2'),
     });
-    expect(fenceIn(saidOff(cutAgain)).outcome).toBe('pass');
+    expect(fenceIn(confirmOff(cutAgain)).outcome).toBe('pass');
   });
 
-  it('is no word without a name', () => {
-    expect(fenceIn(saidOff(cut, '')).outcome).toBe('fail');
+  it('is invalid without a name', () => {
+    expect(fenceIn(confirmOff(cut, '')).outcome).toBe('fail');
   });
 
-  it('is of the pod that it ran where Kubernetes has no such node any more', () => {
+  it('refers to the pod if the Node was deleted', () => {
     const nodes = inputs.nodes.filter(({ name }) => name !== 'node-2');
-    const said = saidOff({ ...inputs, nodes });
+    const said = confirmOff({ ...inputs, nodes });
     expect(fenceIn(said).outcome).toBe('pass');
     const history = said.history.map(change => ({
       ...change,
@@ -121,25 +121,25 @@ describe('the word of a person that a machine is off', () => {
     expect(fenceIn({ ...said, history }).outcome).toBe('fail');
   });
 
-  it('is kept of another pod on the same machine that is gone', () => {
+  it('is kept for another pod on the same deleted node', () => {
     const lost = inputs.history.map(({ from, ...change }) => ({
       ...change,
       from: { ...from, nodeName: 'node-9' },
     }));
-    const first = saidOff({ ...inputs, history: lost });
+    const first = confirmOff({ ...inputs, history: lost });
     expect(fenceIn(first).outcome).toBe('fail');
-    expect(fenceIn(saidOff(first)).outcome).toBe('pass');
+    expect(fenceIn(confirmOff(first)).outcome).toBe('pass');
   });
 
-  it('is kept beside the next one, as long as it holds', () => {
+  it('is kept with the next confirmation while it is valid', () => {
     const lost = { ready: 'Unknown', readySince: LOST_AT } as const;
-    const first = saidOff(withNode(cut, 'node-1', lost));
+    const first = confirmOff(withNode(cut, 'node-1', lost));
     expect(fenceIn(first).outcome).toBe('fail');
-    expect(fenceIn(saidOff(first)).outcome).toBe('pass');
+    expect(fenceIn(confirmOff(first)).outcome).toBe('pass');
     const [[key, word]] = Object.entries(first.statefulSet.annotations);
     const [node] = word.split('@');
     const back = withNode(first, node, { ready: 'True' });
-    const [next] = Object.entries(saidOff(back).statefulSet.annotations);
+    const [next] = Object.entries(confirmOff(back).statefulSet.annotations);
     expect(next).toEqual([key, expect.not.stringContaining(node)]);
   });
 });

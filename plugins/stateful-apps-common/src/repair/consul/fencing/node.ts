@@ -12,20 +12,19 @@ import { Fence } from '../facts/RepairFacts';
 import { findLostHost } from './lostHosts';
 
 /**
- * By default a node stays ready that is cut off for less than 50 s, and its
- * kubelet hears of a deletion only afterwards. One that renews its Lease later
- * than this has heard of it.
+ * By default, a node stays Ready through a partition of up to 50 s, and its
+ * kubelet learns of a deletion only afterwards. A kubelet that renews its Lease
+ * later than this has seen the deletion.
  */
-const HEARD_MS = 70_000;
+const DELETION_SEEN_MS = 70_000;
 
 /** A kubelet renews every ten seconds. */
 const SILENT_MS = 60_000;
 
 /**
- * A node may be called Ready for minutes after it was cut off. That its kubelet
- * has ended the pod is proven only by a renewal which came late enough. Since when
- * it is ready, a node tells by its own clock, and all else is told by the API
- * server's.
+ * A node can stay Ready for minutes after a partition, so only a late enough
+ * Lease renewal proves that its kubelet stopped the pod. `readySince` uses the
+ * node's clock; all other timestamps use the API server's.
  */
 function fenceOfReady(
   context: AssessContext,
@@ -56,7 +55,7 @@ function fenceOfReady(
     };
   }
   const { renewedAt, resumedAt, aheadMs = 0 } = lease;
-  // A pod gets the name of another only once that one is deleted.
+  // The replacement pod can be created only after the old pod was deleted.
   const successor = slots.find(slot => slot.ordinal === ordinal)?.pod;
   const since = Math.max(
     Date.parse(successor?.creationTimestamp ?? at),
@@ -70,7 +69,8 @@ function fenceOfReady(
       evidence(`Lease/${name}`, 'metadata.managedFields', renewedAt, renewedAt),
     ],
   };
-  const needed = since + HEARD_MS + set.terminationGracePeriodSeconds * 1000;
+  const needed =
+    since + DELETION_SEEN_MS + set.terminationGracePeriodSeconds * 1000;
   const left = needed - Date.parse(renewedAt);
   if (left <= 0) {
     return { ...found, state: 'fenced', why: `stopped on ${name}` };
@@ -91,7 +91,11 @@ function fenceOfReady(
   };
 }
 
-/** Whether a node has ended a pod that Kubernetes has no more. @internal */
+/**
+ * Checks whether a node has stopped a pod that Kubernetes has deleted.
+ *
+ * @internal
+ */
 export function fenceOfNode(
   context: AssessContext,
   ending: PodTermination,

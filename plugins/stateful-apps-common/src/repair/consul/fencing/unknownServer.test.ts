@@ -17,24 +17,24 @@ function refusalOf(from: AppInputs) {
   return guards.find(({ guard }) => guard === refusedBy);
 }
 
-/** A person types the command that the plan has. */
-function typed(from: AppInputs): AppInputs {
+/** Runs the plan's confirmation command. */
+function confirm(from: AppInputs): AppInputs {
   const annotations = annotatedBy(refusalOf(from)!.command!);
   return { ...from, statefulSet: { ...from.statefulSet, annotations } };
 }
 
-it('takes the word of a person for a server that nobody has seen, for this outage', () => {
+it('accepts a confirmation for an unobserved server, for this outage only', () => {
   const unseen = { ...inputs, history: inputs.history.slice(1) };
   expect(refusalOf(unseen)).toMatchObject({
     guard: 'LostServersFenced',
     sentence: expect.stringMatching(
-      /ran where nobody has seen it.*say so by the command/,
+      /ran in an unknown location.*confirm that with the command/,
     ),
   });
-  const told = typed(unseen);
-  expect(refusalOf(told)).toBeUndefined();
+  const confirmed = confirm(unseen);
+  expect(refusalOf(confirmed)).toBeUndefined();
   // There was a leader in between.
-  const later = withProbe(told, 0, ({ raft, ...probe }) => ({
+  const later = withProbe(confirmed, 0, ({ raft, ...probe }) => ({
     ...probe,
     raft: { ...raft!, lastLogIndex: raft!.lastLogIndex! + 1 },
   }));
@@ -44,8 +44,8 @@ it('takes the word of a person for a server that nobody has seen, for this outag
   });
 });
 
-it('does not forget it while the server is silent by whose log the outage is known', () => {
-  const told = typed({ ...inputs, history: inputs.history.slice(1) });
+it('keeps the confirmation while the server whose log identifies the outage is silent', () => {
+  const confirmed = confirm({ ...inputs, history: inputs.history.slice(1) });
   const probe = inputs.probes.get(inputs.pods[0].uid) as ConsulProbe;
   const end = { lastTerm: 2, lastIndex: 40, ordinal: 0, at: inputs.now };
   const raft = {
@@ -56,14 +56,14 @@ it('does not forget it while the server is silent by whose log the outage is kno
     gatherRepairFacts({ ...from, raft })!.lost.find(
       server => server.nodeId === LOST_IDS[1],
     )?.fence;
-  expect(fenceIn(told)?.state).toBe('fenced');
-  expect(fenceIn(withoutServer(told, 0))).toMatchObject({
+  expect(fenceIn(confirmed)?.state).toBe('fenced');
+  expect(fenceIn(withoutServer(confirmed, 0))).toMatchObject({
     state: 'waiting',
-    why: expect.stringContaining('once consul-0 tells its log'),
+    why: expect.stringContaining('until consul-0 reports its Raft log'),
   });
 });
 
-it('goes on without a voter outside of the set once a person has given it up', () => {
+it('continues without a voter outside the StatefulSet once it is confirmed gone', () => {
   const nodeId = '0b5c7a53-5a0e-4c6f-8d3b-1f2a9c4e7d60';
   const withMachine = (status: 'failed' | 'left') =>
     withProbe(inputs, 0, ({ members = [], raftServers = [], ...probe }) => ({
@@ -93,10 +93,10 @@ it('goes on without a voter outside of the set once a person has given it up', (
   expect(refusalOf(withMachine('failed'))).toMatchObject({
     guard: 'NoWayBack',
     sentence: expect.stringContaining(
-      'have it leave: “kubectl -n common-fixtures exec consul-0 -c consul -- consul force-leave machine-7”',
+      'its data is deleted: “kubectl -n common-fixtures exec consul-0 -c consul -- consul force-leave machine-7”',
     ),
   });
   const left = withMachine('left');
-  expect(refusalOf(left)?.sentence).toContain(`machine-7 (node id ${nodeId})`);
-  expect(refusalOf(typed(left))).toBeUndefined();
+  expect(refusalOf(left)?.sentence).toContain(`machine-7 (node ID ${nodeId})`);
+  expect(refusalOf(confirm(left))).toBeUndefined();
 });

@@ -9,32 +9,38 @@ import {
 import { Fence, KnownServer } from '../facts/RepairFacts';
 import { isEmptyServer, isOnLostNode } from '../facts/serverState';
 
-/** Without a leader nothing is written: the end of the log tells this outage from any other. */
+/**
+ * The last log index identifies the outage, because nothing is written without
+ * a leader.
+ */
 function outageOf(views: readonly ServerView[]): string {
   const ends = views.map(({ probe }) => probe.raft?.lastLogIndex ?? 0);
   return String(Math.max(0, ...ends));
 }
 
-/** The name of a server that runs and does not tell its log at the moment: it may end later than all others. */
+/**
+ * The name of a running server that does not report its log, which may be the
+ * longest.
+ */
 function silentServer(
   context: AssessContext,
   views: readonly ServerView[],
 ): string | undefined {
-  const telling = views.filter(
+  const reporting = views.filter(
     view => view.probe.raft?.lastLogIndex !== undefined || isEmptyServer(view),
   );
   return context.slots.find(
     slot =>
       slot.pod?.phase === 'Running' &&
       !isOnLostNode(context, slot.pod) &&
-      telling.every(view => view.slot !== slot),
+      reporting.every(view => view.slot !== slot),
   )?.name;
 }
 
 /**
- * Of a server whose pod nobody has seen, so that only a person can know. Where
- * raft does not have it, they say by gossip that it is gone: it has left then,
- * and holds up nothing.
+ * Fences a server whose pod was never observed, which requires an operator's
+ * confirmation. A server that is only in gossip is confirmed by force-leaving
+ * it, after which it no longer blocks the repair.
  *
  * @internal
  */
@@ -45,15 +51,15 @@ export function fenceOfUnknownServer(
 ): Fence {
   const why =
     'ran in an unknown location. Make sure that it is stopped and its data is deleted';
-  const teller = views.find(({ probe }) =>
+  const witness = views.find(({ probe }) =>
     probe.members?.some(member => member.nodeId === nodeId),
   );
-  if (isGossip && teller) {
+  if (isGossip && witness) {
     return {
       state: 'open',
       why: `${why}, then force-leave it with the command`,
       evidence: [],
-      command: leaveCommand(context.set, teller.slot.name, name),
+      command: leaveCommand(context.set, witness.slot.name, name),
     };
   }
   const silent = silentServer(context, views);
@@ -65,14 +71,14 @@ export function fenceOfUnknownServer(
     };
   }
   const server = { node: nodeId, outage: outageOf(views) };
-  const word = hostOffConfirmations(context).find(
+  const confirmation = hostOffConfirmations(context).find(
     ({ node, outage }) => node === server.node && outage === server.outage,
   );
-  return word
+  return confirmation
     ? {
         state: 'fenced',
-        why: `is stopped and its data is deleted, as confirmed by ${word.who}`,
-        evidence: [hostOffEvidence(context, word)],
+        why: `is stopped and its data is deleted, as confirmed by ${confirmation.who}`,
+        evidence: [hostOffEvidence(context, confirmation)],
       }
     : {
         state: 'open',

@@ -7,10 +7,11 @@ import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { Guard } from './Guard';
 
 /**
- * The log of a server that an earlier repair left out, and that came back with
- * its data, has grown apart from that of the others: its length tells nothing.
+ * Refuses if a survivor was excluded by an earlier repair. Its log has
+ * diverged, so its length cannot be compared.
  *
- * @returns `undefined` where no server that is left is such a one.
+ * @returns `undefined` if no survivor was excluded.
+ *
  * @internal
  */
 function previouslyExcludedLog({
@@ -23,11 +24,11 @@ function previouslyExcludedLog({
   );
   if (!found) return undefined;
   const { name, ordinal, nodeId, pin, askedAt } = found;
-  const giveUp = discardDataCommand(
+  const discard = discardDataCommand(
     context,
     slots.filter(slot => slot.ordinal === ordinal),
   );
-  const how = giveUp ? `: “${giveUp}”` : '';
+  const how = discard ? `: “${discard}”` : '';
   return {
     outcome: 'fail',
     sentence: `${name} was excluded by an earlier repair, and its Raft log has diverged. Save its data in case you need it later. Then stop it and delete its data, including the node-id file${how}.`,
@@ -38,10 +39,13 @@ function previouslyExcludedLog({
   };
 }
 
-/** Before it, `peers.json` has addresses and no ids. */
+/** Before this version, `peers.json` has addresses and no IDs. */
 const RAFT_PROTOCOL = 3;
 
-/** The lines that show the end of each server's log, which may lie in a snapshot. */
+/**
+ * The command that shows the end of each server's log, which may be in a
+ * snapshot.
+ */
 function showLogs({ set, slots }: RepairFacts['context']): string {
   const pods = slots.flatMap(({ pod, name }) => (pod ? [name] : []));
   const info = execCommand(set, '$pod', 'consul info');
@@ -65,7 +69,7 @@ export const bestSurvivorGuard: Guard = {
     );
     const found = { evidence: facts, command: showLogs(context) };
     if (silent.length > 0) {
-      const wayOn = rollout.moving
+      const rolloutHint = rollout.moving
         ? ' The rollout may be preventing startup: pause it first.'
         : '';
       return {
@@ -78,7 +82,7 @@ export const bestSurvivorGuard: Guard = {
           survivors.length > 0
             ? 'A silent server may have newer data: get it to respond, or stop it.'
             : 'A silent server may have the only copy of the data: do not stop it, and wait until it responds.'
-        }${wayOn}`,
+        }${rolloutHint}`,
         ...found,
       };
     }

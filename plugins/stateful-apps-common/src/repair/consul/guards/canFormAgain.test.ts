@@ -25,7 +25,10 @@ function withApp(change: Partial<DetectedApp>): AppInputs {
   return { ...inputs, statefulSet: { ...statefulSet, app } };
 }
 
-/** Somebody had switched access control on, and those that have started since know of it. */
+/**
+ * ACLs were enabled in the template, and only the servers started since have
+ * them.
+ */
 function halfWithAcl(): AppInputs {
   const open = withApp({ consul: { ...TRAITS, unread: ['/consul/config'] } });
   const lost = withProbe(open, 0, probe => ({
@@ -41,7 +44,9 @@ function withAclsByEnvFrom(): AppInputs {
   return withProbe(app, 0, probe => ({ ...probe, config: { acl: true } }));
 }
 
-/** The pods take a changed template when they are deleted; those with these ordinals have it. */
+/**
+ * A changed template with `OnDelete`. Pods with these ordinals already have it.
+ */
 function changedOnDelete(...ordinals: number[]): AppInputs {
   const revision = 'consul-next';
   const status = { ...statefulSet.status, updateRevision: revision };
@@ -59,17 +64,17 @@ describe('canFormAgain', () => {
     [
       'has fewer servers than a new cluster waits for',
       withApp({ bootstrapExpect: 5 }),
-      /Consul waits for 5 servers/,
+      /bootstrap-expect is 5/,
     ],
     [
-      'has a node that takes no new pods',
+      'has an unschedulable node',
       {
         ...inputs,
         nodes: nodes.map(node =>
           node.name === 'node-1' ? { ...node, unschedulable: true } : node,
         ),
       },
-      /No new pod may start on node-1/,
+      /New pods cannot be scheduled on node-1/,
     ],
     [
       'has ACLs and no snapshotToken',
@@ -79,30 +84,30 @@ describe('canFormAgain', () => {
     [
       'is one of several datacenters',
       withProbe(inputs, 0, probe => ({ ...probe, isFederated: true })),
-      /joined with other datacenters/,
+      /federated with other datacenters/,
     ],
     [
-      'may have access control',
+      'may have ACLs',
       withApp({ consul: { ...TRAITS, unread: ['/consul/config'] } }),
-      /Whether access control is on stands in \/consul\/config/,
+      /unknown whether ACLs are enabled, because the plugin does not read \/consul\/config/,
     ],
     [
-      'has access control of which only the new servers know',
+      'has ACLs on its new servers only',
       halfWithAcl(),
-      /^Access control is on/,
+      /^ACLs are enabled for new pods/,
     ],
     [
-      'has a changed template that no pod has been tried with',
+      'has a changed template that no pod has run yet',
       changedOnDelete(),
-      /^consul-0, consul-1 and consul-2 would come back with another pod template/,
+      /^consul-0, consul-1 and consul-2 would be recreated from a different pod template/,
     ],
     [
       'has a first pod that would wait for a leader',
       withApp({ consul: { ...TRAITS, readyBy: '/v1/health' } }),
-      /the first would wait for ever/,
+      /the first pod would never become ready/,
     ],
   ])(
-    'refuses to rebuild what %s, and no restart in place',
+    'refuses a rebuild, but not a restart in place, if the cluster %s',
     (_, lost, words) => {
       const plan = planRepair(lost)!;
       expect(plan).toMatchObject({ refusedBy: 'CanFormAgain', steps: [] });
@@ -113,7 +118,7 @@ describe('canFormAgain', () => {
     },
   );
 
-  it('rebuilds behind TLS alone, through the HTTPS port', () => {
+  it('rebuilds an HTTPS-only cluster through the HTTPS port', () => {
     const { refusedBy, steps } = planRepair(
       withApp({
         endpoint: { container: 'consul', scheme: 'https', port: 8501 },
@@ -139,7 +144,7 @@ describe('canFormAgain', () => {
     });
   });
 
-  it('shows what Kubernetes says of a pod that cannot be made', () => {
+  it('shows why Kubernetes cannot create a pod', () => {
     const message =
       'create Pod consul-2 in StatefulSet consul failed error: exceeded quota';
     const event = {
@@ -153,11 +158,11 @@ describe('canFormAgain', () => {
       events: [...inputs.events, event],
     })!;
     const found = guards.find(({ guard }) => guard === 'CanFormAgain')!;
-    expect(found.sentence).toMatch(/^1 of 3 servers do not run\./);
+    expect(found.sentence).toMatch(/^1 of 3 servers is not running\./);
     expect(found.evidence.at(-1)).toMatchObject({ value: message });
   });
 
-  it('takes a changed template with which new servers answer', () => {
+  it('accepts a changed template that responding servers already run', () => {
     expect(planRepair(changedOnDelete(1, 2))!.refusedBy).toBeUndefined();
   });
 });

@@ -11,7 +11,7 @@ import { RepairFacts } from '../facts/RepairFacts';
 import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { Guard } from './Guard';
 
-/** The revision of the pod that is made next under an ordinal. */
+/** The revision that the next pod with this ordinal will have. */
 function nextRevision(
   { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
   ordinal: number,
@@ -22,11 +22,13 @@ function nextRevision(
 }
 
 /**
- * With `OnDelete` a change of the template waits for somebody to delete the
- * pods. All of them at once, and the last copy of the data with them, is no way
- * to try it: each has to come back as it is, or as a server that answers.
+ * With `OnDelete`, a template change takes effect only when pods are deleted. A
+ * rebuild deletes all pods and the last copy of the data, so it must not try
+ * out a new template. Each pod must return unchanged, or with a revision that a
+ * responding server already runs.
  *
- * @returns `undefined` where they do.
+ * @returns `undefined` if they all do.
+ *
  * @internal
  */
 function changedTemplate({
@@ -62,7 +64,12 @@ function changedTemplate({
   };
 }
 
-/** What Kubernetes says of servers that do not run: of a quota that is used up, or of an image that is not to be had. @internal */
+/**
+ * Why the missing servers are not running, such as an exhausted quota or a
+ * failed image pull.
+ *
+ * @internal
+ */
 function describeAbsentServers({
   context,
   survivors,
@@ -87,7 +94,11 @@ function describeAbsentServers({
   });
 }
 
-/** Asked only where the survivors' data go with their containers. @internal */
+/**
+ * Applies only if the survivors' data is lost with their containers.
+ *
+ * @internal
+ */
 export const canFormAgainGuard: Guard = {
   name: 'CanFormAgain',
   check(found) {
@@ -165,15 +176,15 @@ export const canFormAgainGuard: Guard = {
     }
     const changed = changedTemplate(found);
     if (changed) return changed;
-    const closed = context.slots.flatMap(({ pod }) => {
+    const unschedulable = context.slots.flatMap(({ pod }) => {
       const node = context.nodes.get(pod?.nodeName ?? '');
       return node && (node.ready !== 'True' || node.unschedulable)
         ? [node.name]
         : [];
     });
-    if (closed.length > 0) {
+    if (unschedulable.length > 0) {
       return refuse(
-        `New pods cannot be scheduled on ${closed.join(
+        `New pods cannot be scheduled on ${unschedulable.join(
           ' and ',
         )}, where a pod runs now. Uncordon or recover the node first: a new cluster needs all pods.`,
         'kubectl get nodes',

@@ -10,9 +10,14 @@ import { Guard } from './Guard';
 import { nobodyElseActsGuard } from './nobodyElseActs';
 import { noWayBackGuard } from './noWayBack';
 
-/** How long the loss has to be seen: an election, or a server that is slow to answer, looks the same at first. */
+/**
+ * How long the loss must last. An election or a slow server looks the same at
+ * first.
+ */
 const SEEN_MS = 30_000;
-/** Answers that are older are not of now; servers without a leader are asked every 10 s. */
+/**
+ * Older responses are stale. Servers without a leader are polled every 10 s.
+ */
 const FRESH_MS = 30_000;
 
 /** @internal */
@@ -80,7 +85,7 @@ export const lostServersFencedGuard: Guard = {
   name: 'LostServersFenced',
   check({ lost, survivors: [survivor], context }) {
     const fenceEvidence = lost.flatMap(({ fence }) => fence.evidence);
-    // Voters that nobody reaches are called “(unknown)” there.
+    // This command lists unreachable voters as “(unknown)”.
     const peers =
       survivor &&
       execCommand(
@@ -123,7 +128,7 @@ const GUARDS: readonly Guard[] = [
   canFormAgainGuard,
 ];
 
-/** What every guard that applies has found. @internal */
+/** The results of all applicable prechecks. @internal */
 export function checkGuards(facts: RepairFacts): GuardResult[] {
   return GUARDS.flatMap(({ name, check }) => {
     const result = check(facts);

@@ -2,7 +2,7 @@ import { AppInputs } from '../../../model';
 import { LOST_IDS, onClaims, quorumLostInputs } from '../../__testUtils__';
 import { planRepair } from '../../planRepair';
 
-/** Two servers of three end at once whenever they start on the claims that they have. */
+/** Two of three servers crash whenever they start on their PVCs. */
 function withBrokenClaims(): AppInputs {
   const inputs = onClaims(quorumLostInputs());
   return {
@@ -28,22 +28,22 @@ function withBrokenClaims(): AppInputs {
 }
 
 describe('noWayBack', () => {
-  it('has the way on where data can never be read again', () => {
+  it('shows how to continue if the data is permanently unreadable', () => {
     const { refusedBy, guards } = planRepair(withBrokenClaims())!;
     expect(refusedBy).toBe('NoWayBack');
     const { sentence, command } = guards.find(it => it.guard === refusedBy)!;
     const kubectl = 'kubectl -n common-fixtures';
     expect(sentence).toContain(
-      `Only if their data can never be read again, give them up for good: “${kubectl} delete pvc data-consul-1 data-consul-2 --wait=false && ${kubectl} delete pod consul-1 consul-2”.`,
+      `Only if their data is permanently unreadable, delete it: “${kubectl} delete pvc data-consul-1 data-consul-2 --wait=false && ${kubectl} delete pod consul-1 consul-2”.`,
     );
-    // What only shows how it is can be typed without a thought.
+    // The precheck's own command is read-only, and safe to run.
     expect(command).toBe(`${kubectl} get pods,pvc -o wide`);
-    // The pods and their claims are others then.
+    // The pods and their PVCs are then replaced.
     const after = planRepair(onClaims(quorumLostInputs()))!;
     expect(after.refusedBy).toBeUndefined();
   });
 
-  it('has its facts from the server that told them, with their time', () => {
+  it('cites the reporting server and the timestamp as evidence', () => {
     const inputs = withBrokenClaims();
     const { guards } = planRepair(inputs)!;
     const { evidence } = guards.find(it => it.guard === 'NoWayBack')!;
@@ -54,7 +54,7 @@ describe('noWayBack', () => {
     expect(evidence[1].value).toContain(`(${LOST_IDS[1]}) is away`);
   });
 
-  it('gives up volumes that would be kept, and could be bound again', () => {
+  it('also deletes retained volumes, which could be bound again', () => {
     const inputs = withBrokenClaims();
     const persistentVolumes = inputs.persistentVolumes.map(volume => ({
       ...volume,
@@ -67,7 +67,7 @@ describe('noWayBack', () => {
     );
   });
 
-  it('gives up no claim on which others may have their data, too', () => {
+  it('never deletes a PVC that other servers may share', () => {
     const inputs = withBrokenClaims();
     const pods = inputs.pods.map(pod => ({
       ...pod,
@@ -86,7 +86,7 @@ describe('noWayBack', () => {
     expect(sentence).not.toContain('delete');
   });
 
-  it('counts data on machines that are deleted and may register again', () => {
+  it('counts data on deleted Nodes that may register again', () => {
     const inputs = withBrokenClaims();
     const [left] = inputs.pods;
     const pinned = inputs.persistentVolumes.map((volume, index) => ({
@@ -97,7 +97,7 @@ describe('noWayBack', () => {
       ...inputs,
       nodes: inputs.nodes.filter(({ name }) => name === left.nodeName),
       persistentVolumes: pinned,
-      // They find no other place.
+      // They cannot be scheduled elsewhere.
       pods: inputs.pods.map(pod =>
         pod === left ? pod : { ...pod, nodeName: undefined },
       ),
@@ -109,22 +109,20 @@ describe('noWayBack', () => {
     expect(sentence).toMatch(
       /delete pvc data-consul-1 data-consul-2 .* delete pod consul-1 consul-2”/,
     );
-    // Once a person has given them up, others have their names.
+    // After an operator deletes the PVCs, new PVCs have their names.
     const [own, ...claims] = gone.claims;
     const anew = claims.map(claim => ({ ...claim, uid: `next-${claim.uid}` }));
     expect(guardIn({ ...gone, claims: [own, ...anew] }).outcome).toBe('pass');
   });
 
-  it('has pods let go that a lost node holds, as they would not end by a deletion', () => {
+  it('advises a force-delete for pods on a lost node', () => {
     const inputs = withBrokenClaims();
     const nodes = inputs.nodes.map(node =>
       node.name === 'node-3' ? node : { ...node, ready: 'Unknown' as const },
     );
     const { guards } = planRepair({ ...inputs, nodes })!;
     const { sentence } = guards.find(it => it.guard === 'NoWayBack')!;
-    expect(sentence).toContain(
-      'consul-1 and consul-2 can be let go from a lost node',
-    );
+    expect(sentence).toContain('you can force-delete consul-1 and consul-2');
     expect(sentence).toContain('delete pvc data-consul-1 data-consul-2');
     expect(sentence).not.toContain('delete pod');
   });

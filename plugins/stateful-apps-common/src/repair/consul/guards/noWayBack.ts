@@ -20,11 +20,12 @@ import { isOnLostNode } from '../facts/serverState';
 import { Guard } from './Guard';
 
 /**
- * What a person does about a voter that may come back and ran outside of the
- * set: only they can know what became of its disk.
+ * Instructions for a voter outside the StatefulSet that may return. Only an
+ * operator can know what happened to its disk.
  *
- * @param away - voters that may come back.
- * @returns nothing where all of them are of the set.
+ * @param away - The voters that may return.
+ * @returns an empty string if all of them belong to the StatefulSet.
+ *
  * @internal
  */
 function forceLeaveHint(
@@ -46,11 +47,12 @@ function namesOf(left: readonly LeftoverMember[]): string {
 }
 
 /**
- * How a person brings servers back whose claims were deleted and whose volumes
- * were kept. What has a volume in their place by now goes for it, and so has to
- * be known to be empty.
+ * Instructions to bring back servers whose PVCs were deleted but whose volumes
+ * were retained. That deletes any replacement PVC with a volume, so its server
+ * must be known to be empty.
  *
- * @returns `undefined` where no volume was kept.
+ * @returns `undefined` if no volume was retained.
+ *
  * @internal
  */
 function retainedVolumesHint(
@@ -76,7 +78,8 @@ function retainedVolumesHint(
       command: `kubectl get pv ${all}`,
     };
   }
-  // A claim without a volume is bound at once, and has to stay.
+  // A PVC without a volume binds to the released volume immediately, and must
+  // be kept.
   const replaced = kept.filter(
     ({ claim }) => context.claims.get(claim)?.volumeName,
   );
@@ -90,13 +93,13 @@ function retainedVolumesHint(
       command: `kubectl get pv ${all}`,
     };
   }
-  const giveUp = discardDataCommand(
+  const discard = discardDataCommand(
     context,
     replaced.map(({ slot }) => slot),
   );
   const commands = [
     ...volumes.map(releaseVolumeCommand),
-    ...(giveUp ? [giveUp] : []),
+    ...(discard ? [discard] : []),
   ];
   return {
     outcome: 'fail',
@@ -150,9 +153,9 @@ export const noWayBackGuard: Guard = {
       const moved = claims
         ? ` The pod template moved the data directory away from its location on ${claims}: correct the template.`
         : '';
-      const giveUp = discardDataCommand(context, slots, left);
-      const last = giveUp
-        ? ` Only if ${its} data is permanently unreadable, delete it: “${giveUp}”.`
+      const discard = discardDataCommand(context, slots, left);
+      const last = discard
+        ? ` Only if ${its} data is permanently unreadable, delete it: “${discard}”.`
         : '';
       const leave = forceLeaveHint({ context, survivors }, entries);
       return {

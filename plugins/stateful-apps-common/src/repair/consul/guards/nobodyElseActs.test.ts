@@ -47,32 +47,32 @@ function actingIn(inputs: AppInputs) {
 describe.each<[string, AppInputs]>([
   ['in the container', quorumLostInputs()],
   ['on an emptyDir', onEmptyDir(quorumLostInputs())],
-])('a lost quorum behind a stuck roll-out, with data %s', (_, lost) => {
+])('quorum loss during a stuck rollout, with data %s', (_, lost) => {
   const { currentRevision } = lost.statefulSet.status;
 
   it.each<[string, string | undefined]>([
     ['as it is', LATER],
-    ['once it was undone', currentRevision],
-  ])('is repaired after the roll-out was held %s', (_what, revision) => {
+    ['after a rollback', currentRevision],
+  ])('is repaired after the rollout was paused %s', (_what, revision) => {
     const inputs = withRevision(stuck(lost), revision);
     expect(planRepair(inputs)!.refusedBy).toBe('NobodyElseActs');
     const { sentence, command } = actingIn(inputs);
     expect(command).toBe(`${partition(3)} && ${KUBECTL} delete pod consul-2`);
-    expect(sentence).toContain(`let it go on: “${partition(0)}”`);
+    expect(sentence).toContain(`resume the rollout: “${partition(0)}”`);
 
-    // Below the partition it is made anew by the template of before.
+    // Below the partition, the pod is recreated from the previous template.
     const after = withRevision(lost, revision);
     const statefulSet = { ...after.statefulSet, partition: 3 };
     const held = { ...after, statefulSet };
     expect(planRepair(held)!.refusedBy).toBeUndefined();
-    // It may have held back a canary before.
+    // A canary may have used the partition before.
     const told = actingIn(held).sentence;
-    expect(told).toMatch(/Partition 3 holds .* to what it was before/);
+    expect(told).toMatch(/Partition 3 pauses .* restore its previous value/);
     expect(told).not.toContain('kubectl');
   });
 });
 
-describe('a pod with data that raft counts on', () => {
+describe('a pod with the data of a Raft peer', () => {
   const lost = onEmptyDir(quorumLostInputs());
   const [, , { uid: podUid }] = lost.pods;
   const seen = { podUid, claimUids: {}, nodeId: LOST_IDS[2] };
@@ -80,11 +80,11 @@ describe('a pod with data that raft counts on', () => {
   it.each<[string, string, AppInputs]>([
     ['has the address of its server', '10.244.1.10', lost],
     [
-      'has another address, as its machine has started again',
+      'has a new address after its host restarted',
       '10.244.1.99',
       { ...lost, incarnations: { 2: seen } },
     ],
-  ])('is not deleted where it %s', (_, podIP, before) => {
+  ])('is not deleted if it %s', (_, podIP, before) => {
     const held = stuck(before, { phase: 'Running', podIP });
     const inputs = withRevision(held, LATER);
     expect(actingIn(inputs).command).toBe(partition(3));

@@ -23,13 +23,12 @@ import { dataVolumeOf } from '../facts/serverState';
 import { Guard } from './Guard';
 
 /**
- * Whoever drains a node cordons it first, and nothing tells whether the drain
- * goes on. It would evict a server that the repair keeps, and an emptyDir goes
- * with its pod. What lies on a claim does not, and the drain itself may wait
- * for the repair: a disruption budget holds it while the quorum is lost.
+ * A cordon may be the start of a drain, which would evict a survivor and delete
+ * its emptyDir. Data on a PVC is safe, and the drain may itself be waiting for
+ * the repair: a PodDisruptionBudget blocks it while quorum is lost.
  *
- * @returns `undefined` where no drain would take the data of a server that is
- * left.
+ * @returns `undefined` if no drain could delete a survivor's data.
+ *
  * @internal
  */
 function cordonedSurvivor(
@@ -40,7 +39,8 @@ function cordonedSurvivor(
     const slot = context.slots.find(it => it.ordinal === ordinal);
     const node = context.nodes.get(slot?.pod?.nodeName ?? '');
     if (!slot || !node?.unschedulable) continue;
-    // A hostPath outlives the pod, too, and the next one may start elsewhere.
+    // A hostPath also outlives the pod, but the next pod may start on another
+    // node.
     const hasClaim = dataVolumeOf(context, slot)?.claimName !== undefined;
     if (hasClaim && keepsRaftData(context, slot, nodeId, 'pod')) continue;
     return {
@@ -55,7 +55,7 @@ function cordonedSurvivor(
 
 type RolloutSubject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;
 
-/** Identities whose pods do not get to run a later template. */
+/** Replicas whose pods have a newer template and do not start. */
 function brokenSlots({ context }: RolloutSubject): IdentitySlot[] {
   const { currentRevision } = context.set.status;
   return context.slots.filter(slot => {
@@ -66,8 +66,8 @@ function brokenSlots({ context }: RolloutSubject): IdentitySlot[] {
   });
 }
 
-/** Whether no data go with a pod that raft counts on. */
-function isFree(
+/** Whether the pod can be deleted without losing the data of a Raft peer. */
+function isSafeToDelete(
   { context, consul }: RolloutSubject,
   slot: IdentitySlot,
 ): boolean {
@@ -78,10 +78,10 @@ function isFree(
 }
 
 /**
- * How a person holds a roll-out while a lost quorum is repaired. One that is
- * stuck would go on in the middle of it, once there is a leader, and take the
- * server that was kept. Below the partition, pods are made anew by the template
- * of before, also those that the later one has broken.
+ * Instructions to pause a rollout for a quorum repair. A stuck rollout would
+ * resume as soon as there is a leader, and replace the survivor. Pods below the
+ * partition are recreated from the previous template, including those that the
+ * new template broke.
  *
  * @internal
  */
@@ -96,15 +96,15 @@ function pauseRolloutHint(
     ...broken.map(({ ordinal }) => ordinal),
   );
   const hold = partitionCommand(set, last + 1 - startOrdinal);
-  const letGo = partitionCommand(set, partition);
-  const free = broken.filter(slot => isFree(subject, slot));
+  const resume = partitionCommand(set, partition);
+  const free = broken.filter(slot => isSafeToDelete(subject, slot));
   const pods = free.map(({ name }) => name);
   const names = listNames(pods);
   const remade = names
     ? `, which also deletes ${names} to be recreated from the previous template`
     : '';
   return {
-    sentence: `The rollout would replace servers during the repair. Pause it with the command${remade}. After the repair, fix the template and resume the rollout: “${letGo}”.`,
+    sentence: `The rollout would replace servers during the repair. Pause it with the command${remade}. After the repair, fix the template and resume the rollout: “${resume}”.`,
     command: names
       ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
           ' && ',
@@ -113,15 +113,18 @@ function pauseRolloutHint(
   };
 }
 
-/** Without Consul and its survivors for a small repair: the forecast knows what its pods can bear. */
+/**
+ * Maintenance operations omit `consul` and `survivors`, because the forecast
+ * checks their pods.
+ */
 type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &
   Partial<Pick<RepairFacts, 'consul' | 'survivors'>>;
 
 /**
- * What was held for a repair has to go on after it, and nothing else says so.
- * Nobody knows by now how far a canary had held it before.
+ * Reminds the operator to resume a paused rollout, which nothing else does. The
+ * previous partition, such as that of a canary, is no longer known.
  */
-function afterwards({ partition }: StatefulSetFacts): string {
+function resumeReminder({ partition }: StatefulSetFacts): string {
   return partition > 0
     ? ` Partition ${partition} pauses rollouts. If you raised it for this repair, restore its previous value once the app is healthy and the template is fixed.`
     : '';
@@ -178,7 +181,7 @@ export const nobodyElseActsGuard = {
         command,
       };
     }
-    // Helm changes objects only when a person runs it.
+    // Helm changes objects only when an operator runs it.
     const active = source && source.tool !== 'Helm' ? source : undefined;
     const tool = active && describeSource(active);
     const paused = active && findSourcePause(context, active);
@@ -199,12 +202,12 @@ export const nobodyElseActsGuard = {
       const sentence =
         rollout.sentence ??
         'The controller is still processing a change to the StatefulSet.';
-      const wayOn = held
+      const fix = held
         ? held.sentence
         : 'Wait until it finishes, or roll it back.';
       return {
         outcome: 'fail',
-        sentence: `${sentence} ${wayOn}`,
+        sentence: `${sentence} ${fix}`,
         evidence: [
           evidence(
             object,
@@ -220,10 +223,10 @@ export const nobodyElseActsGuard = {
     const others = paused
       ? `${paused.saidBy} confirmed that ${tool} is paused`
       : markersOf(context.set);
-    const letGo = consul ? afterwards(context.set) : '';
+    const resume = consul ? resumeReminder(context.set) : '';
     return {
       outcome: 'pass',
-      sentence: `No rollout is in progress, and ${others}.${letGo}`,
+      sentence: `No rollout is in progress, and ${others}.${resume}`,
       evidence: [
         evidence(
           object,

@@ -4,10 +4,9 @@ import { usesAcls } from '../aclPermissions';
 import { RepairFacts } from '../facts/RepairFacts';
 
 /**
- * Every server that may be in the catalog and runs no more, by raft's id, with
- * its name there.
+ * The names of stopped servers that may still be in the catalog, by Raft ID.
  *
- * @param endAll - whether those that run now end as well.
+ * @param endAll - Whether the repair also replaces the running servers.
  */
 function formerServers(
   { context: { inputs }, consul, lost }: RepairFacts,
@@ -28,9 +27,9 @@ function formerServers(
 }
 
 /**
- * The servers of before stand in the catalog, and keep their names
- * from their successors. Consul deletes nodes by name: only together with a
- * look at the id is it certain that a successor is never meant.
+ * Former servers stay in the catalog and block their replacements' names.
+ * Consul deletes nodes by name, so the transaction first checks the ID to make
+ * sure that it never deletes a replacement.
  *
  * @internal
  */
@@ -42,7 +41,7 @@ export function cleanCatalogStep(
   const servers = formerServers(facts, endAll);
   const { set, inputs } = facts.context;
   const path = quote(serverPath(set, pod, 'txn'));
-  // The API server's proxy passes on no token.
+  // The API server's proxy does not forward a token.
   const isOpen = !usesAcls(inputs);
   return {
     sentence: `Deregister the former servers from the catalog${

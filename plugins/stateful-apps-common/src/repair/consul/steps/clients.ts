@@ -4,10 +4,9 @@ import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../model';
 import { RepairFacts } from '../facts/RepairFacts';
 
 /**
- * Names of the Services by which the servers may find each other, as
- * `retry-join` has them.
+ * The Services in `retry-join`, through which the servers find each other.
  *
- * @returns `undefined` where it is not known how they do.
+ * @returns `undefined` if their discovery method is unknown.
  */
 function joinServices({
   name,
@@ -17,12 +16,12 @@ function joinServices({
   const join = app.settings.find(it => it.name === 'retry-join')?.value;
   if (!join) return undefined;
   if (join.startsWith('provider=')) return new Set();
-  // Of several values only the first is told.
+  // The setting shows only the first of several values.
   const [first, ...others] = join.split(' ');
   const [host, ...domain] = first.replace(/:\d+$/, '').split('.');
   const isOfPod =
     host.startsWith(`${name}-`) && /^\d+$/.test(host.slice(name.length + 1));
-  // Its siblings stand beside it.
+  // The other pods' DNS names use the same Service.
   if (isOfPod && domain.length > 0) return new Set([domain[0]]);
   const isHere =
     domain.length === 0 || domain[0] === namespace || domain[0].startsWith('$');
@@ -31,7 +30,7 @@ function joinServices({
     : undefined;
 }
 
-/** Every Service that selects the servers, or does again once it is let go. */
+/** Every Service that selects the servers, or will once it is unblocked. */
 function servicesOf({ context: { set, inputs } }: RepairFacts): ServiceFacts[] {
   const all = [
     ...(inputs.service ? [inputs.service] : []),
@@ -49,9 +48,8 @@ function servicesOf({ context: { set, inputs } }: RepairFacts): ServiceFacts[] {
 }
 
 /**
- * The Services through which clients reach the servers, and the servers do not
- * find each other: those are headless, or named in `retry-join`. Where it is
- * not known how they find each other, none.
+ * The Services that only clients use: neither headless nor named in
+ * `retry-join`. Empty if the servers' discovery method is unknown.
  */
 export function blockableServices(facts: RepairFacts): ServiceFacts[] {
   const joins = joinServices(facts.context.set);
@@ -61,13 +59,18 @@ export function blockableServices(facts: RepairFacts): ServiceFacts[] {
   );
 }
 
-/** All others that select the servers: clients reach them there at any time. */
+/** The other Services that select the servers, which cannot be blocked. */
 export function openServices(facts: RepairFacts): ServiceFacts[] {
   const held = blockableServices(facts);
   return servicesOf(facts).filter(service => !held.includes(service));
 }
 
-/** What clients write to a cluster that is still empty would be lost. @internal */
+/**
+ * Blocks or unblocks client traffic, because writes to the still empty cluster
+ * would be lost.
+ *
+ * @internal
+ */
 export function clientTrafficSteps(
   facts: RepairFacts,
   type: 'hold-clients' | 'release-clients',

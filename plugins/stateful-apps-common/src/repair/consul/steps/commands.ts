@@ -12,10 +12,11 @@ export function consulCli({ app }: StatefulSetFacts): string {
 }
 
 /**
- * The line that runs a script in a server's container. With ACLs it passes the
- * operator's `CONSUL_HTTP_TOKEN` on stdin, where no process list shows it.
+ * The command that runs a script in a server's container. With ACLs it passes
+ * the operator's `CONSUL_HTTP_TOKEN` on stdin, where no process list shows it.
  *
- * @param file - a local file that the script reads from stdin.
+ * @param file - A local file that the script reads from stdin.
+ *
  * @internal
  */
 export function execWithToken(
@@ -34,7 +35,10 @@ export function execWithToken(
   return `${input} | ${execCommand(set, pod, `sh -c ${quote(reading)}`, true)}`;
 }
 
-/** The name of a file that no other repair writes: with the namespace and the instant of the plan. */
+/**
+ * A file name that is unique to this repair: it has the namespace and the
+ * plan's timestamp.
+ */
 export function backupFileName(
   { context: { set, inputs } }: Pick<RepairFacts, 'context'>,
   what: string,
@@ -43,22 +47,23 @@ export function backupFileName(
   return `${set.namespace}-${what}-${instant}`;
 }
 
-/** The copy of a server's data. */
+/** The file name for a copy of a server's data. */
 export function dataFile(facts: RepairFacts, pod: string): string {
   return `${backupFileName(facts, pod)}.tar.gz`;
 }
 
-/** A snapshot of all that a cluster has. */
+/** The file name for a snapshot of the cluster. */
 export function snapshotFile(facts: Pick<RepairFacts, 'context'>): string {
   return `${backupFileName(facts, facts.context.set.name)}.snap`;
 }
 
 /**
- * Servers as their `peers.json` has them. Only the first one votes: others that
- * are behind it could elect each other, and would then take away what only it
- * has. Autopilot has them vote once they have caught up.
+ * The entries of `peers.json`. Only the first server is a voter: servers that
+ * are behind could otherwise elect each other and discard its newer entries.
+ * Autopilot promotes them once they catch up.
  *
- * @param servers - the furthest ahead first.
+ * @param servers - The most up-to-date server first.
+ *
  * @internal
  */
 export function peersOf(
@@ -72,21 +77,25 @@ export function peersOf(
 }
 
 /**
- * Written beside its place and moved there, so that raft never reads half of
- * it. Without `peers.info` Consul deletes the file unread and recovers nothing.
+ * Writes `peers.json` by rename, so Raft never reads a partial file. Without
+ * `peers.info`, Consul deletes the file unread and recovers nothing.
  */
 const STAGE =
   'test -f raft/peers.info && cat > raft/peers.new && mv raft/peers.new raft/peers.json && cat raft/peers.json';
 
-/** Consul neither leaves nor can ignore it, also where it is the first process of its container. */
-const END =
+/**
+ * SIGQUIT stops Consul without leaving the cluster, even if it is PID 1 in its
+ * container.
+ */
+const QUIT =
   "sh -c 'kill -QUIT $(pidof consul || grep -lx consul /proc/[0-9]*/comm | cut -d/ -f3)'";
 
 /**
- * The lines by which servers are told that they are all there is, and start
- * again with it: first a line for each, then one for all.
+ * The commands that recover servers with `peers.json`: one for each server to
+ * write the file, then one that restarts all of them.
  *
- * @param servers - that run these peers.
+ * @param servers - The processes that run these peers.
+ *
  * @internal
  */
 export function recoverCommands(
@@ -98,7 +107,7 @@ export function recoverCommands(
   const content = quote(JSON.stringify(peers));
   const stage = (dataPath: string) =>
     `sh -c ${quote(`cd ${quote(dataPath)} && ${STAGE}`)}`;
-  const restart = pods.map(pod => execCommand(set, pod, END)).join(' & ');
+  const restart = pods.map(pod => execCommand(set, pod, QUIT)).join(' & ');
   return [
     ...servers.map(
       ({ pod, dataPath }) =>

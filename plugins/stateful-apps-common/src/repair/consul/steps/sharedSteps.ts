@@ -36,7 +36,12 @@ export function awaitVotersStep(
   };
 }
 
-/** The copies by which everything can be tried again, whatever goes wrong later. @internal */
+/**
+ * Saves the copies from which the repair can be retried after any later
+ * failure.
+ *
+ * @internal
+ */
 export function saveDataStep(facts: RepairFacts): RepairStep {
   const { context, survivors } = facts;
   const { set } = context;
@@ -70,8 +75,8 @@ export function saveDataStep(facts: RepairFacts): RepairStep {
 const KEY = 'stateful-apps/repaired';
 
 /**
- * Of a leader alone nobody can tell that the servers agree. Where the API wants
- * a token or a certificate, the plugin may have none, and leaves it to a person.
+ * A leader alone does not prove that the servers agree. If the API requires a
+ * token or certificate that the plugin lacks, an operator runs this step.
  *
  * @internal
  */
@@ -88,7 +93,7 @@ export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
   const last = `${pods.at(-1)}-${inputs.now}`;
   const read = kv('$pod', `get -stale ${KEY}`);
   return {
-    sentence: `Test a write and a read on every server, and compare their data.${whoDoes(
+    sentence: `Test a write and a read on every server, and compare their data.${manualStepNote(
       usesAcls(inputs),
       set.app.endpoint?.scheme === 'https',
     )}`,
@@ -104,7 +109,7 @@ export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
   };
 }
 
-function whoDoes(hasAcl: boolean, hasTls: boolean): string {
+function manualStepNote(hasAcl: boolean, hasTls: boolean): string {
   if (hasAcl) {
     return ' Without a repairToken, you must run this step with your own token; see docs/consul-access.md.';
   }

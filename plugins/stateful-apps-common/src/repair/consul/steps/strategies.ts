@@ -19,7 +19,7 @@ import {
 } from './sharedSteps';
 import { rescuePodOf, verifyCopyStep } from './verifyCopy';
 
-/** The survivors are told that they are all there is. @internal */
+/** Recovers the survivors in place with `peers.json`. @internal */
 export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
   const { survivors, context } = facts;
   const [best] = survivors;
@@ -60,13 +60,16 @@ export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
 
 const IN_POD = '/tmp/consul.snap';
 
-/** Their data are saved, and without a leader they would wait in vain to leave. */
+/**
+ * The data is already saved, and without a leader a graceful leave would only
+ * time out.
+ */
 const GRACE_SECONDS = 1;
 
 /**
- * All go, also the empty ones: those that met a server with peers do not form a
- * cluster any more. The best survivor goes last: while one is there, none forms,
- * so that whoever has to go on in the middle deletes no server of a new one.
+ * Deletes the empty pods too, because a server that has met a server with peers
+ * no longer bootstraps. The best survivor goes last: no new cluster forms while
+ * it exists, so resuming this step never deletes a server of the new cluster.
  */
 function deletePods({
   context: { set, slots },
@@ -110,7 +113,11 @@ function removeRescue(facts: RepairFacts): RepairStep {
   };
 }
 
-/** The survivor's data are saved and proven, a new cluster forms, and they are restored into it. @internal */
+/**
+ * Saves and verifies the survivor's data, then restores it into a new cluster.
+ *
+ * @internal
+ */
 export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
   const { set, inputs } = facts.context;
   const [{ name }] = facts.survivors;

@@ -21,18 +21,18 @@ const RESTRICTED = {
   seccompProfile: { type: 'RuntimeDefault' },
 };
 
-/** Name of the pod that leads alone. */
+/** The name of the rescue pod, which runs the temporary server. */
 export function rescuePodOf({ context: { set } }: RepairFacts): string {
   return `${set.name}-rescue`;
 }
 
 /**
- * A stale snapshot of the survivor would hold only what it had applied. A
- * server that leads alone on the copy commits the rest of the log as well, and
- * proves that the copy is good while the original still stands.
+ * A stale snapshot of the survivor has only its applied entries. A
+ * single-server cluster on the copy commits the rest of the log too, and
+ * verifies the copy while the original still exists.
  *
- * It has the survivor's name and id, so that the catalog in its snapshot has no
- * node that never was.
+ * It uses the survivor's name and ID, so the snapshot's catalog gains no extra
+ * node.
  *
  * @internal
  */

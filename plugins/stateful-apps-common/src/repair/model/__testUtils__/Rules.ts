@@ -1,19 +1,26 @@
 import { RepairPlan } from '../../../model';
 import { Invariant } from './Violation';
 
-/** What protects a repair besides its guards; each can be taken away to see what it is for. */
+/**
+ * The safeguards of a repair besides its prechecks. Tests disable each to show
+ * that it is needed.
+ */
 export interface Rules {
-  /** What is done names the lock's fencing number, and an older one is refused. */
+  /**
+   * Actions carry the lock's fencing number, and an older number is refused.
+   */
   checksFence: boolean;
-  /** What is done names uids and container ids, and others are left alone. */
+  /** Actions target UIDs and container IDs, and do not touch other pods. */
   checksPins: boolean;
   /** A copy without `peers.info` is refused. */
   checksInfo: boolean;
-  /** An approval that accepts less than the plan costs is refused. */
+  /** An approval that does not accept the plan's whole loss is refused. */
   checksConsent: boolean;
-  /** Invariants that are not looked at, to see what stands behind them. */
+  /**
+   * Invariants that are not checked, to reveal the violations that they mask.
+   */
   ignores: readonly Invariant[];
-  /** The plan as it is carried out. */
+  /** Modifies the plan before it is executed. */
   change?: (plan: RepairPlan) => RepairPlan;
 }
 

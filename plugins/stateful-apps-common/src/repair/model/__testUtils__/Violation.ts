@@ -1,17 +1,19 @@
-/** What holds in every state that can be reached, whatever fails and whoever acts. */
+/**
+ * What must hold in every reachable state, under any failure or interference.
+ */
 export const INVARIANTS = {
-  I1: 'Nothing is changed while a server that is left out could go on with its old data.',
-  I2: 'The server whose data are kept is the one that is furthest ahead.',
-  I3: 'From the point of no return on, only one history takes writes.',
-  I4: 'Nothing is lost that the plan did not say.',
-  I5: 'A crash at any boundary leads to the same end; who stops leaves nothing half done.',
-  I6: 'An executor that lost its lock changes nothing any more.',
-  I7: 'No pod is touched that the plan does not mean.',
+  I1: 'Nothing is changed while an excluded server could run with its old data.',
+  I2: 'The server whose data is kept is the most up to date.',
+  I3: 'After the point of no return, only one Raft log accepts writes.',
+  I4: 'Nothing is lost that the plan did not disclose.',
+  I5: 'A crash at any boundary leads to the same outcome; a stopped repair leaves no partial changes.',
+  I6: 'An executor that lost its lock changes nothing.',
+  I7: 'No pod is touched that the plan does not target.',
   I8: 'Nothing is destroyed before its copy is saved.',
-  I9: 'A refusal names its guard, and has no steps.',
-  G9: 'Nothing is changed before a person has accepted what it costs.',
-  G11: 'A repair is not called done while its servers differ.',
-  G12: 'Nobody goes on while a server that was left out runs as well.',
+  I9: 'A refused plan names its precheck, and has no steps.',
+  G9: 'Nothing is changed before an operator has accepted the loss.',
+  G11: 'A repair is not reported as done while its servers differ.',
+  G12: 'A repair does not continue while an excluded server is running.',
 } as const;
 
 export type Invariant = keyof typeof INVARIANTS;

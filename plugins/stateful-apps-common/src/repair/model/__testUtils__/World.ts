@@ -1,131 +1,144 @@
 import { RaftRecord, RepairRun } from '../../../model';
 
-/** A machine with its link to the rest: one that is cut off runs on by itself. */
+/** The state of a host. A partitioned (`cut`) host keeps running. */
 export type Machine = 'up' | 'cut' | 'off';
 
-/** A raft server that ever was. */
+/** A current or former Raft server. */
 export interface Server {
-  /** Its node id: one letter, which no other server has. */
+  /** Its node ID: one unique letter. */
   id: string;
   ordinal: number;
-  /** Of the pod that it was started in; `''` for one that runs outside of the set. */
+  /** The UID of its pod; `''` for a server outside the StatefulSet. */
   podUid: string;
   machine: number;
-  /** Entries, each the digit of its term and a letter that no other entry has. */
+  /** Its entries, each a term digit followed by a unique letter. */
   log: string;
-  /** Length of the snapshot that its log begins with: single entries of before are nowhere in it. */
+  /** The length of the log's prefix that was compacted into a snapshot. */
   base: number;
   term: number;
-  /** Ids of the voters, as it has them; empty for a server that has not joined. */
+  /** The voter IDs in its configuration. Empty if it has not joined. */
   voters: string;
-  /** Ids of the voters in a `peers.json` that it reads at its next start; empty where there is none. */
+  /**
+   * The voter IDs in a `peers.json` that it reads at its next start. Empty
+   * without that file.
+   */
   staged: string;
   leads: boolean;
   runs: boolean;
-  /** It runs, and answers nobody. */
+  /** It runs, but responds to nothing. */
   hangs: boolean;
-  /** It answers all but the backend. */
+  /** It responds to other servers, but not to the backend. */
   isSlow: boolean;
   /** Its `raft/peers.info` is missing: it deletes a `peers.json` unread. */
   lacksInfo: boolean;
 }
 
-/** The pod that Kubernetes has under the name of an identity. */
+/** The current pod of a replica. */
 export interface Pod {
   uid: string;
   /** Counts the starts of its container. */
   container: number;
   machine: number;
-  /** Of its claim; one that was deleted gives way to another. */
+  /** The generation of its PVC, which increases when the PVC is recreated. */
   claim: number;
-  /** It waits for a place. */
+  /** It cannot be scheduled. */
   isPending: boolean;
-  /** It was deleted, and goes once its node hears of it. */
+  /** It was deleted, and is removed once its kubelet sees that. */
   isEnding: boolean;
-  /** Fewer are asked for: it has ended, and its claim waits for when there are as many again. */
+  /** It was removed by a scale-down, and its PVC was retained. */
   isScaledAway: boolean;
 }
 
-/** One pod that gave way to another. */
+/** The replacement of a pod. */
 export interface Replacement {
   ordinal: number;
   from: { uid: string; server: string; machine: number; claim: number };
   to: string;
-  /** Whether it was long enough ago for its kubelet to have heard of it. */
+  /** Whether enough time has passed for its kubelet to see the deletion. */
   isLongAgo: boolean;
 }
 
-/** One executor's decision, between its look at the world and what it does. */
+/** A move that an executor has decided on but not yet executed. */
 export interface Decision {
   step: number;
   /** Fencing number of the executor's lock. */
   fence: number;
-  /** The step was begun before. */
+  /** The step was started before. */
   isRepeated: boolean;
 }
 
-/** A repair with what it has saved outside of the cluster. */
+/** A repair, with the copies that it saved outside the cluster. */
 export interface Repair {
   run: RepairRun;
-  /** Whether the person who approved it has accepted all that it costs. */
+  /** Whether the approver accepted the whole loss. */
   isAccepted: boolean;
   fence: number;
-  /** Of the executor that has the lock. */
+  /** The decision of the executor that holds the lock. */
   decision: Decision | undefined;
-  /** Of one that was stopped in the middle, lost the lock, and may wake up. */
+  /** The decision of a paused executor that lost the lock and may wake up. */
   sleeper: Decision | undefined;
   /** Logs that were saved, by the server's id. */
   saved: Readonly<Record<string, string>>;
   snapshot: string;
   hasRescue: boolean;
-  /** Whether something went missing since it was approved. Once that is back as it was, the repair succeeds, or leaves all as it is. */
+  /**
+   * Whether something became unavailable since the approval. Once it returns,
+   * the repair must succeed or change nothing.
+   */
   missing: 'nothing' | 'now' | 'before';
-  /** One thing went wrong since it was approved: more would only repeat what is looked at from other starts. */
+  /**
+   * A fault occurred since the approval. Further faults would only repeat what
+   * other start states cover.
+   */
   hadFault: boolean;
-  /** It was not a fault of an executor, so that the repair need not succeed. */
+  /** The fault was not an executor's, so the repair need not succeed. */
   isDisturbed: boolean;
-  /** Log of the best survivor when the plan was approved: the loss is what it lacks. */
+  /**
+   * The best survivor's log at approval. Entries that it lacks are the accepted
+   * loss.
+   */
   best: string;
-  /** Whether the point of no return has touched anything. */
+  /** Whether the point of no return has changed anything. */
   isBeyond: boolean;
   /** Entries that were acknowledged since then. */
   since: string;
 }
 
 /**
- * Everything that the explicit-state model knows: what is true, and what the
- * backend has seen of it. Plain data without an instant: things are of now or
- * long ago, so that equal situations are one state. No field comes or goes: by
- * their values states are told apart.
+ * One state of the model: the true cluster, and what the backend has observed.
+ *
+ * It is plain data without timestamps. Events are either recent or long ago, so
+ * equivalent situations are one state. No field may be added or removed later,
+ * because states are compared by their values.
  */
 export interface World {
-  /** What the data directory lies on. */
+  /** Where the data directory is stored. */
   storage: 'container' | 'emptyDir' | 'claim';
   machines: Machine[];
   /** By ordinal. */
   pods: Pod[];
   servers: Server[];
   replacements: readonly Replacement[];
-  /** Letters of all entries that a client was told to be written. */
+  /** The letters of all entries that were acknowledged to a client. */
   acknowledged: string;
-  /** Those of them that the backend has seen. */
+  /** The acknowledged entries that the backend has observed. */
   told: string;
-  /** How much was made so far, for names. */
+  /** A counter for unique names. */
   made: number;
-  /** Since when the backend sees no quorum. */
+  /** For how long the backend has observed the quorum loss. */
   lossSeen: 'no' | 'now' | 'long';
   record?: RaftRecord;
-  /** Kubernetes goes on to call a node ready that is cut off. */
+  /** Kubernetes still reports a partitioned node as ready. */
   isUnnoticed: boolean;
-  /** What a person has said to be off, each as `node@outage`. */
+  /** Host-off confirmations, each as `node@outage`. */
   saidOff: readonly string[];
   /** The controller is replacing pods. */
   rollsOut: boolean;
-  /** Clients find no server through the Service. */
+  /** Client traffic through the Service is blocked. */
   holdsClients: boolean;
   repair?: Repair;
-  /** More may be lost while a repair runs. */
+  /** Enables further losses while a repair runs. */
   losesMore: boolean;
-  /** What happened, for whoever reads a violation; not part of the state. */
+  /** The events so far, for the violation report. Not part of the state. */
   trace: string[];
 }

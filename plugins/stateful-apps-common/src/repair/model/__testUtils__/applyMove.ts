@@ -9,15 +9,15 @@ import { violate } from './violate';
 import { Decision, Pod, Repair, Server, World } from './World';
 
 /**
- * What became of a step: `taken-back` has changed nothing, and of `unknown`
- * nobody heard, so that it is looked at again.
+ * The outcome of a step. `taken-back` changed nothing, and `unknown` is
+ * retried.
  */
 export type Outcome = 'done' | 'failed' | 'taken-back' | 'unknown';
 
-/** Where an executor dies: before the first object that it changes for good, or after it. */
+/** When an executor crashes: before or after its first irreversible change. */
 type Death = 'prepared' | 'begun';
 
-/** Whether it is the one pod that is meant, with the one process in it. */
+/** Whether this is the targeted pod and process. */
 function isSame(pod: Pod, pin: PodPin | ServerPin): boolean {
   return (
     pod.uid === pin.podUid &&
@@ -25,7 +25,7 @@ function isSame(pod: Pod, pin: PodPin | ServerPin): boolean {
   );
 }
 
-/** The ordinal of the pod that is meant, if it is still there. */
+/** The ordinal of the targeted pod, or -1 if it is gone. */
 function find(world: World, pin: PodPin | ServerPin, rules: Rules): number {
   const ordinal = world.pods.findIndex((pod, index) =>
     rules.checksPins ? isSame(pod, pin) : pin.pod === `consul-${index}`,
@@ -60,14 +60,17 @@ function save(
   return 'done';
 }
 
-/** What they were given goes; those that are not reached keep it. */
+/** Removes `peers.json` from the reachable servers. */
 export function unstage(world: World, servers: readonly Server[]): Outcome {
   const reached = servers.filter(server => isReached(world, server));
   for (const server of reached) server.staged = '';
   return reached.length === servers.length ? 'done' : 'unknown';
 }
 
-/** The first one alone has a vote: once it has started again, the others follow it as they are. */
+/**
+ * Only the first server is a voter. Once it has restarted, the others follow it
+ * without a restart.
+ */
 function recover(
   world: World,
   { servers, peers }: RepairAction & { type: 'recover-peers' },
@@ -86,10 +89,11 @@ function recover(
   }
   if (end === 'prepared') return 'done';
   cross();
-  // All are ended at once, so that none leads on while others start; the best one may be the last to be there again.
-  const told = [...left].reverse().slice(0, end ? 1 : undefined);
-  for (const server of told) server.runs = false;
-  for (const { ordinal } of told) restartContainer(world, ordinal);
+  // All servers stop together, so none stays the leader while others restart.
+  // The best survivor may restart last.
+  const restarted = [...left].reverse().slice(0, end ? 1 : undefined);
+  for (const server of restarted) server.runs = false;
+  for (const { ordinal } of restarted) restartContainer(world, ordinal);
   return 'done';
 }
 
@@ -98,7 +102,7 @@ function restore(world: World, snapshot: string): Outcome {
     server => server.leads && isReached(world, server),
   );
   if (!leader) return 'unknown';
-  // It has our key.
+  // The cluster already has the marker key.
   if (leader.log.startsWith(snapshot)) return 'done';
   for (const server of followersOf(world, leader)) {
     Object.assign(server, { log: snapshot, base: snapshot.length });
@@ -106,7 +110,7 @@ function restore(world: World, snapshot: string): Outcome {
   return 'done';
 }
 
-/** Whether every server of the set has the same entries. */
+/** Whether every server of the StatefulSet has the same entries. */
 export function isAlike(world: World): boolean {
   const logs = world.pods.map(
     pod => serverIn(world, pod) && entriesOf(serverIn(world, pod)!.log),
@@ -114,7 +118,7 @@ export function isAlike(world: World): boolean {
   return logs.every(log => log === logs[0]);
 }
 
-/** It is tried for long enough that whoever has started again follows the leader. */
+/** Verification is retried until every restarted server follows the leader. */
 function verify(world: World): Outcome {
   const areThere = world.pods.every(pod => {
     const server = serverIn(world, pod);
@@ -126,7 +130,7 @@ function verify(world: World): Outcome {
 
 interface Way {
   isRepeated: boolean;
-  /** Looks at all that has to be true, right before data are given up. */
+  /** Checks the invariants of the point of no return. */
   cross: () => void;
   rules: Rules;
 }
@@ -174,9 +178,9 @@ function perform(
 }
 
 /**
- * What an executor does after it has decided, be it late.
+ * Executes a decision, possibly late.
  *
- * @param end - where it dies.
+ * @param end - When the executor crashes.
  */
 export function applyMove(
   world: World,

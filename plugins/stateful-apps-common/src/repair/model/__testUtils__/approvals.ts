@@ -7,7 +7,7 @@ type Approval = Pick<
   'name' | 'acceptsLoss' | 'acceptsStaleSurvivor'
 >;
 
-/** What people give who are asked for their consent: all of it, or not all that there may be to accept. */
+/** A complete approval, and approvals that each lack one part. */
 export const APPROVALS: readonly Approval[] = [
   { name: 'consul', acceptsLoss: true, acceptsStaleSurvivor: true },
   { name: 'consul', acceptsLoss: true },
@@ -15,7 +15,10 @@ export const APPROVALS: readonly Approval[] = [
   { name: 'another', acceptsLoss: true, acceptsStaleSurvivor: true },
 ];
 
-/** Whether a later leader wrote what was seen, and what the best log that is left does not have. */
+/**
+ * Whether a later leader wrote an observed entry that the best surviving log
+ * lacks.
+ */
 function isStale({ servers, told }: World, best: string): boolean {
   return servers.some(({ log }) =>
     [...told].some(
@@ -24,7 +27,9 @@ function isStale({ servers, told }: World, best: string): boolean {
   );
 }
 
-/** Whether a person has accepted all that a repair costs which keeps this log. */
+/**
+ * Whether an approval accepts the whole loss of a repair that keeps this log.
+ */
 export function acceptsAll(
   world: World,
   best: string,

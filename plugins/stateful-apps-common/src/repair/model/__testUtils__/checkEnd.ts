@@ -5,7 +5,10 @@ import { Rules } from './Rules';
 import { violate } from './violate';
 import { World } from './World';
 
-/** Looks whether any of these logs has all that the best survivor had, and what was written since. */
+/**
+ * Checks that these logs together have the best survivor's entries and all
+ * later writes.
+ */
 function requireKept(
   { repair }: World,
   logs: ReadonlyArray<string | undefined>,
@@ -20,8 +23,8 @@ function requireKept(
 }
 
 /**
- * Looks at a repair whose last step is done. It is called done at once: nobody
- * can know what happens to a server after it was looked at.
+ * Checks a repair as soon as its last step is done. It cannot be blamed for
+ * what happens to a server afterwards.
  */
 export function checkDone(world: World, rules: Rules) {
   const { run } = world.repair!;
@@ -39,17 +42,18 @@ export function checkDone(world: World, rules: Rules) {
   if (!isSaid) violate(rules, 'I4', `It was told of ${atLeast}.`);
 }
 
-/** Looks at a repair that has ended. */
+/** Checks a repair that has ended. */
 export function checkEnd(world: World, rules: Rules) {
   const { run, isBeyond, missing, isDisturbed, hasRescue } = world.repair!;
-  // Nobody can tell a server who is left that would not read it.
+  // A server without `peers.info` cannot be recovered.
   const isDeaf = world.servers.some(({ lacksInfo }) => lacksInfo);
   const mayStop = missing === 'before' && run.state === 'stopped';
   const mayFail = isDisturbed || isDeaf || missing === 'now' || mayStop;
   if (!mayFail && run.state !== 'done') {
     violate(rules, 'I5', `Nothing else went wrong, and it ended: ${run.why}`);
   }
-  // It would be read at the next start, whenever that is: a person has to know.
+  // Consul would read a leftover file at its next start, so the report must
+  // mention it.
   const isStaged = world.pods.some(pod => serverIn(world, pod)?.staged);
   const isTold =
     run.state === 'needs-person' && run.why?.includes('raft/peers.json');
@@ -61,7 +65,7 @@ export function checkEnd(world: World, rules: Rules) {
       violate(rules, 'I5', `It stopped: ${run.why}`);
     }
   }
-  // Whoever disturbs it may take the last data away by himself.
+  // Outside interference can itself delete the last copy.
   if (run.state === 'needs-person' && !isDisturbed) {
     const left = world.pods.map(pod => serverIn(world, pod)?.log);
     requireKept(world, left, rules);

@@ -3,7 +3,10 @@ import { Rules } from './Rules';
 import { violate } from './violate';
 import { Repair, Server, World } from './World';
 
-/** Whether a server runs, or would run again with its data once its machine or pod is back. */
+/**
+ * Whether a server runs, or would run with its data once its host or pod
+ * returns.
+ */
 function canGoOn({ storage, machines, pods }: World, server: Server): boolean {
   if (server.runs) return true;
   const pod = pods.find(({ uid }) => uid === server.podUid);
@@ -11,7 +14,7 @@ function canGoOn({ storage, machines, pods }: World, server: Server): boolean {
   return machines[server.machine] !== 'up' || pod.isScaledAway;
 }
 
-/** Looks at all that has to be true right before data are given up. */
+/** Checks the invariants that must hold just before data is given up. */
 export function checkPointOfNoReturn(
   world: World,
   repair: Repair,
@@ -32,7 +35,8 @@ export function checkPointOfNoReturn(
   if (ahead) violate(rules, 'I2', `It would have been ${ahead.id}.`);
   for (const server of world.servers) {
     const isLeftOut = !kept.has(server.id) && server.log !== '';
-    // A person who says so of a node is believed; what follows if it is wrong is looked at later. A server of no pod has to have left raft as well.
+    // A host-off confirmation is trusted; wrong confirmations are checked
+    // later. A server without a pod must also have left Raft.
     if (isLeftOut && !isSaidOff(server) && canGoOn(world, server)) {
       violate(rules, 'I1', `It was ${server.id}.`);
     }

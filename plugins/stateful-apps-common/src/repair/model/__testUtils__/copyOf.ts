@@ -1,6 +1,6 @@
 import { World } from './World';
 
-/** A world of its own; what is read-only is shared. */
+/** Copies a state. Read-only parts are shared. */
 export function copyOf(world: World, event: string): World {
   const { repair } = world;
   return {

@@ -8,7 +8,10 @@ import { World } from './World';
 
 const LONG_BEFORE = '2026-11-22T14:00:00.000Z';
 
-/** Clients write, wherever they are let; whoever takes it has to know of all that others took. */
+/**
+ * Clients write to every reachable leader, which must have all writes that
+ * other leaders accepted.
+ */
 function writeMore(world: World, rules: Rules) {
   const writers = write(world);
   const { since, isBeyond } = world.repair ?? {};
@@ -23,7 +26,7 @@ function writeMore(world: World, rules: Rules) {
   }
 }
 
-/** The longest that anything takes has passed without an end. */
+/** Makes every timeout expire. */
 function beLate(world: World) {
   const { run } = world.repair!;
   run.approvedAt = LONG_BEFORE;
@@ -34,7 +37,7 @@ function beLate(world: World) {
   }));
 }
 
-/** What may go wrong by somebody's doing, or because machines are back. */
+/** Interference by users, and hosts that return. */
 function disturbances({ repair, machines }: World): WorldEvent[] {
   const events: WorldEvent[] = [];
   if (machines.includes('cut')) {
@@ -44,7 +47,8 @@ function disturbances({ repair, machines }: World): WorldEvent[] {
     events.push(['machines start', next => bringBack(next, 'off')]);
   }
   if (repair?.run.state !== 'running') return events;
-  // Whoever deletes the only server with data after it was repaired loses them by himself.
+  // Deleting the only server with data after the recovery is not the repair's
+  // fault.
   if (!repair.isBeyond) {
     events.push(
       ['somebody deletes consul-0', next => replacePod(next, 0)],
@@ -71,7 +75,7 @@ function disturbances({ repair, machines }: World): WorldEvent[] {
   ];
 }
 
-/** What follows upon a loss: it is over, or lasts for longer than others wait. */
+/** What follows a loss: it ends, or it outlasts the timeouts. */
 function sequels(world: World): WorldEvent[] {
   const { repair, pods, machines, isUnnoticed } = world;
   const { run, decision } = repair!;
@@ -82,7 +86,7 @@ function sequels(world: World): WorldEvent[] {
   if (isHeld && !isUnnoticed) {
     events.push(disruptive('the pods of lost nodes are deleted', evict));
   }
-  // Whoever takes long to do what it has decided has lost its lock.
+  // An executor that delays a decision this long has lost its lock.
   const isWaiting =
     run.state === 'running' &&
     !decision &&
@@ -104,7 +108,9 @@ function rollOut({ pods }: World): WorldEvent[] {
   ];
 }
 
-/** What everybody else does meanwhile; during a repair, one thing at most goes wrong. */
+/**
+ * Every event outside the executor. At most one fault occurs during a repair.
+ */
 export function environmentEvents(world: World, rules: Rules): World[] {
   const { repair } = world;
   const events: WorldEvent[] = [];

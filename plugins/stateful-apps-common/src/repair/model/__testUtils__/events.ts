@@ -8,9 +8,9 @@ function letter(world: World): string {
   return LETTERS[world.made - 1];
 }
 
-/** The server in the pod that Kubernetes has now. */
+/** The server in the current pod. */
 export function serverIn({ servers }: World, { uid }: Pod): Server | undefined {
-  // One that started later is the one of now.
+  // The most recently started server is the current one.
   return [...servers].reverse().find(({ podUid }) => podUid === uid);
 }
 
@@ -44,7 +44,7 @@ const NEW_POD = {
   isScaledAway: false,
 };
 
-/** A healthy cluster, one server a machine, with one entry written. */
+/** A healthy cluster with one server per host and one written entry. */
 export function healthy(storage: World['storage'], size: number): World {
   const world: World = {
     storage,
@@ -75,7 +75,10 @@ export function healthy(storage: World['storage'], size: number): World {
   return world;
 }
 
-/** Every leader that clients reach writes what they ask for; these are returned. */
+/**
+ * Writes an entry through every leader that clients reach, and returns those
+ * leaders.
+ */
 export function write(world: World): Server[] {
   const writers = world.servers.filter(
     ({ leads, machine }) =>
@@ -93,7 +96,10 @@ export function write(world: World): Server[] {
   return writers;
 }
 
-/** A server that starts on its data takes the configuration that was left for it, whoever started it. */
+/**
+ * A server that restarts on its data applies any `peers.json`, whatever caused
+ * the restart.
+ */
 function restart({ repair }: World, server: Server) {
   Object.assign(server, { runs: true, leads: false, hangs: false });
   if (!server.staged) return;
@@ -105,7 +111,7 @@ function restart({ repair }: World, server: Server) {
   if (repair) repair.isBeyond = true;
 }
 
-/** The pod goes by force: its kubelet hears of it when it can. */
+/** Force-deletes a pod. Its kubelet sees that once it is reachable. */
 export function replacePod(
   world: World,
   ordinal: number,
@@ -125,7 +131,7 @@ export function replacePod(
     { ordinal, from, to, isLongAgo: false },
   ];
   const claim = pod.claim + (wipesClaim ? 1 : 0);
-  // Where its machine is lost, it finds a place beside another.
+  // If its host is lost, the pod is scheduled on another host.
   const machine =
     world.machines[pod.machine] === 'up'
       ? pod.machine
@@ -140,7 +146,7 @@ export function replacePod(
   elect(world);
 }
 
-/** The pod goes as others do: its node has to end it first. */
+/** Deletes a pod gracefully, so its node must stop it first. */
 export function deletePod(world: World, ordinal: number) {
   const pod = world.pods[ordinal];
   if (world.machines[pod.machine] !== 'up') {
@@ -152,7 +158,7 @@ export function deletePod(world: World, ordinal: number) {
   replacePod(world, ordinal);
 }
 
-/** The process ends, and Kubernetes starts the container again in the same pod. */
+/** Restarts the container within the same pod. */
 export function restartContainer(world: World, ordinal: number) {
   const pod = world.pods[ordinal];
   if (pod.isPending) return;
@@ -167,7 +173,7 @@ export function restartContainer(world: World, ordinal: number) {
   elect(world);
 }
 
-/** A server of no pod joins, on a machine of its own. */
+/** A server outside the StatefulSet joins, on its own host. */
 export function joinFromOutside(world: World): Server {
   const machine = world.machines.push('up') - 1;
   start(world, world.pods.length, { uid: '', machine });
@@ -175,7 +181,7 @@ export function joinFromOutside(world: World): Server {
   return world.servers[world.servers.length - 1];
 }
 
-/** Minutes go by: kubelets end what Kubernetes no longer has, and servers join whoever leads. */
+/** Minutes pass: kubelets stop deleted pods, and servers join the leader. */
 export function passTime(world: World) {
   const present = new Set(['', ...world.pods.map(({ uid }) => uid)]);
   for (const server of world.servers) {
@@ -196,7 +202,7 @@ export function passTime(world: World) {
   elect(world);
 }
 
-/** What was cut off is reached again, or the machines start again. */
+/** Heals the partition, or powers the hosts on. */
 export function bringBack(world: World, state: 'cut' | 'off') {
   world.machines.forEach((machine, index) => {
     if (machine !== state) return;
@@ -210,7 +216,7 @@ export function bringBack(world: World, state: 'cut' | 'off') {
   elect(world);
 }
 
-/** A server hangs, and answers nobody, until it goes on. */
+/** Makes a server hang or resume. */
 export function hang(world: World, ordinal: number, hangs: boolean) {
   const server = serverIn(world, world.pods[ordinal]);
   if (!server || server.hangs === hangs) return;
@@ -218,7 +224,7 @@ export function hang(world: World, ordinal: number, hangs: boolean) {
   elect(world);
 }
 
-/** Machines lose their power, or their link to all others. */
+/** Powers hosts off, or partitions them from the others. */
 export function lose(world: World, machines: number[], how: 'cut' | 'off') {
   for (const machine of machines) {
     world.machines[machine] = how;

@@ -12,7 +12,7 @@ import { Rules } from './Rules';
 import { violate } from './violate';
 import { World } from './World';
 
-/** A person reads the plan that there is, and approves it, more or less. */
+/** An operator approves the current plan, completely or in part. */
 export function approve(world: World, rules: Rules): World[] {
   const inputs = observe(world);
   const made = planRepair(inputs)!;
@@ -64,7 +64,9 @@ export function approve(world: World, rules: Rules): World[] {
   });
 }
 
-/** What was prepared is taken away again; a person has to do so where a server is not reached. */
+/**
+ * Removes the staged `peers.json`. An unreachable server requires an operator.
+ */
 function takeBack(world: World, step: number) {
   const { run } = world.repair!;
   const { action } = run.plan.steps[step];
@@ -73,7 +75,7 @@ function takeBack(world: World, step: number) {
   const servers = world.servers.filter(({ id }) => ids.includes(id));
   if (unstage(world, servers) === 'done') return;
   run.state = 'needs-person';
-  run.why = 'Somewhere raft/peers.json may still lie.';
+  run.why = 'A raft/peers.json may still exist.';
 }
 
 function note(run: RepairRun, move: RepairMove) {
@@ -96,7 +98,10 @@ function note(run: RepairRun, move: RepairMove) {
   if (move.move === 'do' && move.why) run.why = move.why;
 }
 
-/** Looks whether a repair goes on beyond its point of no return though two histories run. */
+/**
+ * Checks that a repair past its point of no return does not continue while an
+ * excluded server runs.
+ */
 function checkAlarm(world: World, { move }: RepairMove, rules: Rules) {
   const { run, isBeyond } = world.repair!;
   if (!isBeyond || move === 'end') return;
@@ -106,14 +111,14 @@ function checkAlarm(world: World, { move }: RepairMove, rules: Rules) {
   if (other) violate(rules, 'G12', `It was ${other.id}.`);
 }
 
-/** Only what does nothing else begins by waiting. */
+/** Only `await` and `verify` steps start with a wait. */
 function isBeginning({ plan, steps }: RepairRun, step: number): boolean {
   const { action } = plan.steps[step];
   const isWaiting = action?.type === 'await' || action?.type === 'verify';
   return isWaiting && !steps[step].startedAt;
 }
 
-/** The executor looks, decides, and writes down what it is about to do. */
+/** The executor observes, decides and journals its intent. */
 function decide(world: World, rules: Rules): World[] {
   const { run } = world.repair!;
   const move = nextMove(run, observe(world), Infinity);
@@ -127,7 +132,7 @@ function decide(world: World, rules: Rules): World[] {
   if (move.move === 'take-back') takeBack(next, move.step);
   if (repair.run.state !== 'running') checkEnd(next, rules);
   if (move.move === 'pass') checkDone(next, rules);
-  // One that sleeps on would find nothing that it does not find now.
+  // A sleeper that wakes up even later reaches no new states.
   if ('step' in move && move.step > (repair.sleeper?.step ?? move.step) + 1) {
     repair.sleeper = undefined;
   }
@@ -137,7 +142,10 @@ function decide(world: World, rules: Rules): World[] {
   return [next];
 }
 
-/** What was decided is done; or its executor dies before, in the middle, or before it can say so. */
+/**
+ * The decision is executed, or the executor crashes before it, during it, or
+ * before recording the outcome.
+ */
 function carryOut(world: World, rules: Rules): World[] {
   const decision = world.repair!.decision!;
   const { step, fence } = decision;

@@ -10,22 +10,25 @@ import { Violation } from './Violation';
 import { World } from './World';
 
 export interface Exploration {
-  /** Number of different worlds that were reached. */
+  /** The number of distinct states reached. */
   states: number;
   /** Ways in which repairs ended, and how often. */
   ends: Map<string, number>;
   violation?: Violation;
-  /** What led to the violation, in the fewest events. */
+  /** The shortest sequence of events that leads to the violation. */
   trace?: string[];
 }
 
 interface Node {
   world: World;
-  /** Worlds from which it is reached without anybody else's doing. */
+  /** The states that reach this state without outside events. */
   from: Node[];
 }
 
-/** Whoever takes minutes to do what it has decided has lost its lock, and is a sleeper. */
+/**
+ * An executor that delays a decision for minutes has lost its lock, and is
+ * modeled as a sleeper.
+ */
 function minutesLater(world: World): World[] {
   if (world.repair?.decision) return [];
   const next = copyOf(world, 'time passes');
@@ -33,7 +36,7 @@ function minutesLater(world: World): World[] {
   return [next];
 }
 
-/** A repair that nobody disturbed, and that never ends though nothing more is to come. */
+/** Finds an undisturbed repair that can never end. */
 function findStuck(nodes: readonly Node[]): Node | undefined {
   const isRunning = ({ world: { repair } }: Node) =>
     repair?.run.state === 'running';
@@ -45,7 +48,9 @@ function findStuck(nodes: readonly Node[]): Node | undefined {
   });
 }
 
-/** Goes through every world that can be reached, the nearest first, until an invariant does not hold. */
+/**
+ * Searches all reachable states breadth-first, until an invariant is violated.
+ */
 export function explore(starts: World[], rules: Rules): Exploration {
   const seen = new Map<string, Node>();
   const ends = new Map<string, number>();
@@ -54,7 +59,7 @@ export function explore(starts: World[], rules: Rules): Exploration {
     const facts = factsOf(world);
     const unseen = facts + memoryOf(world);
     const before = seen.get(unseen);
-    // To look takes longer than to see that somebody has.
+    // Observing the cluster is slow, so look up the unobserved state first.
     if (before) return before;
     const key = facts + memoryOf(observeCluster(world));
     let node = seen.get(key);
@@ -77,7 +82,7 @@ export function explore(starts: World[], rules: Rules): Exploration {
       world = node.world;
       const state = world.repair?.run.state ?? 'refused';
       if (state !== 'running') ends.set(state, (ends.get(state) ?? 0) + 1);
-      // What comes after an end without a new cluster is a matter of other starts.
+      // Other start states cover what follows an unsuccessful repair.
       if (state === 'stopped' || state === 'needs-person') continue;
       executorEvents(world, rules).forEach(next => add(next, node));
       minutesLater(world).forEach(next => add(next, node));

@@ -4,7 +4,7 @@ import { Repair, World } from './World';
 const known = new Map<string, number>();
 const numbers = new WeakMap<object, number>();
 
-/** What is read-only is long, and mostly the same. */
+/** Interns read-only values, which are long and rarely differ. */
 function numberOf(value: object | undefined): number {
   if (!value) return -1;
   const before = numbers.get(value);
@@ -16,7 +16,7 @@ function numberOf(value: object | undefined): number {
   return number;
 }
 
-/** Of all instants, those by which the next step is measured. */
+/** Includes only the timestamps that affect the next step's timeout. */
 function ofRun({ plan, steps, state, isCancelled, approvedAt }: RepairRun) {
   const next = steps.findIndex(({ outcome }) => outcome !== 'done');
   return [
@@ -33,7 +33,7 @@ function ofRepair({ run, saved, ...others }: Repair) {
   return [ofRun(run), numberOf(saved), Object.values(others)];
 }
 
-/** All that is true in a world. */
+/** A key for the true state of the cluster. */
 export function factsOf({
   trace,
   record,
@@ -54,7 +54,10 @@ export function factsOf({
   ]);
 }
 
-/** What the backend remembers of it. Where both are the same, the same can happen. */
+/**
+ * A key for what the backend remembers. States with both keys equal have the
+ * same successors.
+ */
 export function memoryOf({ record, told, lossSeen }: World): string {
   return `${numberOf(record)} ${told} ${lossSeen}`;
 }

@@ -6,7 +6,7 @@ export const lengthOf = (log: string) => log.length / 2;
 /** Term of the last entry; 0 for an empty log. */
 export const lastTermOf = (log: string) => Number(log[log.length - 2] ?? 0);
 
-/** The letters by which entries are told apart, whatever their term. */
+/** The letters that identify the entries, without their terms. */
 export const entriesOf = (log: string) => log.replace(/\d/g, '');
 
 /** Raft's order: the later last term, then the longer log. Positive if `a` is ahead. */
@@ -17,10 +17,10 @@ export function compareLogs(a: string, b: string): number {
 type Log = Pick<Server, 'log' | 'base'>;
 
 /**
- * The log of a follower after its leader has replicated to it. Raft compares
- * terms and indexes, never content: what stands before the last entry of the
- * same index and term stays as it is, also where it is another history. Whoever
- * does not reach the end of the leader's snapshot gets that instead.
+ * A follower's log after replication. Raft compares terms and indexes, never
+ * content, so everything before the last matching entry is kept even if it has
+ * diverged. A follower that does not reach the end of the leader's snapshot
+ * gets that snapshot instead.
  */
 export function replicate({ log, base }: Log, follower: Log): Log {
   let end = Math.min(log.length, follower.log.length);

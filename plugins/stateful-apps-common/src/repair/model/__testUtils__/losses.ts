@@ -2,10 +2,10 @@ import { RepairAction } from '../../../model';
 import { bringBack, hang, lose, replacePod, serverIn } from './events';
 import { World } from './World';
 
-/** What happens, and how. */
+/** The name of an event, and its effect. */
 export type WorldEvent = [what: string, change: (next: World) => void];
 
-/** It goes wrong in a way after which the repair need not succeed. */
+/** A fault after which the repair need not succeed. */
 export function disruptive(what: string, change: WorldEvent[1]): WorldEvent {
   return [
     what,
@@ -17,7 +17,10 @@ export function disruptive(what: string, change: WorldEvent[1]): WorldEvent {
   ];
 }
 
-/** These change no server: what is lost before they are done may as well be lost right after. */
+/**
+ * These actions change no server, so a loss before them equals a loss right
+ * after them.
+ */
 const APART: ReadonlySet<RepairAction['type'] | undefined> = new Set([
   'prove-copy',
   'hold-clients',
@@ -40,7 +43,7 @@ function lossesOf(
       lose(next, [machine], 'off'),
     ),
   ];
-  // Whoever has decided already does not ask it.
+  // An executor that has already decided does not probe the server.
   if (!repair?.decision) {
     events.push([
       `${name} does not answer the backend`,
@@ -62,7 +65,10 @@ function mute(world: World, ordinal: number, isSlow: boolean) {
   if (server) server.isSlow = isSlow;
 }
 
-/** Everything that a repair may lose while it runs: of each server that it keeps, and of the first of the others, which may lead a new cluster. */
+/**
+ * Every loss during a repair. It affects each survivor, and the first other
+ * server, which may lead a new cluster.
+ */
 export function losses(world: World): WorldEvent[] {
   const { run, decision } = world.repair!;
   const { steps, survivors } = run.plan;
@@ -81,14 +87,14 @@ export function losses(world: World): WorldEvent[] {
     );
 }
 
-/** Kubernetes waits some minutes for a node, and then deletes its pods. */
+/** Kubernetes evicts the pods of a node that has been lost for some minutes. */
 export function evict({ pods, machines }: World) {
   for (const pod of pods) {
     if (machines[pod.machine] !== 'up') pod.isEnding = true;
   }
 }
 
-/** All that was lost is there again, as far as it can be. */
+/** Brings back everything that can return. */
 export function returnAll(world: World) {
   bringBack(world, 'cut');
   bringBack(world, 'off');

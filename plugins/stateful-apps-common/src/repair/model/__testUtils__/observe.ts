@@ -13,7 +13,7 @@ import { lastTermOf, lengthOf } from './logs';
 import { isReached } from './raft';
 import { Pod, Replacement, Server, World } from './World';
 
-/** The one instant at which all is looked at; what is of long ago was before it. */
+/** The fixed time of every observation. */
 export const NOW = '2026-11-22T15:00:00.000Z';
 export const JUST_NOW = '2026-11-22T14:59:57.000Z';
 export const LONG_AGO = '2026-11-22T14:50:00.000Z';
@@ -41,7 +41,10 @@ const addressOf = ({ ordinal, id }: Server) =>
 export const containerIdOf = ({ uid, container }: Pod) =>
   `containerd://${uid}-${container}`;
 
-/** When a pod gave way to another. Where nobody notices a cut, all may be long ago and its kubelet not have heard of it. */
+/**
+ * When a pod was replaced. During an unnoticed partition, that can be long ago
+ * without its kubelet having seen it.
+ */
 function instantOf(
   { machines, isUnnoticed }: World,
   { from, isLongAgo }: Replacement,
@@ -97,7 +100,7 @@ function claimFacts({ claim }: Pod, ordinal: number): ClaimFacts {
   };
 }
 
-/** Everybody whose name gossip knows. */
+/** All gossip members. */
 function membersOf(
   { servers }: World,
   reached: readonly Server[],
@@ -116,7 +119,7 @@ function membersOf(
   }));
 }
 
-/** What a server tells of itself and the others; nothing where it is not reached. */
+/** A server's probe, or `undefined` if the backend cannot reach it. */
 function probeOf(
   { servers }: World,
   server: Server,
@@ -176,7 +179,7 @@ function claimUidsOf({ storage }: World, ordinal: number, claim: number) {
   return uids;
 }
 
-/** What the backend would have gathered: nothing that it cannot see. */
+/** The inputs that the backend would gather, limited to what it can observe. */
 export function observe(world: World): AppInputs {
   const { pods, machines, replacements, saidOff, lossSeen } = world;
   const set = template.statefulSet;

@@ -4,7 +4,7 @@ import { entriesOf } from './logs';
 import { observe } from './observe';
 import { World } from './World';
 
-/** The backend looks at the cluster, and remembers what it has to. */
+/** The backend observes the cluster and updates its records. */
 export function observeCluster(world: World): World {
   const inputs = observe(world);
   const record = nextRaftRecord(world.record, inputs);

@@ -1,13 +1,16 @@
 import { compareLogs, replicate } from './logs';
 import { Server, World } from './World';
 
-/** Whether a server does what it is asked for. */
+/** Whether a server is reachable and responds. */
 export function isReached({ machines }: World, server: Server): boolean {
   const { runs, hangs, machine } = server;
   return runs && !hangs && machines[machine] === 'up';
 }
 
-/** Those that reach each other; what is cut off is so together. */
+/**
+ * The groups of servers that reach each other. All partitioned hosts form one
+ * group.
+ */
 function sidesOf({ servers, machines }: World): Server[][] {
   const on = (side: string) =>
     servers.filter(
@@ -32,7 +35,10 @@ export function followersOf(world: World, leader: Server): Server[] {
   return side.filter(({ id }) => leader.voters.includes(id));
 }
 
-/** Who leads goes on with it. Else anybody may win whose log is long enough for a quorum: the shortest such log is the worst that can happen. */
+/**
+ * A leader stays the leader. Otherwise any log that is long enough for a quorum
+ * can win, and the shortest is the worst case.
+ */
 function byTurn(a: Server, b: Server): number {
   const ahead = compareLogs(a.log, b.log);
   return Number(b.leads) - Number(a.leads) || (a.leads ? -ahead : ahead);
@@ -55,7 +61,7 @@ export function elect(world: World) {
         candidate.term = 1 + Math.max(...votes.map(({ term }) => term));
         candidate.leads = true;
       }
-      // A cluster that begins writes its configuration first.
+      // A new cluster first writes its configuration.
       candidate.log ||= `${candidate.term}-`;
       follow(candidate, votes);
       votes.forEach(it => free.delete(it));
@@ -67,7 +73,10 @@ export function elect(world: World) {
   for (const server of world.servers) if (!server.runs) server.leads = false;
 }
 
-/** Autopilot takes in whoever is there, whatever its log, and takes out whoever is not. */
+/**
+ * Autopilot adds every reachable server, whatever its log, and removes the
+ * others.
+ */
 export function join(world: World) {
   for (const side of sidesOf(world)) {
     for (const leader of side.filter(({ leads }) => leads)) {
@@ -79,7 +88,7 @@ export function join(world: World) {
   }
 }
 
-/** Empty servers that know of no others form a cluster once all are there. */
+/** Empty servers without peers form a cluster once all are running. */
 export function bootstrap(world: World) {
   const present = world.pods.map(({ uid }) =>
     world.servers.find(it => it.podUid === uid && it.runs),

@@ -15,8 +15,8 @@ import { elect } from './raft';
 import { World } from './World';
 
 /**
- * What became of a server: its pod was replaced and its data with it, its
- * machine was cut off or lost power, or it was cut off and its pod replaced.
+ * How a server was lost: its pod and data were replaced, its host was
+ * partitioned or powered off, or its pod was replaced during a partition.
  */
 export type ServerStatus = 'replaced' | 'cut' | 'off' | 'replaced while cut';
 
@@ -39,15 +39,15 @@ function suffer(
   });
 }
 
-/** What was cut off is reached again once nobody runs any more who was replaced. */
+/** Heals the partition after all replaced servers have stopped. */
 function healLater(world: World) {
   passTime(world);
   bringBack(world, 'cut');
 }
 
 /**
- * A cluster that has lost all servers but the first ones, each by its own fate.
- * The last entry was written after the backend had looked for the last time.
+ * A cluster in which only the first servers survive. The last entry was written
+ * after the backend's last observation.
  */
 export function lost(
   storage: World['storage'],
@@ -60,7 +60,10 @@ export function lost(
   return named(world, `${storage}: ${survivors} left, ${fates.join(', ')}`);
 }
 
-/** Of the two of five that are left, the first has missed the last entry, and has one of an earlier term that nobody else has. */
+/**
+ * Two of five servers survive. The first lacks the last entry, and has entries
+ * of an earlier term that no other server has.
+ */
 export function unequal(storage: World['storage']): World {
   const world = observeCluster(healthy(storage, 5));
   lose(world, [0], 'cut');
@@ -69,20 +72,23 @@ export function unequal(storage: World['storage']): World {
   write(world);
   suffer(world, 2, ['replaced', 'replaced', 'replaced']);
   healLater(world);
-  return named(world, `${storage}: the first of two that are left is behind`);
+  return named(world, `${storage}: the first of two survivors is behind`);
 }
 
-/** Of the three of seven that are left, only the first has the last entry, which a majority had. */
+/**
+ * Three of seven servers survive. Only the first has the last entry, which was
+ * committed.
+ */
 export function outnumbered(): World {
   const world = observeCluster(healthy('emptyDir', 7));
   lose(world, [1, 2], 'cut');
   write(world);
   suffer(world, 3, ['replaced', 'replaced', 'replaced', 'replaced']);
   healLater(world);
-  return named(world, 'emptyDir: two of the three that are left are behind');
+  return named(world, 'emptyDir: two of three survivors are behind');
 }
 
-/** The server that is furthest ahead joined while nobody looked, and hangs now. */
+/** The most up-to-date server joined unobserved, and now hangs. */
 export function unseen(): World {
   const world = healthy('emptyDir', 5);
   lose(world, [0], 'cut');
@@ -92,10 +98,13 @@ export function unseen(): World {
   serverIn(world, world.pods[4])!.hangs = true;
   for (const ordinal of [1, 2, 3]) replacePod(world, ordinal);
   bringBack(world, 'cut');
-  return named(world, 'emptyDir: a server that nobody knows hangs');
+  return named(world, 'emptyDir: an unobserved server hangs');
 }
 
-/** A roll-out has taken two of three with their data, and comes to the last one. */
+/**
+ * A rollout has replaced two of three servers and their data, and is about to
+ * replace the last.
+ */
 export function rollingOut(): World {
   const world = observeCluster(healthy('emptyDir', 3));
   write(world);
@@ -103,10 +112,13 @@ export function rollingOut(): World {
     replacePod(world, ordinal, true, `pod-next-${ordinal}`);
   }
   world.rollsOut = true;
-  return named(world, 'emptyDir: a roll-out is under way');
+  return named(world, 'emptyDir: a rollout is in progress');
 }
 
-/** One server of three is asked for. The others had new pods before, on the same claims. */
+/**
+ * Scaled from three servers to one. The other pods had been replaced earlier,
+ * on the same PVCs.
+ */
 export function scaledToOne(): World {
   const world = healthy('claim', 3);
   for (const ordinal of [2, 1]) replacePod(world, ordinal);
@@ -117,10 +129,13 @@ export function scaledToOne(): World {
     serverIn(world, pod)!.runs = false;
   }
   elect(world);
-  return named(world, 'claim: one server of three is asked for');
+  return named(world, 'claim: scaled from three servers to one');
 }
 
-/** While the server that is left was cut off, the others had another leader, who wrote more. */
+/**
+ * While the survivor was partitioned, the others elected another leader that
+ * wrote more entries.
+ */
 export function stale(): World {
   const world = healthy('emptyDir', 3);
   lose(world, [0], 'cut');
@@ -128,10 +143,13 @@ export function stale(): World {
   observeCluster(world);
   suffer(world, 1, ['replaced', 'replaced']);
   healLater(world);
-  return named(world, 'emptyDir: the one that is left missed a leader');
+  return named(world, 'emptyDir: the survivor missed a leader');
 }
 
-/** The two of four that are left went on alone once, each with another entry under the same number. */
+/**
+ * The two survivors of four have diverged: they have different entries at the
+ * same index.
+ */
 export function apart(): World {
   const world = lost('emptyDir', 2, 'replaced', 'replaced');
   const [, second] = world.servers;
@@ -146,34 +164,36 @@ export function withoutInfo(): World {
   return named(world, 'peers.info is missing');
 }
 
-/** One of the new pods finds no place. */
+/** One of the new pods cannot be scheduled. */
 export function withoutPlace(): World {
   const world = lost('container', 1, 'replaced', 'replaced');
   const [pod] = world.pods.slice(-1);
   pod.isPending = true;
   world.servers = world.servers.filter(({ podUid }) => podUid !== pod.uid);
-  return named(world, 'one pod finds no place');
+  return named(world, 'one pod is unschedulable');
 }
 
-/** Servers go on behind a cut, and their nodes are still called ready. */
+/** Servers keep running behind a partition, and their nodes are still Ready. */
 export function unnoticed(): World {
   const start = lost('emptyDir', 1, 'replaced while cut', 'replaced while cut');
-  return named({ ...start, isUnnoticed: true }, 'nobody notices the cut');
+  return named({ ...start, isUnnoticed: true }, 'the partition is unnoticed');
 }
 
 /** Nothing is lost. */
 export function whole(storage: World['storage']): World {
-  return named(healthy(storage, 3), `${storage}: all are well`);
+  return named(healthy(storage, 3), `${storage}: all are healthy`);
 }
 
-/** Somebody takes machines for dead that are only cut off. */
+/** Hosts are confirmed off, but are only partitioned. */
 export function wronglyConfirmedOff(): World {
   const world = lost('emptyDir', 1, 'replaced while cut', 'replaced while cut');
   world.saidOff = [`node-1@${LONG_AGO}`, `node-2@${LONG_AGO}`];
-  return named(world, 'and the machines are said to be off');
+  return named(world, 'and the hosts are confirmed off');
 }
 
-/** A voter that runs outside of the set is taken for dead, and is only cut off. */
+/**
+ * A voter outside the StatefulSet is confirmed off, but is only partitioned.
+ */
 export function outsideVoterWronglyOff(): World {
   const world = healthy('emptyDir', 3);
   const { id, machine } = joinFromOutside(world);
@@ -182,10 +202,13 @@ export function outsideVoterWronglyOff(): World {
   lose(world, [machine], 'cut');
   suffer(world, 1, ['replaced', 'replaced']);
   world.saidOff = [`${id}@${lengthOf(world.servers[0].log)}`];
-  return named(world, 'emptyDir: a voter outside of the set is said to be off');
+  return named(
+    world,
+    'emptyDir: a voter outside the StatefulSet is confirmed off',
+  );
 }
 
-/** Machines, servers and claims are lost while the repair runs, too. */
+/** Hosts, servers and PVCs can also be lost while the repair runs. */
 export function losingMore(start: World): World {
   return named({ ...start, losesMore: true }, 'and more is lost meanwhile');
 }

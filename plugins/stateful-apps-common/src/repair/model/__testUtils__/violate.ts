@@ -1,7 +1,7 @@
 import { Rules } from './Rules';
 import { Invariant, Violation } from './Violation';
 
-/** Ends the exploration, unless this invariant is left out of it. */
+/** Ends the exploration, unless this invariant is ignored. */
 export function violate(
   { ignores }: Rules,
   invariant: Invariant,
