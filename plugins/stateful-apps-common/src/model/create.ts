@@ -1,5 +1,5 @@
 import { AppRef } from './ref';
-import { ClusterStatusView } from './view';
+import { ClusterStatusView } from './fleet';
 
 /**
  * Requests and responses for the preflight, creation and deletion of an app.

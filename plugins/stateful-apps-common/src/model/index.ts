@@ -4,6 +4,7 @@ export * from './create';
 export * from './detected';
 export * from './facts';
 export * from './failureModes';
+export * from './fleet';
 export * from './forecast';
 export * from './health';
 export * from './identityStates';

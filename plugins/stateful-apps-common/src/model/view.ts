@@ -328,87 +328,6 @@ export interface AppView {
   backup?: BackupStatus;
 }
 
-/**
- * One row of the fleet page and of the overview card. The enclosing list or
- * message reports how current it is. As JSON, a healthy app with three servers
- * takes about 170 bytes, and 45 more with an entity.
- *
- * @public
- */
-export interface AppSummary {
-  /** `cluster/namespace/name`, read by `parseAppId`. */
-  id: string;
-  kind: AppKindName;
-  state: HealthState;
-  /**
-   * The status message. Absent if the app is healthy, all replicas are ready,
-   * and the message adds nothing to `canLose`.
-   */
-  sentence?: string;
-  /**
-   * How many more server failures are tolerated before writes stop. Absent if
-   * unknown, or if the app has no quorum.
-   */
-  canLose?: number;
-  /** The durability of the least durable volume that holds data. */
-  storage: Survival;
-  /** One letter for the state of each replica; see `decodeIdentityStates`. */
-  identities: string;
-  /** As in {@link AppView}. Absent if there are none. */
-  entityRefs?: string[];
-  /**
-   * When the state last changed, in whole seconds. Absent until a change is
-   * observed.
-   */
-  changedAt?: string;
-  /** Absent unless backups are enabled for the app. */
-  backup?: BackupStatus;
-}
-
-/** The connection status of one cluster. @public */
-export interface ClusterStatusView {
-  name: string;
-  title?: string;
-  state: 'live' | 'partial' | 'stale' | 'failed' | 'loading';
-  /** Why, and what to do next, unless live. */
-  message?: string;
-  notLive: ResourceFreshness[];
-  /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
-  configProblems?: string[];
-}
-
-/** Response of `GET /apps`. @public */
-export interface AppListView {
-  items: AppSummary[];
-  /** The number of matching apps across all pages. */
-  total: number;
-  /**
-   * The number of apps by state, among those that the caller can read and that
-   * match every filter except the state filter.
-   */
-  counts: Record<HealthState, number>;
-  clusters: ClusterStatusView[];
-  /** Pass this as `cursor=` to get the next page. Absent on the last page. */
-  nextCursor?: string;
-  /** Revision of the whole fleet. */
-  revision: number;
-  asOf: string;
-  /** As in {@link AppView}. */
-  sentAt?: string;
-  /**
-   * Set while clusters are being read for the first time, so apps may be
-   * missing.
-   */
-  loading?: boolean;
-  /**
-   * Why the list is incomplete, each with its fix: clusters that cannot be
-   * listed and, with `entityRef=`, annotations that are invalid or name a
-   * missing or unreadable StatefulSet or cluster. Absent if the list is
-   * complete.
-   */
-  problems?: string[];
-}
-
 /** An entry of `GET /apps/{cluster}/{namespace}/{name}/history`. @public */
 export interface HistoryView {
   items: Array<{ ordinal: number } & ReplacementView>;
@@ -424,31 +343,4 @@ export type AppStreamMessage =
   | { type: 'view'; revision: number; view: AppView }
   | { type: 'heartbeat'; revision: number; asOf: string; sentAt?: string }
   | { type: 'gone'; revision: number; reason: string }
-  | { type: 'error'; revision: number; message: string };
-
-/**
- * Messages of `GET /events`, the fleet stream. A client first requests the
- * list, then the changes after its revision (`?after=`).
- *
- * - `changes`: new or changed rows, and apps that were deleted or are no longer
- * readable. If the status of any cluster changed, `clusters` lists all
- * clusters, and `problems` is set as in {@link AppListView}.
- * - `resync`: the changes since `after` are no longer available, or the
- * client's permissions have grown. Request the list again.
- *
- * @public
- */
-export type FleetStreamMessage =
-  | {
-      type: 'changes';
-      revision: number;
-      asOf: string;
-      sentAt?: string;
-      changed: AppSummary[];
-      removed: AppRef[];
-      clusters?: ClusterStatusView[];
-      problems?: string[];
-    }
-  | { type: 'heartbeat'; revision: number; asOf: string; sentAt?: string }
-  | { type: 'resync'; revision: number; reason: string }
   | { type: 'error'; revision: number; message: string };
