@@ -64,7 +64,7 @@ const ANSWERS: Array<
     'terminal sequences in an error',
     () =>
       text(`${ESCAPE}[2J${ESCAPE}]0;title\u0007\u202eno leader, honestly`, 500),
-    /status 500: .*no leader, honestly/,
+    /status 500 for .*: .*no leader, honestly/,
   ],
   [
     'nested lists without end',
