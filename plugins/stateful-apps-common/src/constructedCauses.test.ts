@@ -240,9 +240,11 @@ describe('a follower', () => {
     const { inputs, probes, follower, entries } = changed('consul-healthy');
     for (const entry of entries)
       entry.lastIndex = entry.nodeId === follower.nodeId ? 100 : 1000;
-    expect(verdictOf(inputs).sentence).toContain('900 entries shorter');
+    expect(verdictOf(inputs).sentence).toContain('900 entries behind');
     for (const probe of probes) probe.config = { maxTrailingLogs: 5000 };
-    expect(verdictOf(inputs).sentence).toBe('Healthy. Can lose 1 more server.');
+    expect(verdictOf(inputs).sentence).toBe(
+      'Healthy. Can tolerate 1 more server failure.',
+    );
   });
 });
 

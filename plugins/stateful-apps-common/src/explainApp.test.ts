@@ -16,30 +16,30 @@ function explain(name: FixtureName): string[] {
 }
 
 describe('explainApp', () => {
-  it('says how it is and what comes next before anything else', () => {
+  it('starts with the status and the next step', () => {
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { ref, verdict, asOf } = assessApp(inputs, 1);
     const lines = explain('consul-quorum-lost-survivor-has-data');
     expect(lines[0]).toBe(
-      `${ref.namespace}/${ref.name} on ${ref.cluster} needs a person, as of ${asOf}.`,
+      `${ref.namespace}/${ref.name} on ${ref.cluster} requires action, as of ${asOf}.`,
     );
     expect(lines[1]).toBe(verdict.sentence);
     expect(lines[2]).toContain(verdict.next?.sentence ?? '');
     const headings = lines.filter(line => /^[A-Z].*:$/.test(line));
     expect(headings.slice(0, 4)).toEqual([
-      'How that is known:',
-      'Identities:',
-      'What happened lately:',
-      'Advice:',
+      'Evidence:',
+      'Replicas:',
+      'Recent events:',
+      'Recommendations:',
     ]);
     for (const { object, field, value, at } of verdict.evidence) {
       expect(lines).toContain(`- ${object} ${field}: ${value} (${at})`);
     }
   });
 
-  it('names what could not be looked at', () => {
+  it('lists what could not be checked', () => {
     const lines = explain('rbac-no-claims');
-    const from = lines.indexOf('What could not be looked at:');
+    const from = lines.indexOf('Not checked:');
     expect(lines.slice(from).join('\n')).toMatch(
       /- persistentvolumeclaims: .*read role/,
     );

@@ -1,6 +1,6 @@
 import { AdviceView, AppView, HealthState, TimelineEntry } from './model';
 
-/** What an explanation is made of. @public */
+/** The inputs of {@link explainApp}. @public */
 export interface ExplainedApp {
   view: AppView;
   advice: AdviceView;
@@ -16,9 +16,8 @@ const STATES: Record<HealthState, string> = {
 };
 
 /**
- * How an app is, how that is known, what is expected next, what happened lately
- * and what would make it bear more, as text for somebody who has no board to
- * look at.
+ * An app's status, evidence, next step, recent events and recommendations as
+ * plain text, for readers without the UI.
  *
  * @public
  */

@@ -51,7 +51,7 @@ describe('parseLogLine', () => {
     }
   });
 
-  it('knows that the last words of a kubelet are no line of the log', () => {
+  it("ignores the kubelet's error at the end of a stream", () => {
     for (const line of [
       'rpc error: code = NotFound',
       '',
@@ -68,7 +68,7 @@ describe('releaseLogEntries', () => {
     since,
   });
 
-  it('waits for a pod whose lines take longer on their way', () => {
+  it('waits for a pod whose lines arrive late', () => {
     const early = hold(entry('a', 10), 100);
     const late = hold(entry('b', 5), 250);
     const first = releaseLogEntries([early], { until: 90, most: 10 });
@@ -77,7 +77,7 @@ describe('releaseLogEntries', () => {
     expect(second).toEqual({ ready: [late.entry, early.entry], held: [] });
   });
 
-  it('holds back no more than it may', () => {
+  it('buffers no more than the limit', () => {
     const held = [3, 1, 2].map(ms => hold(entry('a', ms), 100));
     const { ready, held: left } = releaseLogEntries(held, {
       until: 0,
@@ -123,7 +123,7 @@ describe('releaseLogEntries', () => {
           out.push(...released.ready);
           held = released.held;
         }
-        // The delays are shorter than what is waited, so the merge is exact.
+        // The delays are shorter than the buffer time, so the merge is exact.
         expect(out.map(({ time }) => time)).toEqual(
           coming.map(each => each.entry.time).sort(),
         );

@@ -1,16 +1,16 @@
 import { cleanText } from './lib/text';
 import { ContainerFacts, LogEntry, PodFacts } from './model';
 
-/** Longest text of a line that is kept. */
+/** Longer lines are truncated. */
 const MAX_LENGTH = 4096;
 
 const LINE =
   /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)(?: (.*))?$/s;
 
 /**
- * A line as `kubectl logs --timestamps` prints it; nothing where it has no
- * instant, as the words have with which a kubelet breaks off. Nodes write
- * instants in their own time zone.
+ * Parses a line of `kubectl logs --timestamps` and converts its timestamp,
+ * which is in the node's time zone, to UTC. Returns `undefined` for a line
+ * without one, such as the kubelet's error at the end of a stream.
  *
  * @public
  */
@@ -34,8 +34,8 @@ function inUtc(instant: string): string | undefined {
 }
 
 /**
- * Adds entries to a list that is in the order of time, each where it belongs.
- * One of an instant that is there already comes after it.
+ * Inserts entries into a list that is sorted by time. A new entry follows
+ * existing ones with the same timestamp.
  *
  * @public
  */
@@ -49,24 +49,24 @@ export function insertLogEntries<T extends { time: string }>(
   );
   let end = list.length;
   while (end > 0 && list[end - 1].time > first) end -= 1;
-  // Most come after all that there are, in their order.
+  // Most entries arrive in order, so only the tail needs sorting.
   const later = [...list.slice(end), ...added].sort(
     (a, b) => Number(a.time > b.time) - Number(a.time < b.time),
   );
   return [...list.slice(0, end), ...later];
 }
 
-/** An entry that waits for others that were written before it and come later. @public */
+/** An entry that is buffered in case earlier entries arrive late. @public */
 export interface HeldLogEntry {
   entry: LogEntry;
-  /** When it came, in milliseconds by the reader's clock. */
+  /** When it arrived, in milliseconds on the reader's clock. */
   since: number;
 }
 
 /**
- * Brings what several containers wrote into the order of its time: gives those
- * that came no later than `until`, and with them all that were written before.
- * Of the others no more than `most` are held back.
+ * Merges the logs of several containers by time. Releases the entries that
+ * arrived by `until`, and all entries written before them. At most `most`
+ * entries stay buffered.
  *
  * @public
  */
@@ -85,7 +85,7 @@ export function releaseLogEntries(
   };
 }
 
-/** Those of one instant stay in the order in which they came. */
+/** Entries with the same timestamp keep their arrival order. */
 function byTime(
   { entry: a }: HeldLogEntry,
   { entry: b }: HeldLogEntry,
@@ -95,21 +95,21 @@ function byTime(
 
 /** One run of a container whose log can be read. @public */
 export interface LogSource {
-  /** Another one after each restart. */
+  /** Changes with each restart. */
   id: string;
   pod: string;
   podUid: string;
   container: string;
-  /** Left out for the run before the last restart. */
+  /** Absent for the run before the last restart. */
   containerId?: string;
   isRunning: boolean;
   startedAt?: string;
 }
 
 /**
- * The containers whose logs can be read: those that run or have run, or with
- * `previous` the runs before the last restart of each. In the order of
- * ordinals, then of the pod's specification.
+ * The container runs whose logs can be read: the latest ones or, with
+ * `previous`, those before the last restart. Sorted by ordinal, then as in the
+ * pod spec.
  *
  * @public
  */
@@ -154,8 +154,8 @@ function previousRun({ lastTermination, restartCount }: ContainerFacts) {
 }
 
 /**
- * Reason and exit code of a run that is over, in the words of Kubernetes;
- * empty where the pod is gone with it.
+ * The Kubernetes reason and exit code of a finished run. Empty if the pod is
+ * gone.
  *
  * @public
  */

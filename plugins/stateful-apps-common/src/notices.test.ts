@@ -22,8 +22,8 @@ function view(
     verdict: {
       state,
       reason,
-      sentence: 'How it is.',
-      next: { sentence: 'What to do.' },
+      sentence: 'The status.',
+      next: { sentence: 'The next step.' },
       evidence: [],
     },
   };
@@ -49,20 +49,20 @@ const stale: ResourceFreshness = {
 };
 
 describe('nextNotice', () => {
-  it('tells how it is and what to do once that has stood for a while', () => {
+  it('sends the status and the next step after the delay', () => {
     expect(next({ since: ago(20_000) })).toEqual({ againMs: 40_000 });
     const { ref } = view('needs-person');
     expect(next({})).toEqual({
       notice: {
         told: 'needs-person QuorumLost',
-        title: `${ref.namespace}/${ref.name} on ${ref.cluster} needs a person`,
-        description: 'How it is. What to do.',
+        title: `${ref.namespace}/${ref.name} on ${ref.cluster} requires action`,
+        description: 'The status. The next step.',
         severity: 'high',
       },
     });
   });
 
-  it('tells once, and again only when it is another matter by then', () => {
+  it('notifies once, and again only for a different reason', () => {
     const told = 'needs-person QuorumLost';
     expect(next({ told })).toEqual({});
     const worse = { told, view: view('needs-person', 'AllLost') };
@@ -70,11 +70,11 @@ describe('nextNotice', () => {
       againMs: MINUTE,
     });
     expect(next(worse).notice?.told).toBe('needs-person AllLost');
-    // It was graver before.
+    // The notified state was more severe.
     expect(next({ told, view: view('unknown'), since: ago(1e9) })).toEqual({});
   });
 
-  it('tells that it is over, when somebody was told that it had begun', () => {
+  it('reports the recovery if the problem was notified', () => {
     const healthy = { view: view('healthy', 'Healthy') };
     expect(next(healthy)).toEqual({});
     const told = 'needs-person QuorumLost';
@@ -87,7 +87,7 @@ describe('nextNotice', () => {
     expect(notice?.told).toBeUndefined();
   });
 
-  it('tells that writes are still refused when the quorum should be back', () => {
+  it('reports that writes still fail when the quorum is overdue', () => {
     const away = view('healing', 'QuorumAway');
     const backIn = (ms: number): AppView => ({
       ...away,
@@ -96,7 +96,7 @@ describe('nextNotice', () => {
         next: { sentence: 'Its container starts.', by: ago(-ms) },
       },
     });
-    // A drain or a roll-out may take as long.
+    // A drain or a rollout may take this long.
     expect(next({ view: backIn(0) })).toEqual({ againMs: 2 * MINUTE });
     let reasonSince = ago(3 * MINUTE);
     expect(next({ view: backIn(30_000), reasonSince })).toEqual({
@@ -104,18 +104,18 @@ describe('nextNotice', () => {
     });
     expect(next({ view: backIn(0), reasonSince }).notice).toMatchObject({
       told: 'healing QuorumAway',
-      title: expect.stringMatching(/ still refuses writes$/),
-      description: 'How it is. Its container starts.',
+      title: expect.stringMatching(/ is still failing writes$/),
+      description: 'The status. Its container starts.',
       severity: 'high',
     });
-    // Nobody can tell when, or it is put off again and again.
+    // There is no expected time, or it keeps being postponed.
     expect(next({ view: away })).toEqual({ againMs: 4 * MINUTE });
     reasonSince = ago(5 * MINUTE);
     expect(next({ view: away, reasonSince }).notice).toBeDefined();
     expect(next({ view: backIn(30_000), reasonSince }).notice).toBeDefined();
   });
 
-  it('tells how it goes on with writes that were refused for long', () => {
+  it('follows up after a notification about failing writes', () => {
     const told = 'healing QuorumAway';
     expect(next({ told, view: view('healing', 'QuorumAway') })).toEqual({});
     expect(next({ told, view: view('healing', 'Healing') })).toEqual({});
@@ -124,7 +124,7 @@ describe('nextNotice', () => {
     expect(notice?.title).toMatch(/is healthy again$/);
   });
 
-  it('waits as long when only the state is another than what was told', () => {
+  it('applies the delay again if only the state has changed', () => {
     const stuck = {
       told: 'healing QuorumAway',
       view: view('needs-person', 'QuorumAway'),
@@ -134,7 +134,7 @@ describe('nextNotice', () => {
     expect(next(stuck).notice?.told).toBe('needs-person QuorumAway');
   });
 
-  it('tells nobody of what else heals, however long it takes', () => {
+  it('does not notify about other automatic recovery, however long it takes', () => {
     const healing = { view: view('healing'), since: ago(1e9) };
     expect(next(healing)).toEqual({});
     expect(next({ ...healing, told: 'needs-person QuorumLost' })).toEqual({});
@@ -145,12 +145,12 @@ describe('nextNotice', () => {
     ['that is younger', { since: ago(4 * MINUTE) }, false],
     ['since the backend started', { wasKnown: false }, false],
     [
-      'as the cluster is out of sight',
+      'because the cluster is unreachable',
       { view: view('unknown', 'Unreadable', [stale]) },
       false,
     ],
     [
-      'while something may never be read',
+      'while a resource is forbidden',
       {
         view: view('unknown', 'QuorumUnknown', [
           { ...stale, resource: 'nodes', state: 'forbidden' },
@@ -158,7 +158,7 @@ describe('nextNotice', () => {
       },
       true,
     ],
-  ])('of what is unknown %s', (_, changes, isTold) => {
+  ])('for an unknown status %s', (_, changes, isTold) => {
     const since = ago(5 * MINUTE);
     const { notice } = next({ view: view('unknown'), since, ...changes });
     expect(notice !== undefined).toBe(isTold);

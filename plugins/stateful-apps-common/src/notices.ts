@@ -1,52 +1,63 @@
 import { AppView, HealthState, isWorse } from './model';
 
-/** What the owners of an app are told. @public */
+/** A notification for the owners of an app. @public */
 export interface Notice {
-  /** State and reason of the verdict, to be remembered until it is over; left out where the app is well again. */
+  /**
+   * The verdict's state and reason, to be stored until the app recovers. Absent
+   * in a recovery notification.
+   */
   told?: string;
   title: string;
-  /** How it is, and what to do next. */
+  /** The status message and the next step. */
   description: string;
   severity: 'high' | 'normal' | 'low';
 }
 
-/** What it hangs on whether the owners of an app are told something. @public */
+/** The inputs that decide whether to notify the owners of an app. @public */
 export interface NoticeCase {
   view: AppView;
-  /** The instant, ISO 8601. */
+  /** The current time, ISO 8601. */
   now: string;
   /** Since when the verdict has had its state. */
   since: string;
-  /** Since when it has had its reason. */
+  /** Since when the verdict has had its reason. */
   reasonSince: string;
-  /** Whether the app was known to be in any other state since the backend runs. */
+  /** Whether the app has had a known state since the backend started. */
   wasKnown: boolean;
-  /** What the owners were told, as `Notice.told` had it, while that is not over. */
+  /** `Notice.told` of the last notification, until the app recovers. */
   told?: string;
-  /** How long a verdict has to stand. */
+  /** How long a verdict must last before a notification. */
   delayMs: number;
 }
 
 /** @public */
 export interface NextNotice {
-  /** What to tell now. */
+  /** The notification to send now. */
   notice?: Notice;
-  /** After how many milliseconds it has to be looked at again, where nothing else changes. */
+  /** Milliseconds until the next evaluation, if nothing changes before. */
   againMs?: number;
 }
 
-/** Of what is only not known, or may heal by itself, somebody has to hear less soon. */
+/**
+ * Multiple of the delay for an unknown status, and the limit for one that may
+ * recover automatically.
+ */
 const LATER_DELAYS = 5;
 
-/** An ordinary drain or roll-out keeps a single server away for up to so long. */
+/**
+ * Multiple of the delay for which an ordinary drain or rollout can keep a
+ * single server down.
+ */
 const HEALING_DELAYS = 3;
 
 /**
- * Whether the owners of an app are to be told that it has become worse, or that
- * this is over. Nobody is told of what heals, unless writes are refused for
- * longer than expected, of what does not last, and of what is unknown only
- * because the backend has just started or cannot see the cluster: that is no
- * matter of the app's.
+ * Decides whether to notify the owners that an app has degraded or recovered.
+ * There is no notification for:
+ *
+ * - automatic recovery, unless writes fail for longer than expected;
+ * - a short-lived status;
+ * - a status that is unknown only because the backend has just started or
+ * cannot reach the cluster.
  *
  * @public
  */
@@ -64,7 +75,7 @@ export function nextNotice(item: NoticeCase): NextNotice {
   return againMs > 0 ? { againMs } : { notice: noticeOf(view, value) };
 }
 
-/** When a verdict has stood for long enough, in milliseconds since the epoch. */
+/** When a verdict has lasted long enough, in milliseconds since the epoch. */
 function dueAt(item: NoticeCase): number {
   const { view, told, delayMs } = item;
   const { state, next } = view.verdict;
@@ -73,11 +84,11 @@ function dueAt(item: NoticeCase): number {
   if (state === 'healing') {
     const soon = reasonSince + HEALING_DELAYS * delayMs;
     const late = reasonSince + LATER_DELAYS * delayMs;
-    // Each step that is late puts off what is expected.
+    // Each late step postpones the expected time, so cap it.
     const expected = next?.by ? Date.parse(next.by) : late;
     return Math.min(Math.max(soon, expected), late);
   }
-  // After what was told, another reason is news, and so is another state with the same reason.
+  // After a notification, a new reason or a new state restarts the delay.
   const isNews = told && state !== 'healthy';
   const start = isNews ? Math.max(since, reasonSince) : since;
   return start + (state === 'unknown' ? LATER_DELAYS : 1) * delayMs;
@@ -91,7 +102,7 @@ function stateOf(told: string): HealthState {
   return told.split(' ')[0] as HealthState;
 }
 
-const WORDS: Record<
+const PRESENTATION: Record<
   HealthState,
   { title: string; severity: Notice['severity'] }
 > = {
@@ -103,7 +114,7 @@ const WORDS: Record<
 
 function noticeOf({ ref, verdict }: AppView, value: string): Notice {
   const { state, sentence, next } = verdict;
-  const { title, severity } = WORDS[state];
+  const { title, severity } = PRESENTATION[state];
   return {
     ...(state !== 'healthy' && { told: value }),
     title: `${ref.namespace}/${ref.name} on ${ref.cluster} ${title}`,

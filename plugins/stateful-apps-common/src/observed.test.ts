@@ -182,7 +182,7 @@ describe('the survival of data', () => {
     [term('example.com/rack', 'r'), /and the node; usable on n1, n2 only/],
     [
       term('example.com/disk', 'c'),
-      /not known: no node matches.*example.com\/disk/,
+      /unknown whether it survives the node: no node matches.*example.com\/disk/,
     ],
     [term('topology.kubernetes.io/region', 'north'), /and the node\.$/],
   ])('with the node affinity %j', (selector, sentence) => {
@@ -221,7 +221,7 @@ describe('a leader that outlasts the loss of its voters', () => {
     expect(quorum?.sentence).toMatch(/is the leader, so writes succeed/);
     expect(quorum?.canLose).toBeUndefined();
     expect(verdict.state).not.toBe('healthy');
-    expect(verdict.sentence).not.toMatch(/refused/);
+    expect(verdict.sentence).not.toMatch(/Writes are failing/);
     expect(planRepair(inputs, { repair: 'quorum' }).steps).toEqual([]);
   });
 });
@@ -320,7 +320,7 @@ describe('a web server that answers 404', () => {
   it('fails if the annotation names the path', () => {
     expect(assess('/ok')).toMatchObject({
       reason: 'PageFails',
-      sentence: expect.stringContaining('answers /ok with status 404'),
+      sentence: expect.stringContaining('GET /ok returns status 404'),
     });
   });
 

@@ -6,7 +6,13 @@ import {
 /** Resource type of one stateful app; a resource is named `cluster/namespace/name`. @public */
 export const RESOURCE_TYPE_STATEFUL_APP = 'stateful-apps-app';
 
-/** Allows to see an app: its state, identities, volumes and members. No secrets are among them, and of env values and arguments only a fixed list of settings. @public */
+/**
+ * Allows viewing an app: its status, replicas, volumes and members. This
+ * includes no secrets, and only a fixed list of settings from env values and
+ * arguments.
+ *
+ * @public
+ */
 export const statefulAppsAppReadPermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({
@@ -15,7 +21,12 @@ export const statefulAppsAppReadPermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows to create an app or change one that was created here; decided on by cluster and namespace, as an app that does not exist yet has no owner. @public */
+/**
+ * Allows creating an app, or changing one that this plugin created. Decided by
+ * cluster and namespace, because a new app has no owner yet.
+ *
+ * @public
+ */
 export const statefulAppsAppCreatePermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({
@@ -24,7 +35,7 @@ export const statefulAppsAppCreatePermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows to delete an app that was created here. @public */
+/** Allows deleting an app that this plugin created. @public */
 export const statefulAppsAppDeletePermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({
@@ -33,7 +44,11 @@ export const statefulAppsAppDeletePermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows to read what the containers of an app write, which may hold secrets. @public */
+/**
+ * Allows reading an app's container logs, which may contain secrets.
+ *
+ * @public
+ */
 export const statefulAppsDiagnosticsReadPermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({
@@ -42,7 +57,7 @@ export const statefulAppsDiagnosticsReadPermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
-/** Allows to carry out, end and follow up repairs of an app. @public */
+/** Allows running, canceling and following up on repairs of an app. @public */
 export const statefulAppsRepairExecutePermission: ResourcePermission<
   typeof RESOURCE_TYPE_STATEFUL_APP
 > = createPermission({

@@ -1,6 +1,6 @@
 /**
- * Whole clusters for tests and for the dev app, and requests that walk all
- * options of the apps that can be created.
+ * Cluster fixtures for tests and the dev app, and create requests that cover
+ * every option.
  *
  * @packageDocumentation
  */

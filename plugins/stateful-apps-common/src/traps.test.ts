@@ -75,15 +75,15 @@ describe('advice and plans in recordings of Consul 1.14.11 and other apps', () =
     const inputs = readRecording(name);
     const request = { repair: 'restart-pod', ordinal: 0 } as const;
     expect(planRepair(inputs, request)?.steps.at(-1)?.expects).toMatch(
-      /^3 servers vote/,
+      /^3 servers are voters/,
     );
     const run = { ...runOf(quorumLostInputs()), request };
     expect(votersCondition.check(inputs, run).sentence).toMatch(
-      /^All (3 )?servers vote/,
+      /^All (3 )?servers are (healthy )?voters/,
     );
     expect(
       forecast(inputs, { type: 'scale', replicas: 0 }).sentence,
-    ).not.toMatch(/Nothing runs|data are lost/);
+    ).not.toMatch(/No pods run|data is lost/);
   });
 
   it('finish a restart if the leader runs in another StatefulSet', () => {

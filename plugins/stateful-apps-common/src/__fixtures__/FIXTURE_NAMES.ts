@@ -1,6 +1,6 @@
 import { FixtureName } from './FixtureName';
 
-/** All conditions that there are fixtures for. @public */
+/** The names of all fixtures. @public */
 export const FIXTURE_NAMES: readonly FixtureName[] = [
   'condemned-and-leftover',
   'configuration-missing',

@@ -1,4 +1,4 @@
-/** The conditions that there are fixtures for. @public */
+/** The name of a fixture. @public */
 export type FixtureName =
   | 'condemned-and-leftover'
   | 'configuration-missing'

@@ -13,7 +13,7 @@ function rbacNoClaims(): AppInputs {
     resource,
     state: 'forbidden' as const,
     since: inputs.now,
-    message: `The credential may not list ${resource}. Grant it the read role.`,
+    message: `Permission denied: cannot list ${resource}. Grant the read role.`,
     missingVerb: 'list' as const,
   }));
   return {
@@ -23,7 +23,9 @@ function rbacNoClaims(): AppInputs {
   };
 }
 
-/** The third server was left out by a repair, and has come back with its old data. */
+/**
+ * A repair excluded the third server, and it has returned with its old data.
+ */
 function excludedReturned(): AppInputs {
   const inputs = readInputs('consul-healthy');
   const { uid } = inputs.pods.find(({ ordinal }) => ordinal === 2)!;
@@ -32,7 +34,7 @@ function excludedReturned(): AppInputs {
   return { ...inputs, leftOut: [nodeId!] };
 }
 
-/** The third server answers the others, and not us. */
+/** The third server responds to the other servers, but not to probes. */
 function oneSilent(): AppInputs {
   const inputs = readInputs('consul-healthy');
   const { uid, name } = inputs.pods.find(({ ordinal }) => ordinal === 2)!;
@@ -44,14 +46,14 @@ function oneSilent(): AppInputs {
       {
         kind: 'timeout',
         endpoint: 'GET /v1/status/leader',
-        message: `${name} was not reached: The API server has not begun to answer within 3 s.`,
+        message: `Cannot reach ${name}: The API server did not respond within 3 s.`,
       },
     ],
   });
   return { ...inputs, probes };
 }
 
-/** The server that leads had left raft, and was told to go on alone. */
+/** The leader had left Raft and was then recovered alone with peers.json. */
 function outdatedDataLead(): AppInputs {
   const inputs = readInputs('consul-recreated-empty');
   const raft = inputs.raft!;
@@ -67,7 +69,7 @@ function staleWatch(): AppInputs {
       resource: 'pods',
       state: 'stale',
       since,
-      message: 'The watch is lost and is being opened again.',
+      message: 'The watch is lost and is reconnecting.',
     },
   ]);
 }
@@ -77,7 +79,7 @@ function probingOff(): AppInputs {
     ...readInputs('consul-persistent-healthy'),
     probes: new Map(),
     probingOff:
-      'Members are not asked: the cluster has no credential to probe with.',
+      'Permission denied: cannot get pods/proxy. Bind the probe role.',
   };
 }
 
@@ -114,8 +116,8 @@ function isRecorded(name: FixtureName): name is keyof typeof RECORDED {
 }
 
 /**
- * The inputs of one condition, for tests and for the dev app. Each call gives
- * a copy of its own.
+ * The inputs of a fixture, for tests and the dev app. Each call returns a new
+ * copy.
  *
  * @public
  */

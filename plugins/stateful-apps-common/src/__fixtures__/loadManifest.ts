@@ -2,7 +2,11 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parseAllDocuments } from 'yaml';
 
-/** The objects of one of the manifests that people use, as written anew in `manifests/`. @public */
+/**
+ * The objects of a file in `manifests/`, which imitates a widely used manifest.
+ *
+ * @public
+ */
 export function loadManifest(name: string): Array<Record<string, any>> {
   const file = join(__dirname, 'manifests', `${name}.yaml`);
   return parseAllDocuments(readFileSync(file, 'utf8')).map(document =>

@@ -8,7 +8,7 @@ function replaceOrdinal<T>(value: T, ordinal: number): T {
   return JSON.parse(text);
 }
 
-/** nginx with as many identities as wanted, each with a claim and a page of its own. @public */
+/** nginx with `count` replicas, each with its own PVC and page. @public */
 export function manyIdentities(count: number): AppInputs {
   const inputs = readInputs('web-two-identities');
   const [pod] = inputs.pods;

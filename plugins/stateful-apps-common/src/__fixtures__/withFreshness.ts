@@ -1,6 +1,6 @@
 import { AppInputs, ResourceFreshness } from '../model';
 
-/** The inputs with some resources in another state of freshness. @internal */
+/** The inputs with the freshness of some resources replaced. @internal */
 export function withFreshness(
   inputs: AppInputs,
   changes: readonly ResourceFreshness[],

@@ -21,7 +21,7 @@ describe('assessApp', () => {
     const directory = join(__dirname, '../__fixtures__', name);
 
     if (existsSync(directory)) {
-      it('gives the golden view', () => {
+      it('matches the golden view', () => {
         const path = join(directory, 'view.json');
         if (UPDATE) writeFileSync(path, `${JSON.stringify(view, null, 2)}\n`);
         expect(view).toEqual(JSON.parse(readFileSync(path, 'utf8')));
@@ -41,59 +41,71 @@ describe('assessApp', () => {
   });
 
   it.each<[FixtureName, string, string]>([
-    ['consul-healthy', 'healthy', 'Healthy. Can lose 1 more server.'],
-    ['consul-no-volume', 'healthy', 'Healthy. Can lose 1 more server.'],
+    [
+      'consul-healthy',
+      'healthy',
+      'Healthy. Can tolerate 1 more server failure.',
+    ],
+    [
+      'consul-no-volume',
+      'healthy',
+      'Healthy. Can tolerate 1 more server failure.',
+    ],
     [
       'consul-persistent-healthy',
       'healthy',
-      'Healthy. Can lose 1 more server.',
+      'Healthy. Can tolerate 1 more server failure.',
     ],
-    ['single', 'healthy', 'Healthy. One more loss stops writes.'],
-    ['web-two-identities', 'healthy', 'Healthy. 2 of 2 identities are ready.'],
+    ['single', 'healthy', 'Healthy. One more server failure stops writes.'],
+    ['web-two-identities', 'healthy', 'Healthy. 2 of 2 replicas are ready.'],
     [
       'web-same-page',
       'needs-person',
-      'web-same-0: It serves the same page as web-same-1, though each has a volume of its own. Also affected: web-same-1.',
+      'web-same-0: Serves the same page as web-same-1, although each replica has its own volume. Also affected: web-same-1.',
     ],
-    ['twenty-identities', 'healthy', 'Healthy. 20 of 20 identities are ready.'],
+    ['twenty-identities', 'healthy', 'Healthy. 20 of 20 replicas are ready.'],
     [
       'consul-one-lost-just-now',
       'healing',
-      'consul-headless-2: Its server is joining; it is not in raft yet. One more loss stops writes.',
+      'consul-headless-2: The server is joining; it is not in Raft yet. One more server failure stops writes.',
     ],
     [
       'consul-one-lost-healing',
       'healing',
-      'consul-headless-2: Its server is joining; it is not in raft yet. One more loss stops writes.',
+      'consul-headless-2: The server is joining; it is not in Raft yet. One more server failure stops writes.',
     ],
     [
       'consul-persistent-one-lost',
       'healing',
-      'consul-persistent-1: Its server is back at a new address that the others do not know yet. One more loss stops writes.',
+      'consul-persistent-1: The server is back at a new address that the other servers do not know yet. One more server failure stops writes.',
     ],
     [
       'consul-quorum-lost-survivor-has-data',
       'needs-person',
-      'Quorum is lost. Writes are refused: 1 of 3 voters is alive. consul-0 has the data up to index 40. Do not delete or restart consul-0: its data would be gone.',
+      'Quorum lost. Writes are failing: 1 of 3 voters is alive. consul-0 has the data up to index 40. Do not delete or restart consul-0: its data would be lost.',
     ],
     [
       'pending-no-storage',
       'needs-person',
-      'web-pending-0: Claim www-web-pending-0 is not bound: There is no storage class fast.',
+      'web-pending-0: PVC www-web-pending-0 is not bound: StorageClass fast does not exist.',
     ],
     [
       'condemned-and-leftover',
       'healing',
-      'web-shrinking-2: Not among the 2 replicas; is being removed.',
+      'web-shrinking-2: Being removed: the StatefulSet is scaled to 2 replicas.',
     ],
-    ['rbac-no-claims', 'healthy', 'Healthy. Can lose 1 more server.'],
-  ])('says of %s that it is %s: %s', (name, state, sentence) => {
+    [
+      'rbac-no-claims',
+      'healthy',
+      'Healthy. Can tolerate 1 more server failure.',
+    ],
+  ])('reports %s as %s: %s', (name, state, sentence) => {
     const { verdict } = assess(name);
     expect(verdict.state).toBe(state);
     expect(verdict.sentence).toBe(sentence);
   });
 
-  it('says what the quorum of a healthy Consul is counted from, and who says so', () => {
+  it('shows the evidence for a healthy quorum, and its source', () => {
     const inputs = loadFixture('consul-persistent-healthy');
     const [leader] = inputs.pods;
     expect(assessApp(inputs, 1).verdict.evidence).toEqual([
@@ -107,13 +119,13 @@ describe('assessApp', () => {
     ]);
   });
 
-  it('says of one identity that it is ready as one would', () => {
+  it('uses the singular for a single replica', () => {
     const { verdict } = assess('web-two-identities', inputs => {
       inputs.statefulSet.replicas = 1;
       inputs.statefulSet.status.readyReplicas = 1;
       inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
     });
-    expect(verdict.sentence).toBe('Healthy. Its one identity is ready.');
+    expect(verdict.sentence).toBe('Healthy. The only replica is ready.');
   });
 
   it.each<[FixtureName, number]>([
@@ -121,13 +133,13 @@ describe('assessApp', () => {
     ['consul-no-volume', 1500],
     ['consul-persistent-healthy', 1500],
     ['web-two-identities', 1500],
-    // What is wrong takes more words.
+    // Unhealthy views have longer messages.
     ['consul-one-lost-healing', 1800],
     ['consul-one-lost-just-now', 1800],
     ['consul-persistent-one-lost', 1800],
     ['consul-quorum-lost-survivor-has-data', 1800],
   ])(
-    'keeps the view of %s, as it is sent, below 6 kB and %i B with gzip',
+    'keeps the sent view of %s below 6 kB, and %i B with gzip',
     (name, zipped) => {
       const view = assessApp(loadFixture(name), Date.parse('2026-11-22'));
       view.sentAt = '2026-11-22T10:00:00.123Z';
@@ -147,7 +159,7 @@ describe('assessApp', () => {
     },
   );
 
-  it('keeps the view of three servers below 6 kB when nothing is left out', () => {
+  it('keeps the view of three servers below 6 kB with all optional fields', () => {
     const view = assess('consul-persistent-healthy', inputs => {
       inputs.entityRefs = ['component:default/consul-persistent'];
       inputs.usage = inputs.pods.map(pod => ({
@@ -172,7 +184,7 @@ describe('assessApp', () => {
     expect(JSON.stringify(sentView(view)).length).toBeLessThan(6000);
   });
 
-  it('does not call a killed server alive, though Consul still does', () => {
+  it('does not count a killed server as alive, although gossip still does', () => {
     const inputs = loadFixture('consul-one-lost-just-now');
     const gossip = [...inputs.probes.values()].flatMap(probe =>
       probe.kind === 'consul' ? probe.members ?? [] : [],
@@ -190,12 +202,12 @@ describe('assessApp', () => {
         name: 'consul-headless-2',
         gossip: 'unknown',
         voter: true,
-        error: 'Its pod is gone; the servers have not noticed yet.',
+        error: 'The pod is gone; the servers have not detected that yet.',
       }),
     );
   });
 
-  it('tells the survivor with the data from the empty ones', () => {
+  it('distinguishes the survivor with data from empty servers', () => {
     const view = assess('consul-quorum-lost-survivor-has-data');
     expect(
       view.identities.map(({ member }) => [
@@ -216,13 +228,13 @@ describe('assessApp', () => {
     expect(view.quorum?.leader).toBeUndefined();
   });
 
-  it('lists members without an identity below the board', () => {
+  it('lists members without a replica separately', () => {
     expect(assess('consul-healthy').otherMembers).toEqual([
       expect.objectContaining({ name: 'consul-client', role: 'client' }),
     ]);
   });
 
-  describe('what is unknown is never healthy', () => {
+  describe('unknown is never healthy', () => {
     const NEEDED: ResourceName[] = ['statefulsets', 'pods'];
 
     it('for every state of every resource, alone and together', () => {
@@ -276,7 +288,7 @@ describe('assessApp', () => {
       'poddisruptionbudgets',
       'controllerrevisions',
       'volumeattachments',
-    ])('and without %s only what is read from them degrades', resource => {
+    ])('and without %s only the fields derived from them degrade', resource => {
       const view = assess('consul-persistent-healthy', inputs => {
         const item = inputs.freshness.find(fact => fact.resource === resource)!;
         item.state = 'forbidden';
@@ -298,11 +310,11 @@ describe('assessApp', () => {
       expect(verdict).toMatchObject({
         state: 'unknown',
         reason: 'StillLoading',
-        sentence: `Not known yet: ${resource} are still being read.`,
+        sentence: `Unknown: still loading ${resource}.`,
       });
     });
 
-    it('and claims are not waited for by an app that has none', () => {
+    it('and an app without PVCs does not wait for them', () => {
       const { verdict } = assess('consul-no-volume', inputs => {
         inputs.freshness.find(
           fact => fact.resource === 'persistentvolumeclaims',
@@ -311,17 +323,17 @@ describe('assessApp', () => {
       expect(verdict.state).toBe('healthy');
     });
 
-    it('names the verb that is missing where claims are forbidden', () => {
+    it('names the missing verb if PVCs are forbidden', () => {
       const [identity] = assess('rbac-no-claims').identities;
       expect(identity.volumes[0]).toMatchObject({
         survival: 'unknown',
         sentence:
-          'Not known: persistentvolumeclaims may not be read (missing verb list).',
+          'Unknown: permission denied: cannot list persistentvolumeclaims.',
         claim: { phase: 'Unknown' },
       });
     });
 
-    it('says since when pods have not been heard of', () => {
+    it('reports since when the watch on pods is stale', () => {
       const view = assess('stale-watch');
       expect(view.verdict).toMatchObject({
         state: 'unknown',
@@ -332,18 +344,18 @@ describe('assessApp', () => {
       expect(view.identities[0].pod?.phase).toBe('Running');
     });
 
-    it('says why members were not asked', () => {
+    it('reports why members were not queried', () => {
       const view = assess('probing-off');
       expect(view.verdict).toMatchObject({
         state: 'unknown',
         reason: 'AccessPrevented',
         sentence:
-          'Quorum unknown: Members are not asked: the cluster has no credential to probe with.',
+          'Quorum unknown: Permission denied: cannot get pods/proxy. Bind the probe role.',
       });
       expect(view.quorum).toEqual({ sentence: expect.any(String) });
     });
 
-    it('does not count probes that are too old or of an earlier container', () => {
+    it('ignores probes that are too old or from an earlier container', () => {
       const old = assess('consul-healthy', inputs => {
         inputs.now = new Date(Date.parse(inputs.now) + 151_000).toISOString();
       });
@@ -359,7 +371,7 @@ describe('assessApp', () => {
     });
   });
 
-  it('counts the pods that share a node and have no place in the sentence', () => {
+  it('counts the pods on a shared node that do not fit in the sentence', () => {
     const { set } = assess('twenty-identities', inputs => {
       inputs.statefulSet.separation = { rules: [], requiredTerms: 0 };
       inputs.pods.forEach((pod, index) => {
@@ -371,7 +383,7 @@ describe('assessApp', () => {
     );
   });
 
-  it('is a function of its inputs, and leaves them as they are', () => {
+  it('is deterministic and does not modify its inputs', () => {
     for (const name of FIXTURE_NAMES) {
       const inputs = loadFixture(name);
       const before = JSON.stringify([inputs, [...inputs.probes]]);
@@ -381,7 +393,7 @@ describe('assessApp', () => {
     }
   });
 
-  it('assesses thousands of apps in the time of a look', () => {
+  it('assesses thousands of apps quickly', () => {
     const inputs = loadFixture('consul-persistent-healthy');
     for (let revision = 1; revision <= 2000; revision += 1) {
       expect(assessApp(inputs, revision).revision).toBe(revision);

@@ -27,7 +27,7 @@ function headlessState(context: AssessContext): SetView['serviceHeadless'] {
   return service.headless ? 'yes' : 'no';
 }
 
-/** The StatefulSet as a whole. @internal */
+/** The StatefulSet-level part of the view. @internal */
 function setView(context: AssessContext, rollout: Rollout): SetView {
   const { set, inputs } = context;
   const view: SetView = {
@@ -64,11 +64,12 @@ function setView(context: AssessContext, rollout: Rollout): SetView {
 }
 
 /**
- * Concludes from everything that was gathered about one app what it is now.
- * Pure: the same inputs give the same view. Does not throw.
+ * Derives the current status of an app from its collected facts. Pure; does not
+ * throw.
  *
- * @param inputs - all facts, and the instant.
- * @param revision - number that the view carries.
+ * @param inputs - the facts and the current time.
+ * @param revision - the revision number of the view.
+ *
  * @public
  */
 export function assessApp(inputs: AppInputs, revision: number): AppView {

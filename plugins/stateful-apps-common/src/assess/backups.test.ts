@@ -17,27 +17,24 @@ describe.each(LOST)('%s', name => {
   it.each([
     [
       60_000,
-      /saved the data less than an hour ago, at 2026-\d\d-\d\dT\d\d:\d\d/,
+      /backed up the data less than an hour ago, at 2026-\d\d-\d\dT\d\d:\d\d/,
     ],
-    [3_700_000, /saved the data an hour ago/],
-    [5 * 3_600_000, /saved the data 5 hours ago/],
-    [6 * 24 * 3_600_000, /saved the data 6 days ago/],
-    ['never' as const, /None is known here/],
-  ])(
-    'tells what can be restored of data that were saved so many ms ago: %s',
-    (savedAgoMs, words) => {
-      expect(nextWith(savedAgoMs)).toMatch(words);
-    },
-  );
+    [3_700_000, /backed up the data an hour ago/],
+    [5 * 3_600_000, /backed up the data 5 hours ago/],
+    [6 * 24 * 3_600_000, /backed up the data 6 days ago/],
+    ['never' as const, /No backup is known/],
+  ])('describes a repair backup of this age in ms: %s', (savedAgoMs, words) => {
+    expect(nextWith(savedAgoMs)).toMatch(words);
+  });
 
-  it('names what takes snapshots by the word of a person', () => {
+  it('names the snapshot tool from the annotation', () => {
     const inputs = loadFixture(name);
     inputs.savedAt = 'never';
     inputs.statefulSet.annotations = { [ANNOTATION_SNAPSHOTS]: 'cronjob/save' };
     const { sentence } = assessApp(inputs, 1).verdict.next!;
     expect(sentence).toContain(
-      'cronjob/save takes snapshots; look where it puts them.',
+      'cronjob/save takes snapshots; check where it stores them.',
     );
-    expect(sentence).not.toContain('None is known here');
+    expect(sentence).not.toContain('No backup is known');
   });
 });

@@ -10,34 +10,36 @@ import {
 } from '../model';
 import { completeSet } from './completeSet';
 
-/** One ordinal of the set, with the pod that stands under its name. @internal */
+/** One ordinal of the StatefulSet, with its pod. @internal */
 export interface IdentitySlot {
   ordinal: number;
-  /** Name that its pod has or would have. */
+  /** The name that its pod has or would have. */
   name: string;
   role: 'replica' | 'condemned';
-  /** Its pod, if it is there. */
+  /** Its pod, if it exists. */
   pod?: PodFacts;
-  /** A pod of somebody else that has its name. */
+  /** A pod with this name that the StatefulSet does not own. */
   foreignPod?: PodFacts;
 }
 
-/** The inputs with what is looked up in them more than once. @internal */
+/** The inputs, with indexes for repeated lookups. @internal */
 export interface AssessContext {
   inputs: AppInputs;
-  /** The set of the inputs, with what its servers tell of their settings. */
+  /** The StatefulSet, completed with the settings that its servers report. */
   set: StatefulSetFacts;
-  /** The instant of the assessment, milliseconds since the epoch. */
+  /** The time of the assessment, in milliseconds since the epoch. */
   now: number;
   freshness: ReadonlyMap<ResourceName, ResourceFreshness>;
-  /** All identities, in ordinal order, condemned ones in their place. */
+  /** All replicas in ordinal order, including those being scaled away. */
   slots: readonly IdentitySlot[];
   claims: ReadonlyMap<string, ClaimFacts>;
   persistentVolumes: ReadonlyMap<string, PersistentVolumeFacts>;
   nodes: ReadonlyMap<string, NodeFacts>;
 }
 
-/** More identities than this are not listed; Kubernetes itself names 3 000 pods a namespace as its limit. */
+/**
+ * Limit on the listed replicas. Kubernetes supports 3,000 pods per namespace.
+ */
 const IDENTITIES = 3000;
 
 /** @internal */
@@ -97,9 +99,9 @@ export function createContext(inputs: AppInputs): AssessContext {
 }
 
 /**
- * The StatefulSet with all that is known of its app. What its Consul agents
- * report, or last reported, outranks the pod template. Plans rest on this, and
- * so must the code that carries them out.
+ * The StatefulSet with everything known about its app. What its Consul agents
+ * report, or last reported, outranks the pod template. Plans use this, and so
+ * must the code that executes them.
  *
  * Pure; does not throw.
  *

@@ -2,7 +2,7 @@ import { wholeSeconds } from '../lib/format';
 import { ContainerFacts, IdentityView, ResourceName } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 
-/** Whether objects of a resource are known, be it from the last time they could be read. @internal */
+/** Whether a resource has data, even if it is stale. @internal */
 export function hasData(
   context: AssessContext,
   resource: ResourceName,
@@ -11,7 +11,7 @@ export function hasData(
   return state === 'live' || state === 'stale';
 }
 
-/** Whether what is known of a resource is how it is now. @internal */
+/** Whether the data of a resource is current. @internal */
 export function isLive(
   context: AssessContext,
   resource: ResourceName,
@@ -19,7 +19,7 @@ export function isLive(
   return context.freshness.get(resource)?.state === 'live';
 }
 
-/** The identity of an ordinal, also of one that was removed when fewer were wanted. @internal */
+/** The replica at an ordinal, even if it was scaled away. @internal */
 export function identityAt(
   { set, slots }: AssessContext,
   ordinal: number,
@@ -33,7 +33,11 @@ export function identityAt(
   );
 }
 
-/** The container that runs the app's server in the present pod of an identity. @internal */
+/**
+ * The container that runs the app's server in a replica's current pod.
+ *
+ * @internal
+ */
 export function serverContainer(
   { set }: AssessContext,
   { pod }: IdentitySlot,
@@ -42,7 +46,12 @@ export function serverContainer(
   return pod?.containers.find(item => item.name === name);
 }
 
-/** Milliseconds from an instant to the assessment; `undefined` for no instant, 0 for one that lies ahead. @internal */
+/**
+ * Milliseconds from a timestamp to the assessment. `undefined` without a
+ * timestamp; 0 for a future one.
+ *
+ * @internal
+ */
 export function timeSince(
   context: AssessContext,
   instant: string | undefined,
@@ -55,11 +64,12 @@ export function timeSince(
 type Seen = Pick<IdentityView, 'reason' | 'since'>;
 
 /**
- * Since when something has been said of the app or of an identity: since the
- * view before if that said the same, else since now.
+ * Since when the app or a replica has had one of these reasons: from the
+ * previous view if it matches, else now.
  *
- * @param reasons - that count as the same.
- * @param ordinal - of the identity; left out for the app.
+ * @param reasons - the reasons that count as the same.
+ * @param ordinal - of the replica; omit it for the app.
+ *
  * @internal
  */
 export function seenSince(
@@ -77,7 +87,11 @@ export function seenSince(
     : wholeSeconds(now);
 }
 
-/** Why a resource is not known, as the end of a sentence. @internal */
+/**
+ * Why a resource is unknown, as a lower-case clause without a full stop.
+ *
+ * @internal
+ */
 export function unknownReason(
   context: AssessContext,
   resource: ResourceName,

@@ -1,6 +1,6 @@
 import { IdentityView, Survival } from '../model';
 
-/** What a volume outlives, least first; what is not known counts as little. */
+/** Least durable first. Unknown ranks low. */
 const WORST_FIRST: Survival[] = [
   'dies-with-container',
   'dies-with-pod',
@@ -10,8 +10,8 @@ const WORST_FIRST: Survival[] = [
 ];
 
 /**
- * The worst survival of the volumes with data: of those that hold the app's
- * data directory, or, where that is not known, of all that may hold data.
+ * The lowest durability among the volumes that hold the data directory or, if
+ * that is unknown, among all volumes that may hold data.
  *
  * @internal
  */

@@ -3,7 +3,7 @@ import { wholeSeconds } from '../lib/format';
 import { AppInputs } from '../model';
 import { assessApp } from './assessApp';
 
-/** As what a server's answer to each question is kept. */
+/** The probe field that stores the response of each endpoint. */
 const KEPT_AS = new Map([
   ['/v1/status/leader', 'leader'],
   ['/v1/status/peers', 'peers'],
@@ -20,7 +20,7 @@ interface Answers {
   at: string;
 }
 
-/** What the servers of one name have said, with what is remembered of them. */
+/** The probe results and recorded data of the servers with this name. */
 function raftAnswersOf(inputs: AppInputs, object: string): Answers[] {
   const { statefulSet, pods, probes, raft } = inputs;
   const pod = pods.find(({ name }) => object === `Consul/${name}`);
@@ -35,7 +35,7 @@ function raftAnswersOf(inputs: AppInputs, object: string): Answers[] {
 
 describe('evidence', () => {
   it.each(FIXTURE_NAMES)(
-    'has nothing under the name of a server that it did not answer then: %s',
+    'attributes to a server only what it reported at that time: %s',
     name => {
       const inputs = loadFixture(name);
       const { evidence } = assessApp(inputs, 1).verdict;
@@ -52,11 +52,11 @@ describe('evidence', () => {
     },
   );
 
-  it('says of what is only remembered that it is, and since when', () => {
+  it('marks recorded data as such, with its time', () => {
     const { verdict } = assessApp(loadFixture('consul-all-lost'), 1);
     expect(verdict.evidence).toContainEqual({
       object: 'StatefulSet/consul',
-      field: 'raft configuration, as last told',
+      field: 'last known Raft configuration',
       value: 'voter consul-2 at 10.244.1.5:8300; it is gone',
       at: '2026-12-17T06:23:54Z',
     });

@@ -11,7 +11,7 @@ import {
 import { assessApp } from './assessApp';
 import { APP_CHECKS } from './checks/app/assessVerdict';
 
-/** What each condition is called. */
+/** The expected reason of each fixture. */
 const MODES: Record<FixtureName, FailureMode> = {
   'condemned-and-leftover': 'Scaling',
   'configuration-missing': 'ContainerFails',
@@ -74,43 +74,42 @@ const MODES: Record<FixtureName, FailureMode> = {
   'web-two-identities': 'Healthy',
 };
 
-/** Conditions in which an app is not as it should be, and that need not be known whole to see it. */
+/** Unhealthy fixtures whose problem is visible even with partial data. */
 const TROUBLED = FIXTURE_NAMES.filter(
   name => !['Healthy', 'ScaledToZero', 'StillLoading'].includes(MODES[name]),
 );
 
 describe('failure modes', () => {
-  it.each(FIXTURE_NAMES)('%s has its name', name => {
+  it.each(FIXTURE_NAMES)('%s has the expected reason', name => {
     const { verdict } = assessApp(loadFixture(name), 1);
     expect(verdict.reason).toBe(MODES[name]);
   });
 
-  it.each(TROUBLED)(
-    '%s tells on what it rests, since when, and what comes next',
-    name => {
-      const { verdict } = assessApp(loadFixture(name), 1);
-      expect(verdict).toMatchObject({
-        evidence: expect.arrayContaining([expect.anything()]),
-        since: expect.stringMatching(/^2026-.*:\d\dZ$/),
-        next: { sentence: expect.stringMatching(/^[A-Z].*\.$/) },
-      });
-    },
-  );
+  it.each(TROUBLED)('%s has evidence, a start time and a next step', name => {
+    const { verdict } = assessApp(loadFixture(name), 1);
+    expect(verdict).toMatchObject({
+      evidence: expect.arrayContaining([expect.anything()]),
+      since: expect.stringMatching(/^2026-.*:\d\dZ$/),
+      next: { sentence: expect.stringMatching(/^[A-Z].*\.$/) },
+    });
+  });
 
-  it('are looked for in the order in which they are listed', () => {
+  it('are checked in the listed order', () => {
     const [, ...listed] = Object.keys(FAILURE_MODES);
     const looked = APP_CHECKS.flatMap(({ modes }) => modes);
     expect([...new Set(looked), 'Healthy']).toEqual(listed);
   });
 
-  it('are each shown by a fixture, be it recorded or derived from one that is', () => {
-    // Of a fault of ours there is nothing to show.
+  it('each have a recorded or derived fixture', () => {
+    // AssessmentFailed is a bug in the plugin, so it has no fixture.
     const [, ...listed] = Object.keys(FAILURE_MODES);
     expect([...new Set(Object.values(MODES))].sort()).toEqual(listed.sort());
   });
 });
 
-/** What of an app may be unknown, be it that it may not be read or did not come in time. */
+/**
+ * Ways to make part of the inputs unknown, as denied access or a timeout would.
+ */
 const KNOWLEDGE: Record<string, (inputs: AppInputs) => void> = {
   history: inputs => {
     inputs.history = [];
@@ -124,7 +123,7 @@ const KNOWLEDGE: Record<string, (inputs: AppInputs) => void> = {
   services: inputs => forbid(inputs, 'services'),
 };
 
-/** Parts of a Consul server's answer that may not come. */
+/** Parts of a Consul server's response that can be missing. */
 const PARTS = [
   'leader',
   'peers',
@@ -143,7 +142,7 @@ function forbid(inputs: AppInputs, resource: ResourceName) {
   if (resource === 'persistentvolumes') inputs.persistentVolumes = [];
 }
 
-describe('with a part of what is known', () => {
+describe('with partial data', () => {
   it('a new server whose raft is not known yet is not healthy', () => {
     const inputs = loadFixture('consul-leader-probe');
     delete inputs.raft;
@@ -161,7 +160,7 @@ describe('with a part of what is known', () => {
     });
   });
 
-  it('what is not healthy is never called so', () => {
+  it('an unhealthy app is never reported as healthy', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...TROUBLED),

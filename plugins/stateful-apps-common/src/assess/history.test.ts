@@ -8,7 +8,7 @@ import {
 import { assessApp } from './assessApp';
 import { nextHistory } from './history';
 
-/** Keeps what `nextHistory` says as the backend does. */
+/** Stores the results of `nextHistory` as the backend does. */
 function recorder() {
   let incarnations: IdentityIncarnations = {};
   let history: IdentityChange[] = [];
@@ -55,7 +55,7 @@ function replaced(options: { nodeId?: string; claimUid?: string }): AppInputs {
 }
 
 describe('nextHistory', () => {
-  it('says nothing of what it sees for the first time, or again', () => {
+  it('reports no change for a first or repeated observation', () => {
     const history = recorder();
     const inputs = loadFixture('consul-persistent-healthy');
     expect(history.observe(inputs)).toEqual([]);
@@ -66,7 +66,7 @@ describe('nextHistory', () => {
     );
   });
 
-  it('does not say of a pod whose claims cannot be read that it has none', () => {
+  it('does not record "no PVCs" if PVCs cannot be read', () => {
     const history = recorder();
     history.observe({
       ...loadFixture('consul-persistent-healthy'),
@@ -81,14 +81,14 @@ describe('nextHistory', () => {
     }
   });
 
-  it('adds to what is stored of a pod that it has claims', () => {
+  it('adds hasClaims to a stored incarnation', () => {
     const inputs = { ...loadFixture('consul-persistent-healthy'), claims: [] };
     const { incarnations } = nextHistory({}, inputs);
     const stored = { 1: { ...incarnations[1], hasClaims: undefined } };
     expect(nextHistory(stored, inputs).incarnations[1].hasClaims).toBe(true);
   });
 
-  it('tells that a pod gave way to another, and completes it when the node id is known', () => {
+  it('reports a pod replacement, and completes it once the node ID is known', () => {
     const history = recorder();
     const first = loadFixture('consul-persistent-healthy');
     const nodeId = (first.probes.get(first.pods[1].uid) as ConsulProbe).nodeId!;
@@ -122,7 +122,7 @@ describe('nextHistory', () => {
     expect(history.view(third).identities[0].replaced).toBeUndefined();
   });
 
-  it('tells a new claim and a new node id', () => {
+  it('reports a new PVC and a new node ID', () => {
     const history = recorder();
     history.observe(loadFixture('consul-persistent-healthy'));
     const inputs = replaced({ nodeId: 'new-node', claimUid: 'new-claim' });
@@ -133,7 +133,7 @@ describe('nextHistory', () => {
     });
   });
 
-  it('remembers an identity over the time in which it has no pod', () => {
+  it('remembers a replica while it has no pod', () => {
     const history = recorder();
     history.observe(loadFixture('consul-persistent-healthy'));
     const without = loadFixture('consul-persistent-healthy');
@@ -142,7 +142,7 @@ describe('nextHistory', () => {
     expect(history.observe(replaced({}))).toHaveLength(1);
   });
 
-  it('notes when a pod was first seen to be gone, unless it is there all the same', () => {
+  it('records when a pod was first seen to be gone, unless it still exists', () => {
     const first = loadFixture('consul-persistent-healthy');
     const { incarnations } = nextHistory({}, first);
     const [last] = first.pods.slice(-1);
@@ -156,17 +156,17 @@ describe('nextHistory', () => {
     const later = { ...without, now: '2026-11-22T15:01:00.000Z' };
     expect(nextHistory(gone, later).incarnations).toBe(gone);
     expect(nextHistory(gone, first).incarnations).toEqual(incarnations);
-    // The set has let go of it, and it runs on.
+    // The StatefulSet has orphaned the pod, which keeps running.
     const released = { ...without, namesakes: [last] };
     expect(nextHistory(incarnations, released).incarnations).toBe(incarnations);
   });
 
   it.each([
-    ['with grace', [30, 0], 'True', true],
+    ['gracefully', [30, 0], 'True', true],
     ['by force', [0], 'True', undefined],
     ['from a lost node', [30, 0], 'Unknown', undefined],
   ] as const)(
-    'notes whether a pod had time to end that is deleted %s',
+    'records whether a pod had time to terminate when deleted %s',
     (_, graces, ready, expected) => {
       const history = recorder();
       const inputs = loadFixture('consul-persistent-healthy');
@@ -183,7 +183,7 @@ describe('nextHistory', () => {
     },
   );
 
-  it('keeps a node id that a later probe does not tell', () => {
+  it('keeps a node ID that a later probe omits', () => {
     const first = loadFixture('consul-persistent-healthy');
     const { incarnations } = nextHistory({}, first);
     const silent = loadFixture('consul-persistent-healthy');
@@ -194,7 +194,7 @@ describe('nextHistory', () => {
     });
   });
 
-  it('notes where a server keeps its data, by its own word', () => {
+  it('records the data directory that a server reports', () => {
     const inputs = loadFixture('consul-persistent-healthy');
     const [{ uid, mounts }] = inputs.pods;
     const probe = inputs.probes.get(uid) as ConsulProbe;
@@ -207,14 +207,14 @@ describe('nextHistory', () => {
       path: 'servers/raft-of-0',
     });
     expect(incarnations[1].data).toBeUndefined();
-    // The pod template, and so what would be read from it, may be another later.
+    // The pod template may change later.
     inputs.statefulSet.app.data!.path = '/elsewhere';
     expect(nextHistory(incarnations, inputs).incarnations).toBe(incarnations);
     inputs.probes = new Map();
     expect(nextHistory(incarnations, inputs).incarnations).toBe(incarnations);
   });
 
-  it('says that there is no claim where there is none', () => {
+  it('reports that a replica has no PVC', () => {
     const history = recorder();
     history.observe(loadFixture('consul-no-volume'));
     const inputs = loadFixture('consul-no-volume');
@@ -239,7 +239,7 @@ describe('nextHistory', () => {
     },
   );
 
-  it('takes no pod of another set for one of its own', () => {
+  it('ignores pods of another StatefulSet', () => {
     const { incarnations } = nextHistory(
       {},
       loadFixture('consul-persistent-healthy'),

@@ -13,7 +13,7 @@ import { buildSlots } from './context';
 import { observeAgent } from './observeAgent';
 import { claimedDirectory } from './volumes/dataLocation';
 
-/** Only a server that has a leader knows who votes now. */
+/** Only a server with a leader knows the current voters. */
 function votes({ probes }: AppInputs, nodeId: string): boolean {
   return [...probes.values()].some(
     probe =>
@@ -25,7 +25,10 @@ function votes({ probes }: AppInputs, nodeId: string): boolean {
   );
 }
 
-/** By the server's own word, as the pod template may be another by now. */
+/**
+ * Uses the directory that the server reports, because the pod template may have
+ * changed.
+ */
 function dataOf(
   { claims, probes }: AppInputs,
   pod: PodFacts,
@@ -43,7 +46,10 @@ function dataOf(
   return directory && claim && { ...directory, claimUid: claim.uid };
 }
 
-/** A grace period of 0 tells nothing: a kubelet sets it, too, once all has ended. */
+/**
+ * A grace period of 0 proves nothing: the kubelet also sets it once all
+ * containers have exited.
+ */
 function endingOf(
   { nodes }: AppInputs,
   pod: PodFacts,
@@ -53,7 +59,11 @@ function endingOf(
   return { wasTerminating: node?.ready !== 'Unknown' };
 }
 
-/** What stands behind an identity now, as far as it can be seen. @internal */
+/**
+ * The current pod, PVCs and node ID of a replica, as far as they are visible.
+ *
+ * @internal
+ */
 function incarnationOf(
   inputs: AppInputs,
   pod: PodFacts,
@@ -87,17 +97,18 @@ function incarnationOf(
 
 /** What one observation adds to the history. @public */
 export interface NextHistory {
-  /** To be given to the next call. The same object as before where nothing differs. */
+  /** Pass this to the next call. It is the same object if nothing changed. */
   incarnations: IdentityIncarnations;
   /**
-   * New changes, and earlier ones of which more is known now (a claim, a
-   * Consul node id). Each takes the place of the stored one with the same
-   * ordinal and `to.podUid`.
+   * New changes, and earlier ones with new details (a PVC, a Consul node ID).
+   * Each replaces the stored change with the same ordinal and `to.podUid`.
    */
   changes: IdentityChange[];
 }
 
-/** What is seen now, with what was seen before of the same pod and cannot be seen now. */
+/**
+ * Fills gaps in the current observation from the previous one of the same pod.
+ */
 function merge(
   before: IdentityIncarnation | undefined,
   seen: IdentityIncarnation,
@@ -157,12 +168,15 @@ function withoutAgent({
   return incarnation;
 }
 
-/** Notes of pods that are gone when that was first seen: the next ones may be long in coming. */
+/**
+ * Records when a pod was first seen to be gone, because its replacement may
+ * take long.
+ */
 function withEnds(
   incarnations: IdentityIncarnations,
   { pods, namesakes = [], now }: AppInputs,
 ): IdentityIncarnations {
-  // One that the set has let go of runs on under its name.
+  // A pod that the StatefulSet has orphaned keeps running under its name.
   const uids = new Set([...pods, ...namesakes].map(({ uid }) => uid));
   const ended = Object.entries(incarnations).filter(
     ([, { podUid, goneAt }]) => !goneAt && !uids.has(podUid),
@@ -175,12 +189,13 @@ function withEnds(
 }
 
 /**
- * Derives from one observation after another how identities passed from pod to
- * pod. An observation in which pods are not known changes nothing; an identity
- * without a pod keeps what it had last, with when that went.
+ * Derives pod replacements from successive observations. An observation without
+ * a live watch on pods changes nothing. A replica without a pod keeps its last
+ * incarnation, with the time at which it ended.
  *
- * @param previous - what the previous call returned; `{}` at first.
+ * @param previous - the result of the previous call; `{}` at first.
  * @param inputs - the observation, with the history so far.
+ *
  * @public
  */
 export function nextHistory(

@@ -18,8 +18,8 @@ function notReady(pod: PodFacts, since?: string) {
   if (since) ready.lastTransitionTime = since;
 }
 
-describe('an identity', () => {
-  it('stays on the board without its pod, with the claim that waits for it', () => {
+describe('a replica', () => {
+  it('stays listed without its pod, with its PVC', () => {
     const { identities, verdict } = web(inputs => {
       inputs.pods = inputs.pods.filter(pod => pod.ordinal === 0);
     });
@@ -27,7 +27,7 @@ describe('an identity', () => {
     expect(identities[1]).toMatchObject({
       state: 'healing',
       reason: 'PodMissing',
-      sentence: 'It has no pod; the StatefulSet makes a new one.',
+      sentence: 'The pod is missing; the StatefulSet is creating a new one.',
       volumes: [{ name: 'www', claim: { name: 'www-web-1', phase: 'Bound' } }],
     });
     expect(identities[1].pod).toBeUndefined();
@@ -39,7 +39,7 @@ describe('an identity', () => {
     ['an init container that has done its work', 'True', undefined, 0],
     ['a sidecar', 'True', true, 7],
   ] as const)(
-    'counts as kubectl does the restarts of %s',
+    'counts the restarts of %s as kubectl does',
     (_, status, sidecar, restarts) => {
       const { identities } = web((_inputs, [pod]) => {
         pod.conditions.find(it => it.type === 'Initialized')!.status = status;
@@ -80,7 +80,7 @@ describe('an identity', () => {
     });
   }
 
-  it('waits for a claim that has yet to go', () => {
+  it('waits for a PVC that is being deleted', () => {
     const { identities } = webWithout1('pvc data-web-1 is being deleted');
     expect(identities[1]).toMatchObject({
       state: 'healing',
@@ -88,7 +88,7 @@ describe('an identity', () => {
     });
   });
 
-  it('says what the controller could not do', () => {
+  it('reports why the controller cannot create its pod', () => {
     const { identities } = webWithout1('exceeded quota');
     expect(identities[1]).toMatchObject({
       state: 'needs-person',
@@ -97,7 +97,7 @@ describe('an identity', () => {
     });
   });
 
-  it('cannot take a name that another has', () => {
+  it('reports a foreign pod with its name', () => {
     const { identities } = web((inputs, pods) => {
       const owner = { kind: 'ReplicaSet', name: 'web', uid: 'other' };
       inputs.namesakes = [{ ...pods[1], owner }];
@@ -120,7 +120,7 @@ describe('an identity', () => {
     ]
   >([
     [
-      'ends again and again',
+      'keeps crashing',
       pod => {
         notReady(pod);
         Object.assign(pod.containers[1], {
@@ -135,7 +135,7 @@ describe('an identity', () => {
       'CrashLoopBackOff',
     ],
     [
-      'has an image that is not there',
+      'has a missing image',
       pod => {
         pod.phase = 'Pending';
         Object.assign(pod.containers[1], {
@@ -149,7 +149,7 @@ describe('an identity', () => {
       'ImagePullBackOff',
     ],
     [
-      'is being made',
+      'is being created',
       pod => {
         pod.phase = 'Pending';
         Object.assign(pod.containers[1], {
@@ -222,7 +222,7 @@ describe('an identity', () => {
       'Healing',
     ],
     [
-      'is ending',
+      'is terminating',
       (pod, inputs) => {
         pod.deletionTimestamp = inputs.now;
       },
@@ -252,7 +252,7 @@ describe('an identity', () => {
       'TerminatingStuck',
     ],
     [
-      'is wanted no more and does not end',
+      'was scaled down and does not terminate',
       (pod, inputs) => {
         inputs.statefulSet.replicas = 1;
         pod.deletionTimestamp = before(inputs, 300);
@@ -311,7 +311,7 @@ describe('an identity', () => {
     expect(alone.identities[0].page?.sibling).toBeUndefined();
   });
 
-  it('tells place, age, restarts and revision of its pod', () => {
+  it('reports the node, age, restarts and revision of its pod', () => {
     const { identities } = web((_, pods) => {
       pods[0].containers[1].restartCount = 4;
     });
@@ -328,7 +328,7 @@ describe('an identity', () => {
   });
 });
 
-describe('the DNS name of an identity', () => {
+describe('the DNS name of a replica', () => {
   it.each<[string, (inputs: AppInputs) => void, string, string | undefined]>([
     ['resolves', () => {}, 'yes', undefined],
     [
@@ -368,7 +368,7 @@ describe('the DNS name of an identity', () => {
         inputs.endpointSlices = [];
       },
       'no',
-      'The Service has no endpoint for it.',
+      'The Service has no endpoint for the pod.',
     ],
     [
       'is not known without Services',
@@ -377,7 +377,7 @@ describe('the DNS name of an identity', () => {
           'forbidden';
       },
       'unknown',
-      'Not known: services may not be read (missing verb list).',
+      'Unknown: permission denied: cannot list services.',
     ],
   ])('%s', (_, change, resolvable, why) => {
     const view = web(inputs => {

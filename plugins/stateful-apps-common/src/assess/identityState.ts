@@ -22,7 +22,12 @@ export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
   return since !== undefined && since >= minReadySeconds * 1000;
 }
 
-/** Whether the controller has seen the last change of the set: until then the status is of the one before. @internal */
+/**
+ * Whether the controller has observed the latest generation. Until then, the
+ * status describes the previous one.
+ *
+ * @internal
+ */
 export function hasJoinedCluster({
   generation,
   status,
@@ -30,7 +35,7 @@ export function hasJoinedCluster({
   return (status.observedGeneration ?? generation) >= generation;
 }
 
-/** Waiting for these reasons is how every container starts. */
+/** Waiting reasons of a normal container start. */
 const STARTING = new Set(['ContainerCreating', 'PodInitializing']);
 
 function containerReason(
@@ -44,9 +49,9 @@ function containerReason(
 }
 
 /**
- * The reason that matters most for a pod that is not ready: of a container
- * that waits in trouble, of one that ended badly, of the pod, of its
- * scheduling, of a container that is being made.
+ * The most relevant reason for an unready pod. In order: a container's waiting
+ * error, a failed container, the pod's own reason, scheduling, a starting
+ * container.
  *
  * @internal
  */

@@ -59,10 +59,10 @@ export function podView(context: AssessContext, pod: PodFacts): PodView {
 }
 
 /**
- * Why no pod of the set can have a name; `undefined` if one can. The Service
- * need not be headless: Kubernetes' DNS specification promises names of pods
- * for headless Services only, but CoreDNS answers for every endpoint that has a
- * host name (measured), and pods of the set have one.
+ * Why no pod of the StatefulSet can have a DNS name; `undefined` if it can. The
+ * Service need not be headless. The DNS specification promises pod names only
+ * for headless Services, but CoreDNS resolves every endpoint with a hostname
+ * (measured), and StatefulSet pods have one.
  */
 function whyNoNames(context: AssessContext): string | undefined {
   const { set, inputs } = context;
@@ -77,7 +77,10 @@ function whyNoNames(context: AssessContext): string | undefined {
   return undefined;
 }
 
-/** Whether an endpoint publishes the name; only ready ones do, unless the Service says otherwise. */
+/**
+ * Why no endpoint publishes the name. Only ready endpoints do, unless
+ * `publishNotReadyAddresses` is set.
+ */
 function whyNoRecord(
   context: AssessContext,
   slot: IdentitySlot,
@@ -93,11 +96,7 @@ function whyNoRecord(
   return 'The Service has no endpoint for the pod.';
 }
 
-/**
- * Whether the DNS name of an identity resolves, and why not.
- *
- * @internal
- */
+/** Whether a replica's DNS name resolves, and why not. @internal */
 export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
   const { set } = context;
   if (!set.serviceName) {
@@ -156,7 +155,7 @@ function compareNodeIds(change: IdentityChange): ReplacementView['nodeId'] {
   return from === to ? 'same' : 'new';
 }
 
-/** A change of an identity as people see it. @public */
+/** The view of a pod replacement. @public */
 export function replacementView(change: IdentityChange): ReplacementView {
   return {
     at: change.at,
@@ -167,7 +166,7 @@ export function replacementView(change: IdentityChange): ReplacementView {
   };
 }
 
-/** The newest replacement of an identity. @internal */
+/** A replica's most recent replacement. @internal */
 export function latestReplacement(
   history: readonly IdentityChange[],
   ordinal: number,

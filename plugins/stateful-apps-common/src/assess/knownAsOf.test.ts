@@ -20,7 +20,7 @@ describe('knownAsOf', () => {
     expect(knownAsOf(LIVE, at(1_000))).toBe(at(1_000));
   });
 
-  it('is the last answer once there is none for longer than one takes', () => {
+  it('is the last response once the API server is overdue', () => {
     expect(knownAsOf(LIVE, at(1_000), at(979))).toBe(at(979));
   });
 
@@ -39,7 +39,7 @@ describe('knownAsOf', () => {
     expect(knownAsOf(one, at(1_000), at(960))).toBe(at(960));
   });
 
-  it('does not age by what no view rests on, nor by what was never read', () => {
+  it('ignores resources that are not essential or were never read', () => {
     const others = [
       freshness('events', 'stale'),
       freshness('pods', 'loading'),

@@ -1,25 +1,26 @@
 import { ResourceFreshness, ResourceName } from '../model';
 import { THRESHOLDS } from './thresholds';
 
-/** What every view rests on. */
+/** The resources that every view requires. */
 const ESSENTIAL: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
 
 /**
- * The instant that what is known of a cluster tells of: `now` while the watches
- * of sets and pods are open and the API server answers; else when the first of
- * them was last proven.
+ * The time up to which a cluster's data is known to be current. This is `now`
+ * while the StatefulSet and pod watches are open and the API server responds;
+ * otherwise, the older of their last confirmations.
  *
- * While its API server answers, an open watch has brought what changed. That
- * does not prove that this one stream has not died alone on its way. Such a
- * death shows when nothing comes on it for 90 s, not even a bookmark, and makes
- * it stale since the last sign of life. A shorter silence means nothing:
- * bookmarks come once a minute and less.
+ * While the API server responds, an open watch is assumed to have delivered all
+ * changes. A single stream can still die silently. That shows after 90 s
+ * without an event or bookmark, and marks the watch stale since its last
+ * message. A shorter silence means nothing, because bookmarks can be a minute
+ * or more apart.
  *
- * All instants are ISO 8601 and of one clock.
+ * All timestamps are ISO 8601 and from the same clock.
  *
- * @param now - the instant of the question.
- * @param answeredAt - the last instant of which the API server's answers tell;
- *   left out where it is not asked.
+ * @param now - the current time.
+ * @param answeredAt - when the API server last responded; omit it if the server
+ * is not polled.
+ *
  * @public
  */
 export function knownAsOf(
@@ -44,7 +45,7 @@ function lastProof(
   answered: number,
 ): number {
   if (state === 'stale') return Date.parse(since);
-  // Of what was never read nothing is known that could be old.
+  // A resource that was never read has no data that could be old.
   if (state === 'loading' || state === 'failed' || state === 'forbidden') {
     return now;
   }

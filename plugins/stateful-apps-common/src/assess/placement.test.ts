@@ -38,7 +38,7 @@ describe('three servers on three nodes', () => {
       'by-chance',
     ],
     [
-      'spread over nodes that may not be read',
+      'spread over nodes that cannot be read',
       'topologySpreadConstraints',
       HOST,
       unreadable,

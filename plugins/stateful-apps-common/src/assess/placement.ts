@@ -3,10 +3,11 @@ import { ApartView, NodeFacts, SeparationFacts } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 
 /**
- * The value of a node's label by which pods are kept apart.
+ * A node's value for a topology key.
  *
- * @returns `undefined` where the node has none, and for other labels than those
- * of the host name, the zone and the region, which are not kept.
+ * @returns `undefined` if the node has none, and for keys other than hostname,
+ * zone and region, which are not stored.
+ *
  * @internal
  */
 export function placeOf(
@@ -40,7 +41,11 @@ export function takesPods(node: NodeFacts): boolean {
   );
 }
 
-/** The nodes that several pods of the set are on now, each with their names. @internal */
+/**
+ * The nodes that run several of the StatefulSet's pods, with the pod names.
+ *
+ * @internal
+ */
 export function sharedNodes(
   slots: readonly IdentitySlot[],
 ): Array<[node: string, pods: string[]]> {
@@ -54,20 +59,23 @@ export function sharedNodes(
 
 type Rule = SeparationFacts['rules'][number];
 
-/** A rule that keeps the pods of a set on different nodes. @internal */
+/** A rule that keeps the StatefulSet's pods on different nodes. @internal */
 interface Separation extends Rule {
-  /** Whether it does so for each of them, as things are. */
+  /** Whether the rule currently separates every pod. */
   holds: 'yes' | 'no' | 'unknown';
 }
 
-/** Each of these domains has nodes of its own. */
+/** Topology keys whose domains share no nodes. */
 const DOMAINS = new Set([
   'kubernetes.io/hostname',
   'topology.kubernetes.io/zone',
   'topology.kubernetes.io/region',
 ]);
 
-/** A spread has several pods in one domain where there are fewer domains than pods. */
+/**
+ * A spread constraint allows several pods per domain if there are fewer domains
+ * than pods.
+ */
 function holds(
   { nodes, slots }: AssessContext,
   { by, required, topologyKey }: Rule,
@@ -83,10 +91,10 @@ function holds(
 }
 
 /**
- * The rule that keeps the pods of a set on different nodes, the strictest that
- * there is.
+ * The strictest rule that keeps the pods on different nodes.
  *
- * @returns `undefined` where there is none.
+ * @returns `undefined` if there is none.
+ *
  * @internal
  */
 export function separationOf(context: AssessContext): Separation | undefined {
@@ -100,7 +108,7 @@ export function separationOf(context: AssessContext): Separation | undefined {
   );
 }
 
-/** As many nodes as fit into a sentence. */
+/** Limit on the nodes in one sentence. */
 const NODES = 2;
 
 function whyByChance(rule: Separation | undefined): string {
@@ -111,10 +119,11 @@ function whyByChance(rule: Separation | undefined): string {
 }
 
 /**
- * Whether one node may take several pods with it.
+ * Whether one node failure can stop several pods.
  *
- * @returns `undefined` for a single pod, and where it is not known what keeps
- * them apart.
+ * @returns `undefined` for a single pod, or if the scheduling rules are
+ * unknown.
+ *
  * @internal
  */
 export function apartView(context: AssessContext): ApartView | undefined {

@@ -4,7 +4,7 @@ import { assessApp } from './assessApp';
 
 type Change = (pod: PodFacts, inputs: AppInputs) => void;
 
-/** Two web servers, with something about the pod of the second. */
+/** Two web servers, with a change to the second pod. */
 function web(change: Change): AppView {
   const inputs = loadFixture('web-two-identities');
   change(inputs.pods[1], inputs);
@@ -15,7 +15,7 @@ function before(inputs: AppInputs, seconds: number): string {
   return new Date(Date.parse(inputs.now) - seconds * 1000).toISOString();
 }
 
-/** A pod that has been at its init container for so long. */
+/** A pod that has been in its init container for this long. */
 function hang(pod: PodFacts, inputs: AppInputs, seconds: number) {
   const startedAt = before(inputs, seconds);
   const [init, main] = pod.containers;
@@ -29,8 +29,8 @@ function hang(pod: PodFacts, inputs: AppInputs, seconds: number) {
   inputs.events = [];
 }
 
-/** The same, with what the kubelet has said last. */
-function say(
+/** The same, with the kubelet's latest event. */
+function hangWithEvent(
   pod: PodFacts,
   inputs: AppInputs,
   reason: string,
@@ -51,7 +51,7 @@ function say(
   });
 }
 
-describe('a pod that is on its way', () => {
+describe('a starting pod', () => {
   it.each<[string, Change, string, string, FailureMode]>([
     [
       'is at its init container for some minutes',
@@ -71,7 +71,7 @@ describe('a pod that is on its way', () => {
       'pulls an image after a long preparation',
       (pod, inputs) => {
         hang(pod, inputs, 720);
-        say(pod, inputs, 'Pulling', 'Pulling image "nginx"', 300);
+        hangWithEvent(pod, inputs, 'Pulling', 'Pulling image "nginx"', 300);
       },
       'healing',
       'Starting',
@@ -81,7 +81,13 @@ describe('a pod that is on its way', () => {
       'gets no network, just now',
       (pod, inputs) => {
         hang(pod, inputs, 30);
-        say(pod, inputs, 'FailedCreatePodSandBox', 'No addresses.', 5);
+        hangWithEvent(
+          pod,
+          inputs,
+          'FailedCreatePodSandBox',
+          'No addresses.',
+          5,
+        );
       },
       'healing',
       'Starting',
@@ -91,7 +97,13 @@ describe('a pod that is on its way', () => {
       'gets no network for minutes',
       (pod, inputs) => {
         hang(pod, inputs, 180);
-        say(pod, inputs, 'FailedCreatePodSandBox', 'No addresses.', 5);
+        hangWithEvent(
+          pod,
+          inputs,
+          'FailedCreatePodSandBox',
+          'No addresses.',
+          5,
+        );
       },
       'needs-person',
       'FailedCreatePodSandBox',
@@ -101,8 +113,14 @@ describe('a pod that is on its way', () => {
       'has had a network for long',
       (pod, inputs) => {
         hang(pod, inputs, 180);
-        say(pod, inputs, 'FailedCreatePodSandBox', 'No addresses.', 175);
-        say(pod, inputs, 'Pulling', 'Pulling image "nginx"', 170);
+        hangWithEvent(
+          pod,
+          inputs,
+          'FailedCreatePodSandBox',
+          'No addresses.',
+          175,
+        );
+        hangWithEvent(pod, inputs, 'Pulling', 'Pulling image "nginx"', 170);
       },
       'healing',
       'Starting',
@@ -112,7 +130,7 @@ describe('a pod that is on its way', () => {
       'is given a huge image',
       (pod, inputs) => {
         hang(pod, inputs, 1200);
-        say(pod, inputs, 'Pulling', 'Pulling image "huge"', 660);
+        hangWithEvent(pod, inputs, 'Pulling', 'Pulling image "huge"', 660);
       },
       'healing',
       'Starting',
@@ -128,20 +146,20 @@ describe('a pod that is on its way', () => {
     [
       'the init container that runs',
       (pod, inputs) => hang(pod, inputs, 720),
-      /no further for 12 minutes: init container identity still runs\.$/,
+      /no progress for 12 minutes: init container identity is still running\.$/,
       /logs web-1 -c identity$/,
     ],
     [
-      'what was said last of it',
+      'its latest event',
       (pod, inputs) => {
         hang(pod, inputs, 1200);
-        say(pod, inputs, 'Pulled', 'The image "huge" is there', 660);
+        hangWithEvent(pod, inputs, 'Pulled', 'The image "huge" is there', 660);
       },
-      /no further for 11 minutes: The image "huge" is there\.$/,
+      /no progress for 11 minutes: The image "huge" is there\.$/,
       /describe pod web-1$/,
     ],
   ])(
-    'is told with %s when it gets no further',
+    'is reported with %s if it makes no progress',
     (_, change, sentence, command) => {
       expect(web(change).identities[1]).toMatchObject({
         sentence: expect.stringMatching(sentence),
@@ -150,7 +168,7 @@ describe('a pod that is on its way', () => {
     },
   );
 
-  it('is missed when the controller does not make it, and not while it waits for its turn', () => {
+  it('is reported as missing if the controller does not create it, unless it waits for its turn', () => {
     const inputs = loadFixture('web-two-identities');
     const [first] = inputs.pods;
     const { conditions } = first;
@@ -166,7 +184,7 @@ describe('a pod that is on its way', () => {
     expect(after(500).identities[1]).toMatchObject({
       state: 'healing',
       reason: 'OrderedReady',
-      sentence: 'It has no pod; waits for web-0 to be running and ready.',
+      sentence: 'No pod yet; waiting for web-0 to be running and ready.',
     });
     first.conditions = conditions;
     expect(after(5).identities[1].state).toBe('healing');
@@ -174,7 +192,8 @@ describe('a pod that is on its way', () => {
     const { identities, verdict } = after(60);
     expect(identities[1]).toMatchObject({
       state: 'needs-person',
-      sentence: 'It has no pod, and the StatefulSet controller makes none.',
+      sentence:
+        'The pod is missing, and the StatefulSet controller is not creating it.',
       next: { command: expect.stringMatching(/describe statefulset web$/) },
     });
     expect(verdict.reason).toBe('PodNotCreated');

@@ -8,12 +8,22 @@ const REFUSALS: ReadonlySet<ProbeErrorKind> = new Set([
   'unauthorized',
 ]);
 
-/** Whether somebody keeps us from asking, rather than the member from answering. @internal */
+/**
+ * Whether a probe failed because access was denied, not because the member is
+ * down.
+ *
+ * @internal
+ */
 export function isAccessError({ kind }: ProbeError): boolean {
   return REFUSALS.has(kind);
 }
 
-/** Whether a right, a token or a certificate is missing to ask the member of an identity. @internal */
+/**
+ * Whether a missing permission, token or certificate blocks the probe of a
+ * replica.
+ *
+ * @internal
+ */
 export function isProbeBlocked(
   { inputs: { probes, probingOff } }: AssessContext,
   slot: IdentitySlot,
@@ -23,12 +33,17 @@ export function isProbeBlocked(
   return probe?.errors.some(isAccessError) ?? false;
 }
 
-/** Whether a right, a token or a certificate is missing to ask one of the members. @internal */
+/**
+ * Whether a missing permission, token or certificate blocks the probe of any
+ * replica.
+ *
+ * @internal
+ */
 export function isAccessDenied(context: AssessContext): boolean {
   return context.slots.some(slot => isProbeBlocked(context, slot));
 }
 
-/** Why there is no answer of an identity's member. @internal */
+/** Why a replica has no probe result. @internal */
 export function notProbedReason(
   context: AssessContext,
   slot: IdentitySlot,

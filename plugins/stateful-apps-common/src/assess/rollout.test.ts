@@ -18,7 +18,7 @@ function notReady(pod: PodFacts, since?: string) {
   if (since) ready.lastTransitionTime = since;
 }
 
-describe('the ordered roll-out', () => {
+describe('the ordered rollout', () => {
   function five(
     change: (inputs: AppInputs) => void,
   ): Array<string | undefined> {
@@ -68,7 +68,7 @@ describe('the ordered roll-out', () => {
     ).toEqual(Array(5).fill(undefined));
   });
 
-  it('ends condemned pods downwards', () => {
+  it('deletes condemned pods downwards', () => {
     expect(
       five(inputs => {
         inputs.statefulSet.replicas = 2;
@@ -76,8 +76,8 @@ describe('the ordered roll-out', () => {
     ).toEqual([
       undefined,
       undefined,
-      'web-4 to be gone',
-      'web-4 to be gone',
+      'web-4 to be removed',
+      'web-4 to be removed',
       undefined,
     ]);
   });
@@ -112,7 +112,7 @@ describe('the ordered roll-out', () => {
       'update',
     ]);
     expect(view.set.rollout).toBe(
-      'Roll-out: 1 of 4 pods have the new revision.',
+      'Rollout: 1 of 4 pods have the new revision.',
     );
     expect(view.verdict).toMatchObject({
       state: 'healing',
@@ -132,7 +132,7 @@ describe('the ordered roll-out', () => {
     ]);
   });
 
-  it('is stuck when an updated pod does not come to run', () => {
+  it('is stuck if an updated pod does not start', () => {
     const inputs = manyIdentities(3);
     update(inputs, [2]);
     const [, , pod] = inputs.pods;
@@ -146,7 +146,8 @@ describe('the ordered roll-out', () => {
       reason: 'RolloutStuck',
     });
 
-    // No template gives it a network, and with one it goes on by itself.
+    // No template change fixes the pod network, and the pod continues once it
+    // works.
     inputs.events.push({
       uid: 'e',
       name: 'e',
@@ -173,19 +174,19 @@ describe('the ordered roll-out', () => {
     expect(view.identities[0].waitsFor).toBe('partition 2 to be lowered');
     expect(view.identities.some(item => item.turn)).toBe(false);
     expect(view.set.rollout).toBe(
-      'Held by partition 2: 2 of 3 pods keep an earlier revision.',
+      'Rollout paused by partition 2: 2 of 3 pods keep an earlier revision.',
     );
     expect(view.verdict.state).toBe('healthy');
-    expect(view.verdict.sentence).toContain('Held by partition 2');
+    expect(view.verdict.sentence).toContain('Rollout paused by partition 2');
   });
 
-  it('says that OnDelete waits for somebody', () => {
+  it('reports that OnDelete waits for a manual deletion', () => {
     const inputs = manyIdentities(2);
     inputs.statefulSet.updateStrategy = 'OnDelete';
     update(inputs, []);
     const view = assessApp(inputs, 1);
     expect(view.identities[1].waitsFor).toBe(
-      'somebody to delete its pod (OnDelete)',
+      'its pod to be deleted manually (OnDelete)',
     );
     expect(view.identities.some(item => item.turn)).toBe(false);
     expect(view.set.rollout).toBe(
@@ -193,7 +194,7 @@ describe('the ordered roll-out', () => {
     );
   });
 
-  it('is not taken for done before the controller has seen the change', () => {
+  it('is not finished before the controller has observed the change', () => {
     const inputs = manyIdentities(2);
     inputs.statefulSet.generation += 1;
     const { verdict, set } = assessApp(inputs, 1);
@@ -202,14 +203,14 @@ describe('the ordered roll-out', () => {
       reason: 'RollingUpdate',
       next: { sentence: expect.stringMatching(/controller/) },
     });
-    expect(set.rollout).toMatch(/has yet to be taken in/);
+    expect(set.rollout).toMatch(/has not observed the latest change/);
   });
 
-  it('needs a person when the controller does not take up a change for minutes', () => {
+  it('requires action if the controller does not observe a change for minutes', () => {
     const inputs = manyIdentities(2);
     inputs.statefulSet.generation += 1;
     const since = before(inputs, 130);
-    // A roll-out that was under way before the change.
+    // A rollout that was in progress before the change.
     inputs.previous = {
       verdict: { reason: 'RollingUpdate', since },
       identities: [],
@@ -239,8 +240,8 @@ describe('the ordered roll-out', () => {
   });
 });
 
-describe('a set', () => {
-  it('that is scaled to 0 is as it should be', () => {
+describe('a StatefulSet', () => {
+  it('that is scaled to 0 is healthy', () => {
     const { verdict } = web(inputs => {
       inputs.statefulSet.replicas = 0;
       inputs.pods = [];
@@ -263,7 +264,7 @@ describe('a set', () => {
     expect(view.set.replicas).toBe(1_000_000_000);
   });
 
-  it('lists the budgets that cover its pods, by their whole selector', () => {
+  it('lists the PodDisruptionBudgets whose whole selector matches its pods', () => {
     const view = assessApp(loadFixture('consul-healthy'), 1);
     expect(view.set.budgets).toEqual([
       { name: 'consul-headless', disruptionsAllowed: 1 },

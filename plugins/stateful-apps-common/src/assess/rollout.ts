@@ -14,19 +14,23 @@ export function updatesAtOnce({
   return Math.max(Math.min(pods, replicas), 1);
 }
 
-/** What the StatefulSet controller does next, as it can be told from outside. @internal */
+/**
+ * What the StatefulSet controller does next, as far as it is observable.
+ *
+ * @internal
+ */
 export interface Rollout {
-  /** What an identity waits for, by ordinal. */
+  /** What each replica waits for, by ordinal. */
   waitsFor: ReadonlyMap<number, string>;
-  /** When an identity is updated, by ordinal. */
+  /** Each replica's position in the update order, by ordinal. */
   turns: ReadonlyMap<number, TurnView>;
-  /** The roll-out of a revision in one sentence. */
+  /** The rollout status in one sentence. */
   sentence?: string;
-  /** Whether pods are being replaced by the controller, without a person's doing. */
+  /** Whether the controller is replacing pods without operator action. */
   moving: boolean;
 }
 
-/** Why the controller does not go past this identity. */
+/** Why the controller does not proceed past this replica. */
 function blockerOf(
   context: AssessContext,
   slot: IdentitySlot,
@@ -40,7 +44,7 @@ function blockerOf(
     : `${name} to be ready for ${context.set.minReadySeconds} s`;
 }
 
-/** Start: in order, each after all before it are available. */
+/** Startup: in order, each pod after all lower ordinals are available. */
 function waitToStart(
   context: AssessContext,
   waitsFor: Map<number, string>,
@@ -111,7 +115,9 @@ function outdated(context: AssessContext): IdentitySlot[] {
   );
 }
 
-/** The highest ordinal goes first, those below the partition never. */
+/**
+ * The highest ordinal is updated first; those below the partition never are.
+ */
 function takeTurns(context: AssessContext): Map<number, TurnView> {
   const { updateStrategy, partition, startOrdinal } = context.set;
   const turns = new Map<number, TurnView>();
@@ -161,9 +167,9 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
 }
 
 /**
- * Retells the order in which Kubernetes' StatefulSet controller works:
- * replicas upwards, then condemned pods downwards, then updates downwards.
- * With `OrderedReady` one that is not available holds up all that follows.
+ * Mirrors the order of the StatefulSet controller: create replicas upwards,
+ * delete condemned pods downwards, then update downwards. With `OrderedReady`,
+ * an unavailable pod blocks everything after it.
  *
  * @internal
  */

@@ -8,12 +8,12 @@ function received(view: AppView): AppView {
 }
 
 describe('a view that is sent', () => {
-  it.each(FIXTURE_NAMES)('is whole again where it arrives: %s', name => {
+  it.each(FIXTURE_NAMES)('survives the round trip: %s', name => {
     const view = assessApp(loadFixture(name), 1);
     expect(received(view)).toEqual(view);
   });
 
-  it('keeps what does not follow from the rest', () => {
+  it('keeps fields that cannot be derived', () => {
     const view = assessApp(loadFixture('consul-quorum-away'), 1);
     const { pod, dns, volumes, member, replaced } = view.identities[1];
     view.identities[1].role = 'condemned';
@@ -23,7 +23,7 @@ describe('a view that is sent', () => {
     member!.name = 'worker-1';
     replaced!.toUid = 'a pod that has gone as well';
     view.entityRefs = ['component:default/consul'];
-    // That it points back at nobody is not the same as at these.
+    // An empty list of linked entities must not be replaced by `entityRefs`.
     view.pointedAt = [];
     expect(received(view)).toEqual(view);
   });
@@ -34,7 +34,7 @@ describe('a view that is sent', () => {
     expect(JSON.stringify(sentView(view)).split(uid)).toHaveLength(2);
   });
 
-  it('says nothing of lists that are empty and names that can be resolved', () => {
+  it('omits empty lists and DNS names that resolve', () => {
     const view = assessApp(loadFixture('web-two-identities'), 1);
     const text = JSON.stringify(sentView(view));
     expect(text).not.toContain('[]');

@@ -12,8 +12,8 @@ import {
 import { containerDirectory } from './volumes/containerDirectory';
 
 /**
- * A volume as it is sent. Of a plain directory of the container the rest is
- * always the same.
+ * A volume in the API. For a plain container directory, the omitted fields are
+ * constant.
  *
  * @public
  */
@@ -21,39 +21,39 @@ export type SentVolumeView =
   | Pick<VolumeView, 'name' | 'source' | 'survival'>
   | (Omit<VolumeView, 'claim'> & {
       claim?: Omit<ClaimView, 'name'> & {
-        /** Left out where it is that of the volume, a dash and the identity's. */
+        /** Omitted if it is `<volume>-<replica>`. */
         name?: string;
       };
     });
 
-/** An identity as it is sent. @public */
+/** A replica in the API. @public */
 export interface SentIdentityView
   extends Omit<
     IdentityView,
     'role' | 'pod' | 'dns' | 'volumes' | 'member' | 'replaced'
   > {
-  /** Left out for a `replica`. */
+  /** Omitted for `replica`. */
   role?: IdentityView['role'];
   pod?: Omit<PodView, 'revision'> & {
-    /** Left out for `only`. */
+    /** Omitted for `only`. */
     revision?: PodView['revision'];
   };
-  /** Left out where the name can be resolved. */
+  /** Omitted if the name resolves. */
   dns?: DnsView;
   volumes: SentVolumeView[];
   member?: Omit<MemberView, 'name'> & {
-    /** Left out where it is that of the identity. */
+    /** Omitted if it equals the replica's name. */
     name?: string;
   };
   replaced?: Omit<ReplacementView, 'toUid'> & {
-    /** Left out where it is the pod of now. */
+    /** Omitted if it is the current pod. */
     toUid?: string;
   };
 }
 
 /**
- * An {@link AppView} as the API sends it: without what follows from the rest.
- * Lists that may be missing are left out where they are empty.
+ * An {@link AppView} as the API sends it, without derivable fields. Optional
+ * lists are omitted if empty.
  *
  * @public
  */
@@ -108,7 +108,7 @@ function sentIdentity(identity: IdentityView): SentIdentityView {
   return sent;
 }
 
-/** What to send of a view, as JSON; {@link wholeView} has all of it again. @public */
+/** Compacts a view for the API. {@link wholeView} reverses this. @public */
 export function sentView(view: AppView): SentAppView {
   const { set } = view;
   return {
@@ -123,7 +123,7 @@ export function sentView(view: AppView): SentAppView {
   };
 }
 
-function wholeVolume(sent: SentVolumeView, identity: string): VolumeView {
+function expandVolume(sent: SentVolumeView, identity: string): VolumeView {
   if (!('sentence' in sent)) return containerDirectory(sent.name);
   const { claim, ...volume } = sent;
   if (!claim) return volume;
@@ -131,14 +131,14 @@ function wholeVolume(sent: SentVolumeView, identity: string): VolumeView {
   return { ...volume, claim: { ...claim, name } };
 }
 
-function wholeIdentity(sent: SentIdentityView): IdentityView {
+function expandIdentity(sent: SentIdentityView): IdentityView {
   const { role, pod, dns, volumes, member, replaced, ...rest } = sent;
   const { name } = rest;
   const identity: IdentityView = {
     ...rest,
     role: role ?? 'replica',
     dns: dns ?? { resolvable: 'yes' },
-    volumes: volumes.map(volume => wholeVolume(volume, name)),
+    volumes: volumes.map(volume => expandVolume(volume, name)),
   };
   if (pod) identity.pod = { ...pod, revision: pod.revision ?? 'only' };
   if (member) identity.member = { ...member, name: member.name ?? name };
@@ -149,13 +149,18 @@ function wholeIdentity(sent: SentIdentityView): IdentityView {
   return identity;
 }
 
-/** The view of which {@link sentView} was sent; one that is whole stays as it is. @public */
+/**
+ * Expands the result of {@link sentView}. A complete view is returned
+ * unchanged.
+ *
+ * @public
+ */
 export function wholeView(sent: SentAppView): AppView {
   const { set } = sent;
   return {
     ...sent,
     set: { ...set, budgets: set.budgets ?? [] },
-    identities: sent.identities.map(wholeIdentity),
+    identities: sent.identities.map(expandIdentity),
     otherMembers: sent.otherMembers ?? [],
     leftoverClaims: sent.leftoverClaims ?? [],
     settings: sent.settings ?? [],

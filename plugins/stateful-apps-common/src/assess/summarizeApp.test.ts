@@ -3,7 +3,7 @@ import { assessApp } from './assessApp';
 import { summarizeApp } from './summarizeApp';
 
 describe('summarizeApp', () => {
-  it('tells of an app what a row shows', () => {
+  it('returns the fields of a row', () => {
     const inputs = loadFixture('consul-one-lost-healing');
     inputs.entityRefs = ['component:default/consul'];
     expect(summarizeApp(assessApp(inputs, 12))).toEqual({
@@ -11,7 +11,7 @@ describe('summarizeApp', () => {
       kind: 'consul',
       state: 'healing',
       sentence:
-        'consul-headless-2: Its server is joining; it is not in raft yet. One more loss stops writes.',
+        'consul-headless-2: The server is joining; it is not in Raft yet. One more server failure stops writes.',
       canLose: 0,
       storage: 'dies-with-pod',
       identities: 'hhe',
@@ -28,7 +28,7 @@ describe('summarizeApp', () => {
     ).not.toHaveProperty('canLose');
   });
 
-  it('leaves out the sentence of a healthy app that has no more to say', () => {
+  it('omits the message of a healthy app if it adds nothing', () => {
     expect(summarizeApp(assessApp(loadFixture('consul-healthy'), 1))).toEqual({
       id: expect.any(String),
       kind: 'consul',
@@ -39,7 +39,7 @@ describe('summarizeApp', () => {
     });
   });
 
-  it('keeps what a healthy app has to say', () => {
+  it('keeps the message of a healthy app if it adds something', () => {
     const held = assessApp(loadFixture('consul-healthy'), 1);
     held.set.rollout = 'Held back by the partition 2.';
     expect(summarizeApp(held).sentence).toBe(held.verdict.sentence);
@@ -55,7 +55,7 @@ describe('summarizeApp', () => {
     inputs.pods = [];
     expect(summarizeApp(assessApp(inputs, 1))).toMatchObject({
       state: 'healthy',
-      sentence: 'Scaled to 0: nothing is expected to run.',
+      sentence: 'Scaled to 0: no pods are expected.',
       identities: '',
     });
   });

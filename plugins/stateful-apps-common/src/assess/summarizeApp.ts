@@ -6,8 +6,8 @@ import {
 } from '../model';
 import { dataSurvival } from './dataSurvival';
 
-/** Whether the verdict tells more than the other fields of the row do. */
-function saysMore({ verdict, set, quorum }: AppView): boolean {
+/** Whether the status message adds anything to the row's other fields. */
+function needsSentence({ verdict, set, quorum }: AppView): boolean {
   return (
     verdict.reason !== 'Healthy' ||
     set.rollout !== undefined ||
@@ -16,8 +16,8 @@ function saysMore({ verdict, set, quorum }: AppView): boolean {
 }
 
 /**
- * One row for the fleet page and the overview card. `changedAt` is left to
- * whoever keeps earlier views.
+ * One row for the fleet page and the overview card. The caller that keeps
+ * earlier views sets `changedAt`.
  *
  * @public
  */
@@ -27,7 +27,7 @@ export function summarizeApp(view: AppView): AppSummary {
     id: stringifyAppRef(ref),
     kind,
     state: verdict.state,
-    ...(saysMore(view) && { sentence: verdict.sentence }),
+    ...(needsSentence(view) && { sentence: verdict.sentence }),
     ...(quorum?.canLose !== undefined && { canLose: quorum.canLose }),
     storage: dataSurvival(identities),
     identities: encodeIdentityStates(identities),

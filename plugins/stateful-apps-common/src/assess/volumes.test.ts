@@ -19,14 +19,14 @@ function onSource(volume: Partial<PodVolumeFacts>): VolumeView {
   });
 }
 
-describe('what data outlive', () => {
+describe('the data survives', () => {
   it('nothing, where no volume covers the data directory', () => {
     expect(dataVolume('consul-no-volume')).toEqual({
       name: '/consul/data',
       mountPath: '/consul/data',
       source: 'container',
       survival: 'dies-with-container',
-      sentence: 'No volume: a restart of the container loses it.',
+      sentence: 'No volume: a container restart loses the data.',
       holdsData: true,
     });
   });
@@ -57,7 +57,7 @@ describe('what data outlive', () => {
     });
   });
 
-  it('the node too, on a volume of the network', () => {
+  it('the node too, on a network volume', () => {
     const volume = dataVolume('consul-persistent-healthy', inputs => {
       for (const item of inputs.persistentVolumes) {
         item.source = 'csi';
@@ -109,7 +109,7 @@ describe('what data outlive', () => {
     ]);
   });
 
-  it('is not known without a bound claim or its volume', () => {
+  it('is unknown without a bound PVC or its volume', () => {
     const unbound = dataVolume('consul-persistent-healthy', inputs => {
       inputs.claims[0].phase = 'Pending';
     });
@@ -125,11 +125,11 @@ describe('what data outlive', () => {
     expect(noVolume).toMatchObject({
       survival: 'unknown',
       sentence:
-        'Survives the pod; whether it survives the node is not known: persistentvolumes may not be read (missing verb watch).',
+        'Survives the pod; unknown whether it survives the node: permission denied: cannot watch persistentvolumes.',
     });
   });
 
-  it('is the worst of all identities in the summary', () => {
+  it('is the worst of all replicas in the summary', () => {
     expect(
       summarizeApp(assessApp(loadFixture('consul-no-volume'), 1)).storage,
     ).toBe('dies-with-container');
@@ -142,7 +142,7 @@ describe('what data outlive', () => {
   });
 });
 
-describe('a claim that is not bound', () => {
+describe('an unbound PVC', () => {
   function pending(change: (inputs: AppInputs) => void) {
     const inputs = loadFixture('pending-no-storage');
     inputs.events = [];
@@ -171,10 +171,10 @@ describe('a claim that is not bound', () => {
 
   it.each<[string, (inputs: AppInputs) => void, string, string]>([
     [
-      'its class is missing',
+      'its StorageClass is missing',
       () => {},
       'needs-person',
-      'There is no storage class fast.',
+      'StorageClass fast does not exist.',
     ],
     [
       'there is no default class',
@@ -183,7 +183,7 @@ describe('a claim that is not bound', () => {
         inputs.storageClasses = [];
       },
       'needs-person',
-      'It names no storage class, and the cluster has no default one.',
+      'It names no StorageClass, and the cluster has no default.',
     ],
     [
       'it asks for a volume without a class, and none is free',
@@ -202,7 +202,7 @@ describe('a claim that is not bound', () => {
       'disk quota exceeded',
     ],
     [
-      'provisioning failed, and goes on now',
+      'provisioning failed and has resumed',
       inputs => {
         addEvent(inputs, 'ProvisioningFailed', 'disk quota exceeded');
         addEvent(inputs, 'Provisioning', 'External provisioner is at work');
@@ -239,16 +239,16 @@ describe('a claim that is not bound', () => {
       'waiting for first consumer to be created before binding',
     ],
     [
-      'nobody tells, yet',
+      'there is no event yet',
       inputs => {
         inputs.claims[0].storageClassName = 'standard';
         inputs.claims[0].creationTimestamp = inputs.now;
       },
       'healing',
-      'It is not bound, and no event tells why.',
+      'It is pending, and no event gives a reason.',
     ],
     [
-      'nobody may tell',
+      'events cannot be read',
       inputs => {
         for (const item of inputs.freshness) {
           if (['events', 'storageclasses'].includes(item.resource)) {
@@ -257,7 +257,7 @@ describe('a claim that is not bound', () => {
         }
       },
       'healing',
-      'It is not bound, and events may not be read.',
+      'It is pending, and events cannot be read.',
     ],
   ])('because %s', (_, change, state, why) => {
     const { identity, claim } = pending(inputs => {
@@ -269,7 +269,7 @@ describe('a claim that is not bound', () => {
     expect(identity.state).toBe(state);
   });
 
-  it('needs a person after two minutes without a word', () => {
+  it('requires action after two minutes without an event', () => {
     const { identity } = pending(inputs => {
       inputs.claims[0].storageClassName = 'standard';
       inputs.claims[0].creationTimestamp = new Date(
@@ -332,7 +332,7 @@ describe('use of a volume', () => {
   });
 });
 
-describe('leftover claims', () => {
+describe('leftover PVCs', () => {
   it('are those of ordinals that are gone, and no others with their labels', () => {
     const inputs = loadFixture('condemned-and-leftover');
     const [claim] = inputs.claims;
@@ -342,7 +342,7 @@ describe('leftover claims', () => {
     ]);
   });
 
-  it('stand in the order of their ordinals', () => {
+  it('are sorted by ordinal', () => {
     const inputs = loadFixture('condemned-and-leftover');
     const [claim] = inputs.claims;
     inputs.claims.unshift({

@@ -35,7 +35,10 @@ function pageOf(probe: WebProbe): PageView {
   return page;
 }
 
-/** Marks which identities serve the same page; answers with an error status are no pages. */
+/**
+ * Marks the replicas that serve the same page. Error responses are not
+ * compared.
+ */
 function compare(pages: ReadonlyMap<number, PageView>) {
   const byHash = new Map<string, number[]>();
   for (const [ordinal, page] of pages) {
@@ -56,7 +59,7 @@ function compare(pages: ReadonlyMap<number, PageView>) {
   }
 }
 
-/** What each identity serves, by ordinal; identities without a pod serve nothing. @internal */
+/** The page of each replica that has a pod, by ordinal. @internal */
 export function assessPages(
   context: AssessContext,
 ): ReadonlyMap<number, PageView> {
@@ -78,14 +81,14 @@ export function expectsIndex({ data, endpoint }: DetectedApp): boolean {
   return data !== undefined && (endpoint?.path ?? '/') === '/';
 }
 
-/** More inodes than a file system has when it is made. */
+/** More inodes than a new file system uses. */
 const INODES = 12;
-/** A claim that is not much older than the pod was made for it. */
+/** A PVC at most this much older than the pod was created for it. */
 const TOGETHER_MS = 120_000;
 
 /**
- * Why the volume with a web server's pages is taken for empty; `undefined`
- * where nothing says so.
+ * Why a web server's content volume appears to be empty; `undefined` if nothing
+ * suggests that.
  *
  * @internal
  */

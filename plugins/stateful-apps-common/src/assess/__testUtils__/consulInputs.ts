@@ -1,7 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe } from '../../model';
 
-/** A healthy cluster of three servers with claims, and what each of them answered. */
+/**
+ * A healthy cluster of three servers with PVCs, and each server's probe result.
+ */
 export function consulInputs(): { inputs: AppInputs; probes: ConsulProbe[] } {
   const inputs = loadFixture('consul-persistent-healthy');
   const probes = inputs.pods.map(

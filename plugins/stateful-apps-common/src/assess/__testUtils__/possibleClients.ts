@@ -1,15 +1,18 @@
 import { loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe } from '../../model';
 
-/** Three agents whose template leaves open what they are, and what each says otherwise than a server. */
+/**
+ * Three agents that may be clients or servers by their template. `change`
+ * overrides each agent's probe result.
+ */
 export function possibleClients(
-  tell: (probe: ConsulProbe, ordinal: number) => Partial<ConsulProbe>,
+  change: (probe: ConsulProbe, ordinal: number) => Partial<ConsulProbe>,
 ): AppInputs {
   const inputs = loadFixture('consul-leave-cut-short');
   inputs.statefulSet.app.consul!.mayBeClient = true;
   const probes = inputs.pods.map(({ uid, ordinal }): [string, ConsulProbe] => {
     const probe = inputs.probes.get(uid) as ConsulProbe;
-    return [uid, { ...probe, ...tell(probe, ordinal!) }];
+    return [uid, { ...probe, ...change(probe, ordinal!) }];
   });
   return { ...inputs, probes: new Map(probes) };
 }

@@ -1,6 +1,6 @@
 import { AppInputs, ConsulProbe } from '../../model';
 
-/** Changes what the nodes of a Consul cluster are called, and nothing else. */
+/** Changes only the Consul node names. */
 export function renameNodes(
   inputs: AppInputs,
   rename: (name: string) => string,

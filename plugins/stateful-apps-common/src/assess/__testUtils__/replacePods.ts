@@ -2,12 +2,12 @@ import { loadFixture } from '../../__fixtures__';
 import { AppInputs, ConsulProbe } from '../../model';
 
 /**
- * Three servers without volumes, of which the first leads. Others have lost
- * their pods by force and are still called alive: as they always are for some
- * seconds, and for longer where no kubelet ends them.
+ * Three servers without volumes; the first is the leader. Some pods were
+ * force-deleted, and gossip still lists their servers as alive. That always
+ * lasts a few seconds, and longer if no kubelet stops them.
  *
- * @param ordinals - of the pods that were replaced.
- * @param seconds - since then.
+ * @param ordinals - of the replaced pods.
+ * @param seconds - since the replacement.
  */
 export function replacePods(
   ordinals: readonly number[],
@@ -36,7 +36,7 @@ export function replacePods(
       to: { podUid: pod.uid, claimUids: {}, nodeId },
     });
     probes.delete(uid);
-    // The others keep its name for the one before.
+    // The other servers still reserve its name for the previous server.
     probes.set(pod.uid, {
       kind: 'consul',
       podUid: pod.uid,

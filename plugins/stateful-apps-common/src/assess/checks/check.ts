@@ -2,8 +2,8 @@ import { wholeSeconds } from '../../lib/format';
 import { Evidence, Verdict } from '../../model';
 
 /**
- * One entry of an ordered list of checks. The first that gives a verdict has
- * the last word; their order is the documentation.
+ * One entry in an ordered list of checks. The first check that returns a
+ * verdict wins.
  *
  * @internal
  */
@@ -25,7 +25,7 @@ export function firstVerdict<T, V extends Verdict>(
 
 const VALUE_LENGTH = 200;
 
-/** One fact with its value cut to what evidence may hold. @internal */
+/** One piece of evidence, with its value truncated. @internal */
 export function evidence(
   object: string,
   field: string,

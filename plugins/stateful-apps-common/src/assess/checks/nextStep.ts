@@ -6,10 +6,11 @@ import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
 
 /**
- * What is expected next.
+ * What is expected to happen next.
  *
- * @param since - since when it is under way, ISO 8601.
- * @param forMs - how long it mostly takes from then on.
+ * @param since - when the step began, ISO 8601.
+ * @param forMs - its usual duration.
+ *
  * @internal
  */
 export function nextStep(
@@ -28,12 +29,12 @@ function toSeconds(instant: number): string {
   return wholeSeconds(new Date(instant).toISOString());
 }
 
-/** What a person has to do; it waits for that, however long it takes. @internal */
+/** A step that an operator must take. It has no deadline. @internal */
 export function operatorStep(sentence: string, command?: string): NextStep {
   return command === undefined ? { sentence } : { sentence, command };
 }
 
-/** What a person has to do where somebody keeps us from asking a member. @internal */
+/** The operator's step if RBAC, ACLs or TLS block the probes. @internal */
 export function accessStep(): NextStep {
   return operatorStep(
     'Provide the missing permission, token or certificate. Until then, health cannot be confirmed.',
@@ -41,6 +42,9 @@ export function accessStep(): NextStep {
 }
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
+
+/** Matches the message that `parseConsulAnswer` gives for a 404. */
+const NOT_FOUND = /^Consul returned status 404 /;
 
 /** The gateway adds this when the proxy failed and RBAC denied its fallback. */
 const FORWARD_DENIED = /port-forward is not permitted/;
@@ -81,7 +85,7 @@ export function unreachableStep(
   const logs = shellCommand`kubectl -n ${set.namespace} logs ${name}`;
   const isOtherProgram =
     error?.kind === 'malformed' ||
-    (error?.kind === 'failed' && error.message.includes('with status 404'));
+    (error?.kind === 'failed' && NOT_FOUND.test(error.message));
   if (isOtherProgram) {
     return operatorStep(
       `Port ${port} of ${name} is not Consul's HTTP API. Name the right port in the annotation ${ANNOTATION_PORT}.`,

@@ -1,4 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
+import { parseConsulAnswer } from '../../members/consul/parseConsulAnswer';
 import { assessApp } from '../assessApp';
 
 function adviceWhen(message: string, ready = true) {
@@ -29,5 +30,18 @@ describe('members that pods/proxy does not reach', () => {
 
   it('does not recommend port-forward if that failed too', () => {
     expect(adviceWhen('No answer.')).not.toMatch(/port-forward/);
+  });
+});
+
+describe('a port that returns an HTTP error', () => {
+  it.each([
+    [404, true],
+    [500, false],
+  ])('with status %i is taken for another program: %s', (status, expected) => {
+    const inputs = loadFixture('consul-all-hang');
+    const { error } = parseConsulAnswer('consul-agent-self', status, 'Error');
+    for (const probe of inputs.probes.values()) probe.errors = [error!];
+    const { next } = assessApp(inputs, 1).verdict;
+    expect(next?.sentence.includes("is not Consul's HTTP API")).toBe(expected);
   });
 });

@@ -4,10 +4,11 @@ import { ServerView } from './serverView';
 const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/;
 
 /**
- * The host of an address with a port, in the form in which gossip and pods
- * give theirs: an IPv6 host without brackets.
+ * The host of a `host:port` address, in the form that gossip and pods use: IPv6
+ * without brackets.
  *
- * @returns `undefined` for what is no such address.
+ * @returns `undefined` for any other string.
+ *
  * @internal
  */
 export function hostOf(address: string): string | undefined {
@@ -29,8 +30,8 @@ export function advertisedHost({
 }
 
 /**
- * Whether a Consul node has the name of an identity: by itself, or as the first
- * part of a DNS name, as servers have it that are called by their host's.
+ * Whether a Consul node is named after a replica, exactly or as the first label
+ * of a DNS name (servers named after their host).
  *
  * @internal
  */

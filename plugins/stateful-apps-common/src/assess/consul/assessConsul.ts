@@ -22,33 +22,39 @@ import {
 } from './serverStatus';
 import { isHiddenByAcl, ServerView, toServerView } from './serverView';
 
-/** Consul as a whole: members, leader, quorum. @internal */
+/** The state of the Consul cluster: members, leader and quorum. @internal */
 export interface ConsulFinding {
   views: readonly ServerView[];
-  /** What is missing to count the quorum by, once for each server. */
+  /** The failed requests that prevent counting the quorum, one per server. */
   unanswered: readonly UnansweredRequests[];
-  /** Members by the ordinal of the identity that runs them. */
+  /** Members by replica ordinal. */
   members: ReadonlyMap<number, MemberView>;
-  /** Ordinals of the identities whose servers the others know at another address only. */
+  /** Ordinals of the servers that the others know only at another address. */
   elsewhere: ReadonlySet<number>;
   others: MemberView[];
   leader: LeaderFinding;
   quorum: QuorumView;
-  /** The server whose raft configuration the quorum is counted by; left out where none tells it, or only our own record does. */
+  /**
+   * The server whose Raft configuration is used for the count. Absent if there
+   * is no configuration, or only the recorded one.
+   */
   countedBy?: ServerView;
-  /** More voters are gone than writes allow. */
+  /** Too few voters are alive for writes. */
   quorumLost: boolean;
-  /** It is lost, and enough of them still have their data to make it whole again. */
+  /** Quorum is lost, but enough voters still have their data to restore it. */
   canReturn: boolean;
-  /** All voters, be they of the set or not, and whether each is alive; empty where they are not known. */
+  /**
+   * All voters, inside or outside the StatefulSet, and whether each is alive.
+   * Empty if unknown.
+   */
   voters: ReadonlyMap<RosterEntry, boolean | undefined>;
-  /** Of these voters those that are alive and do not follow the leader. */
+  /** Voters that are alive but do not follow the leader. */
   cutOff: ReadonlySet<RosterEntry>;
-  /** What has become of each node that is known. */
+  /** The status of each known node. */
   serverStatuses: ReadonlyMap<RosterEntry, ServerStatus>;
-  /** Voters that are not alive, be they of the set or not. */
+  /** Voters that are not alive, inside or outside the StatefulSet. */
   deadVoters: readonly RosterEntry[];
-  /** All servers that answer are empty: no raft configuration, no peers, no log. */
+  /** All responding servers are empty: no Raft configuration, peers or log. */
   empty: boolean;
 }
 
@@ -79,8 +85,8 @@ function whyNoConfiguration(
     : 'no server could be queried';
 }
 
-function isAlive(fate: ServerStatus): boolean | undefined {
-  return fate === 'unknown' ? undefined : fate === 'alive';
+function isAlive(status: ServerStatus): boolean | undefined {
+  return status === 'unknown' ? undefined : status === 'alive';
 }
 
 function canReturn(
@@ -105,7 +111,10 @@ function heldByLeader(counted: QuorumFinding, leader: string): QuorumFinding {
   };
 }
 
-/** A member of an identity that no view knows: not asked, or not in gossip. */
+/**
+ * The member of a replica that no server reports: not queried, or not in
+ * gossip.
+ */
 function unknownMember(name: string, why: string): MemberView {
   return {
     name,
@@ -119,31 +128,31 @@ function unknownMember(name: string, why: string): MemberView {
 /** @internal */
 export function assessConsul(context: AssessContext): ConsulFinding {
   const views: ServerView[] = [];
-  const unheard: ServerView[] = [];
+  const unresponsive: ServerView[] = [];
   const reasons = new Map<number, string>();
   for (const slot of context.slots) {
     if (!slot.pod) continue;
     const { view, why, silent } = toServerView(context, slot);
     if (view) views.push(view);
     else reasons.set(slot.ordinal, why);
-    if (silent) unheard.push(silent);
+    if (silent) unresponsive.push(silent);
   }
-  const unanswered = findUnanswered(views, unheard);
+  const unanswered = findUnanswered(views, unresponsive);
   const configuration =
     raftConfiguration(views) ?? recordedConfiguration(context, views);
   const roster = buildRoster(context, views, configuration);
   const serverStatuses = new Map<RosterEntry, ServerStatus>();
   const alive = new Map<RosterEntry, boolean | undefined>();
   for (const entry of roster) {
-    const fate = classifyServer(context, views, entry);
-    serverStatuses.set(entry, fate);
-    alive.set(entry, hasReplacementVoter(views, entry) || isAlive(fate));
+    const status = classifyServer(context, views, entry);
+    serverStatuses.set(entry, status);
+    alive.set(entry, hasReplacementVoter(views, entry) || isAlive(status));
   }
   const leader = findLeader(views, roster, alive);
   const cutOff = findPartitioned(views, alive, leader.entry);
   const peers = raftPeers(views);
   const counted = quorumView(
-    // Without the pods of now nobody can tell which servers are alive.
+    // Without a live watch on pods, it is unknown which servers are alive.
     isLive(context, 'pods') ? roster : [],
     alive,
     leader,

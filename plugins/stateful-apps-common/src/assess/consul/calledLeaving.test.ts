@@ -6,8 +6,8 @@ import { compareServerViews } from './serverViews/compareServerViews';
 const FORMER = '10.244.2.58';
 
 /**
- * The third server was killed minutes ago and was back at once. One goes on to
- * call it leaving; the first leads.
+ * The third server was killed minutes ago and restarted immediately. One server
+ * still lists it as leaving. The first is the leader.
  */
 function calledLeavingBy(ordinal: number) {
   const { inputs, probes } = consulInputs();
@@ -22,15 +22,15 @@ function calledLeavingBy(ordinal: number) {
   return { inputs, probes, isIt, startedAgo };
 }
 
-/** Has the servers asked by turns, as those of a healthy app that nobody looks at. */
-function askByTurns(probes: ConsulProbe[], now: string, last: number) {
+/** Staggers the probes, as for a healthy app that is not being viewed. */
+function staggerProbes(probes: ConsulProbe[], now: string, last: number) {
   for (const [ordinal, probe] of probes.entries()) {
     const turnsAgo = (last - ordinal + probes.length) % probes.length;
     probe.at = new Date(Date.parse(now) - turnsAgo * 20_000).toISOString();
   }
 }
 
-describe('a server that came back at once and is called leaving for good', () => {
+describe('a quickly restarted server that is still listed as leaving', () => {
   describe('by its leader, which keeps its former address in raft', () => {
     function heldByLeader() {
       const held = calledLeavingBy(0);
@@ -43,18 +43,20 @@ describe('a server that came back at once and is called leaving for good', () =>
     }
 
     it.each([0, 1, 2])(
-      'is a voter that another leader has to take in; asked last: %i',
+      'requires a leadership transfer; queried last: %i',
       last => {
         const { inputs, probes } = heldByLeader();
-        askByTurns(probes, inputs.now, last);
+        staggerProbes(probes, inputs.now, last);
         const view = assessApp(inputs, 1);
         expect(view.verdict).toMatchObject({
           state: 'needs-person',
           reason: 'MemberFailed',
           sentence:
-            'consul-persistent-0 leads and goes on to call consul-persistent-2 leaving, though it is back and votes: raft keeps its former address. Can lose 1 more server.',
+            'The leader, consul-persistent-0, still lists consul-persistent-2 as leaving, although it is back and is a voter. Raft keeps its old address. Can tolerate 1 more server failure.',
           next: {
-            sentence: expect.stringMatching(/^Have consul-persistent-1 lead/),
+            sentence: expect.stringMatching(
+              /^Transfer leadership to consul-persistent-1,/,
+            ),
             command: expect.stringMatching(
               `exec consul-persistent-0 .* transfer-leader -id=${probes[1].nodeId}$`,
             ),
@@ -86,17 +88,17 @@ describe('a server that came back at once and is called leaving for good', () =>
       expect(next?.command).toBeUndefined();
     });
 
-    it('is given a minute to be heard of', () => {
+    it('gets a minute to be seen as alive', () => {
       const { inputs, startedAgo } = heldByLeader();
       startedAgo(50);
       expect(assessApp(inputs, 1).verdict.reason).toBe('Healthy');
     });
   });
 
-  describe('by a follower, as the one that led before', () => {
-    it.each([0, 1, 2])('is well; asked last: %i', last => {
+  describe('by a follower, such as the previous leader', () => {
+    it.each([0, 1, 2])('is healthy; queried last: %i', last => {
       const { inputs, probes } = calledLeavingBy(1);
-      askByTurns(probes, inputs.now, last);
+      staggerProbes(probes, inputs.now, last);
       const { verdict, identities } = assessApp(inputs, 1);
       expect(verdict.reason).toBe('Healthy');
       expect(identities[2]).toMatchObject({
@@ -105,13 +107,13 @@ describe('a server that came back at once and is called leaving for good', () =>
       });
     });
 
-    it('is no sign that servers do not reach each other', () => {
+    it('is not reported as a network partition', () => {
       const { inputs } = calledLeavingBy(1);
       expect(compareServerViews(inputs).differences).toEqual([
         expect.objectContaining({
           reason: 'SeenDifferently',
           servers: [1],
-          explanation: expect.stringMatching(/only where the leader says so/),
+          explanation: expect.stringMatching(/only if the leader reports it/),
         }),
       ]);
     });

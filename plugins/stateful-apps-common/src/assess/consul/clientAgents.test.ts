@@ -7,7 +7,7 @@ type Tell = Parameters<typeof possibleClients>[0];
 
 const asClient: Tell = () => ({ isClient: true });
 
-/** Where its own word takes a token that nobody has. */
+/** For agents whose `agent/self` requires a token that is not configured. */
 const asClientInGossip: Tell = ({ members }: ConsulProbe) => ({
   nodeId: undefined,
   members: members!.map(member => ({ ...member, role: 'client' })),
@@ -15,9 +15,9 @@ const asClientInGossip: Tell = ({ members }: ConsulProbe) => ({
 
 describe('agents that may be clients', () => {
   it.each<[string, Tell]>([
-    ['they say so', asClient],
-    ['gossip says so', asClientInGossip],
-  ])('are no cluster of their own where %s', (_, tell) => {
+    ['they report being clients', asClient],
+    ['gossip lists them as clients', asClientInGossip],
+  ])('are not a Consul cluster if %s', (_, tell) => {
     const inputs = possibleClients(tell);
     const view = assessApp(inputs, 1);
     expect(view.kind).toBe('other');
@@ -29,8 +29,11 @@ describe('agents that may be clients', () => {
   it.each<[string, Tell]>([
     ['all are servers', () => ({})],
     ['one is a server', (_, i) => (i > 0 ? { isClient: true } : {})],
-    ['nobody tells', () => ({ nodeId: undefined, members: undefined })],
-  ])('are taken for servers where %s', (_, tell) => {
+    [
+      'none reports its role',
+      () => ({ nodeId: undefined, members: undefined }),
+    ],
+  ])('count as servers if %s', (_, tell) => {
     expect(assessApp(possibleClients(tell), 1).kind).toBe('consul');
   });
 
@@ -40,7 +43,7 @@ describe('agents that may be clients', () => {
     expect(assessApp(inputs, 1).kind).toBe('other');
   });
 
-  it('are servers where a new revision of the template says so', () => {
+  it('are servers if a new template revision says so', () => {
     const inputs = possibleClients(asClient);
     delete inputs.statefulSet.app.consul!.mayBeClient;
     inputs.statefulSet.status.updateRevision = 'next';

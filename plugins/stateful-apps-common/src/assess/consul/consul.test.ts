@@ -3,7 +3,10 @@ import { AppInputs, ConsulProbe } from '../../model';
 import { consulInputs } from '../__testUtils__/consulInputs';
 import { assessApp } from '../assessApp';
 
-/** Takes the pod of an identity away, with its probe, as a lost node's eviction does. */
+/**
+ * Removes a replica's pod and probe result, as an eviction from a lost node
+ * does.
+ */
 function losePod(inputs: AppInputs, ordinal: number) {
   const pod = inputs.pods.find(item => item.ordinal === ordinal)!;
   inputs.pods = inputs.pods.filter(item => item !== pod);
@@ -21,7 +24,7 @@ describe('quorum', () => {
       aliveVoters: 2,
       needed: 2,
       canLose: 0,
-      sentence: 'One more loss stops writes.',
+      sentence: 'One more server failure stops writes.',
     });
     expect(view.verdict.state).toBe('healing');
   });
@@ -29,7 +32,7 @@ describe('quorum', () => {
   it.each([
     ['lost for a while with two of three', () => {}, 'healing', 'QuorumAway'],
     [
-      'lost for good where their claims are gone too',
+      'permanently lost if their PVCs are gone too',
       (inputs: AppInputs) => {
         inputs.claims = inputs.claims.slice(0, 1);
       },
@@ -54,18 +57,18 @@ describe('quorum', () => {
     expect(view.identities[0].reason).not.toBe('Healthy');
   });
 
-  it('is back with the first of two servers that is back, where one is missing', () => {
+  it('returns with the first of two servers if one voter is missing', () => {
     const inputs = loadFixture('consul-quorum-away');
     const first = inputs.pods.find(({ ordinal }) => ordinal === 1)!;
     first.containers[0].startedAt = '2026-12-17T06:22:31Z';
     expect(assessApp(inputs, 1).verdict.next).toEqual({
-      sentence: 'Writes go on once one of them is back.',
+      sentence: 'Writes resume once one of them returns.',
       since: '2026-12-17T06:22:31Z',
       by: '2026-12-17T06:22:46Z',
     });
   });
 
-  it('is not called lost because servers are silent', () => {
+  it('is not reported as lost because servers do not respond', () => {
     const { inputs, probes } = consulInputs();
     const silent = [probes[1], probes[2]];
     for (const probe of silent) {
@@ -98,13 +101,13 @@ describe('quorum', () => {
     delete probes[0].members;
     const nobodyCanTell = assessApp(inputs, 1);
     expect(nobodyCanTell.quorum).toMatchObject({
-      sentence: 'Quorum unknown: 2 of 3 voters cannot be asked.',
+      sentence: 'Quorum unknown: 2 of 3 voters cannot be queried.',
     });
     expect(nobodyCanTell.quorum?.canLose).toBeUndefined();
     expect(nobodyCanTell.verdict.state).toBe('unknown');
   });
 
-  it('stays lost while the one who is left is too slow to tell it again', () => {
+  it('stays lost while the survivor is too slow to report it again', () => {
     const inputs = loadFixture('consul-quorum-lost');
     expect(assessApp(inputs, 1).verdict.reason).toBe('QuorumLost');
     for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
@@ -123,7 +126,7 @@ describe('quorum', () => {
     });
   });
 
-  it('is not known where the raft configuration may not be read', () => {
+  it('is unknown if access to the Raft configuration is denied', () => {
     const { inputs, probes } = consulInputs();
     for (const probe of probes) {
       delete probe.raftServers;
@@ -137,12 +140,12 @@ describe('quorum', () => {
     expect(view.verdict).toMatchObject({
       state: 'unknown',
       sentence:
-        'Quorum unknown: Consul wants a token with operator:read. consul-persistent-0 leads; 3 servers are in raft.',
+        'Quorum unknown: Consul wants a token with operator:read. consul-persistent-0 is the leader; 3 servers are in Raft.',
     });
     expect(view.quorum?.sentence).toBe(view.verdict.sentence);
   });
 
-  it('counts voters outside of the set', () => {
+  it('counts voters outside the StatefulSet', () => {
     const { inputs, probes } = consulInputs();
     for (const probe of probes) {
       for (const name of ['vm-1', 'vm-2']) {
@@ -182,13 +185,14 @@ describe('quorum', () => {
 });
 
 describe('leader', () => {
-  it('is an alarm when two servers hold themselves for it', () => {
+  it('is a split brain if two servers report being the leader', () => {
     const { inputs, probes } = consulInputs();
     probes[1].raft!.state = 'Leader';
     probes[1].raft!.term = 3;
     expect(assessApp(inputs, 1).quorum?.leader).toBe('consul-persistent-1');
 
-    // The one of the earlier term says so still, long after it was overtaken.
+    // The leader of the earlier term still claims leadership long after the
+    // election.
     probes[1].at = new Date(Date.parse(probes[0].at) - 9_000).toISOString();
     const { verdict, quorum } = assessApp(inputs, 1);
     expect(verdict).toMatchObject({
@@ -199,7 +203,7 @@ describe('leader', () => {
     expect(quorum?.leader).toBeUndefined();
   });
 
-  it('is not known while servers name different ones', () => {
+  it('is unknown while servers report different leaders', () => {
     const { inputs, probes } = consulInputs();
     probes[2].leader = '10.244.2.14:8300';
     const first = assessApp(inputs, 1);
@@ -228,11 +232,11 @@ describe('leader', () => {
     const view = assessApp(inputs, 1);
     expect(view.verdict).toMatchObject({ state, reason });
     expect(view.quorum?.sentence).toBe(
-      'Writes wait: no leader is elected, 3 of 3 voters are alive.',
+      'Writes are waiting for a leader: 3 of 3 voters are alive.',
     );
   });
 
-  it('is not missing for long where the voters are only just back', () => {
+  it('has not been missing for long if the voters have just returned', () => {
     const { inputs, probes } = consulInputs();
     for (const probe of probes) {
       probe.leader = '';
@@ -249,7 +253,7 @@ describe('leader', () => {
     expect(assessApp(inputs, 1).verdict.reason).toBe('Electing');
   });
 
-  it('is found by what others name where no server tells its raft state', () => {
+  it('is the one that servers name if none reports its Raft state', () => {
     const { inputs, probes } = consulInputs();
     for (const probe of probes) delete probe.raft;
     expect(assessApp(inputs, 1).quorum?.leader).toBe('consul-persistent-0');
@@ -257,7 +261,7 @@ describe('leader', () => {
 });
 
 describe('a cluster with IPv6', () => {
-  it('joins raft addresses with pods', () => {
+  it('matches Raft addresses to pods', () => {
     const { inputs, probes } = consulInputs();
     const raft = new Map(
       inputs.pods.map((pod, index) => {
@@ -284,7 +288,7 @@ describe('a cluster with IPv6', () => {
       for (const server of raftServers!) server.address = '[fd00::99]:8300';
     }
     expect(assessApp(inputs, 1).quorum?.leader).toBe('consul-persistent-0');
-    // Gossip does not know this voter: raft alone tells its address.
+    // Gossip does not know this voter, so only Raft has its address.
     probes[0].raftServers!.push({
       nodeId: 'lost',
       node: '(unknown)',
@@ -299,7 +303,7 @@ describe('a cluster with IPv6', () => {
 });
 
 describe('gossip', () => {
-  it('is not known where servers that answer disagree and nothing tells who is right', () => {
+  it('is unknown if responding servers disagree and nothing breaks the tie', () => {
     const { inputs, probes } = consulInputs();
     const statusIn = (probe: ConsulProbe, name: string) =>
       probe.members!.find(member => member.name === name)!;
@@ -311,12 +315,12 @@ describe('gossip', () => {
       reason: 'MemberUnknown',
     });
     expect(identities[2].sentence).toMatch(
-      'The servers disagree: failed for 0; alive for 1.',
+      'The servers disagree: failed according to 0; alive according to 1.',
     );
     expect(verdict.state).toBe('unknown');
   });
 
-  it('does not wait for ever for the others to learn a new address', () => {
+  it('does not wait indefinitely for the others to learn a new address', () => {
     const { inputs, probes } = consulInputs();
     const pod = inputs.pods[2];
     pod.podIP = '10.244.9.9';
@@ -355,7 +359,7 @@ describe('gossip', () => {
     expect(assessApp(inputs, 1).quorum).toMatchObject({ aliveVoters: 1 });
   });
 
-  it('goes by the servers that have a leader, and notes who sees it differently', () => {
+  it('trusts the servers that have a leader, and reports the disagreement', () => {
     const { inputs, probes } = consulInputs();
     probes[2].leader = '';
     probes[2].raft!.state = 'Candidate';
@@ -374,7 +378,7 @@ describe('gossip', () => {
       'failed',
     ]);
     expect(identities[0].member?.error).toBe(
-      'The servers disagree: alive for 1; failed for 2.',
+      'The servers disagree: alive according to 1; failed according to 2.',
     );
     expect(identities[2].state).not.toBe('healthy');
     expect(verdict.state).not.toBe('healthy');

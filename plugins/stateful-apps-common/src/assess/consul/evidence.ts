@@ -6,8 +6,8 @@ import { GossipObservation, RosterEntry } from './roster';
 import { ServerView } from './serverView';
 
 /**
- * A fact from the raft configuration that the quorum is counted by, under the
- * name of the server that tells it. Where none does, it is what we remember.
+ * Evidence from the Raft configuration used for the quorum count. It is
+ * attributed to the reporting server, or marked as recorded if there is none.
  *
  * @internal
  */
@@ -31,35 +31,36 @@ export function configurationFact(
       );
 }
 
-/** As many as a reader takes in. */
+/** Limit on the servers listed as evidence. */
 const SERVERS = 3;
 
 /**
- * What servers say of one that gossip knows, each under its own name.
+ * Each server's gossip observation of a node.
  *
- * @param counts - which of their words are meant, and of which identity's server.
+ * @param counts - selects the observations to include.
+ *
  * @internal
  */
 export function gossipFacts(
   views: readonly ServerView[],
   { name, words }: RosterEntry,
-  counts: (word: GossipObservation, teller: IdentitySlot) => boolean,
+  counts: (observation: GossipObservation, reporter: IdentitySlot) => boolean,
 ): Evidence[] {
   return views
     .flatMap(({ slot, probe }) => {
-      const word = words.get(slot.ordinal);
-      if (!word || !counts(word, slot)) return [];
+      const observation = words.get(slot.ordinal);
+      if (!observation || !counts(observation, slot)) return [];
       return evidence(
         `Consul/${slot.name}`,
         '/v1/agent/members',
-        `${name}, ${word.status} at ${word.address}`,
+        `${name}, ${observation.status} at ${observation.address}`,
         probe.at,
       );
     })
     .slice(0, SERVERS);
 }
 
-/** Whom servers name as their leader, each by its own word. @internal */
+/** The leader that each server reports. @internal */
 export function leaderFacts(views: readonly ServerView[]): Evidence[] {
   return views
     .slice(0, SERVERS)
@@ -73,10 +74,10 @@ export function leaderFacts(views: readonly ServerView[]): Evidence[] {
     );
 }
 
-/** As many as a reader takes in. */
+/** Limit on the voters listed as evidence. */
 const VOTERS = 5;
 
-/** Voters as the raft configuration names them, and what has become of each. @internal */
+/** The voters in the Raft configuration, each with its status. @internal */
 export function voterFacts(
   context: AssessContext,
   consul: ConsulFinding,

@@ -4,7 +4,7 @@ import { identityAt } from '../contextQueries';
 import { matchesNodeName } from './addresses';
 import { RosterEntry } from './roster';
 
-/** Whether a server was last seen in the very pod that an identity has now. @internal */
+/** Whether a server was last seen in the replica's current pod. @internal */
 export function wasSeenIn(
   { inputs }: AssessContext,
   { ordinal, pod }: IdentitySlot,
@@ -16,7 +16,7 @@ export function wasSeenIn(
   );
 }
 
-/** What an identity was when it was last seen to run a server. @internal */
+/** The replica's last recorded incarnation that ran this server. @internal */
 export function lastSeenWith(
   { inputs }: AssessContext,
   { ordinal }: IdentitySlot,
@@ -29,7 +29,12 @@ export function lastSeenWith(
   )?.from;
 }
 
-/** The identity that a server was of, whose pod is another by now, or was removed when fewer were wanted. @internal */
+/**
+ * The replica that ran a server, if its pod has since been replaced or scaled
+ * away.
+ *
+ * @internal
+ */
 export function formerIdentity(
   context: AssessContext,
   { name, nodeId }: RosterEntry,
@@ -40,7 +45,7 @@ export function formerIdentity(
   const change = inputs.history.find(({ from }) => from.nodeId === nodeId);
   const slot = slots.find(each => each.ordinal === change?.ordinal);
   if (slot) return slot;
-  // A name alone does not tell: higher ordinals may run in another cluster.
+  // The name alone is not enough: higher ordinals may run in another cluster.
   const [last] = Object.entries(inputs.incarnations ?? {}).find(
     ([, incarnation]) => incarnation.nodeId === nodeId,
   ) ?? [change?.ordinal];

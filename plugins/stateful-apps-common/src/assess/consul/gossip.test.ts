@@ -12,7 +12,7 @@ type Said = [
   ageMs?: number,
 ];
 
-/** What the servers say of consul-2, whose pod is at `NEW`. */
+/** The servers' observations of consul-2, whose pod is at `NEW`. */
 function of2(said: Said[], led: number[] = [0, 1, 2]) {
   const words = new Map<number, GossipObservation>();
   for (const [by, status, address = NEW, ageMs = 0] of said) {
@@ -25,7 +25,7 @@ describe('agreedGossip', () => {
   // A pod that is deleted gracefully leaves, is `left` after 5 s, and comes back under its name.
   it.each<[string, Said[], string]>([
     [
-      'it begins to leave; one has heard of it',
+      'it starts to leave, and one server has seen that',
       [
         [0, 'leaving'],
         [1, 'alive'],
@@ -34,7 +34,7 @@ describe('agreedGossip', () => {
       'leaving',
     ],
     [
-      'nobody has heard of it but itself',
+      'no other server has seen it leave',
       [
         [0, 'alive'],
         [1, 'alive'],
@@ -88,7 +88,7 @@ describe('agreedGossip', () => {
       'alive',
     ],
     [
-      'it has begun to leave since it was asked, and says so next',
+      'it started to leave after it was queried, and reports that next',
       [
         [0, 'leaving'],
         [1, 'leaving'],
@@ -97,7 +97,7 @@ describe('agreedGossip', () => {
       'alive',
     ],
     [
-      'it was killed and is back, and one never hears that it does not leave',
+      'it was killed and is back, and one server still lists it as leaving',
       [
         [0, 'leaving'],
         [1, 'alive', NEW, 20_000],
@@ -111,7 +111,7 @@ describe('agreedGossip', () => {
 
   it.each<[string, Said[], string, string | undefined]>([
     [
-      'nobody has noticed yet',
+      'no server has detected it yet',
       [
         [0, 'alive', OLD],
         [1, 'alive', OLD],
@@ -120,7 +120,7 @@ describe('agreedGossip', () => {
       OLD,
     ],
     [
-      'the others hold the old address for failed',
+      'the others list the old address as failed',
       [
         [0, 'failed', OLD],
         [1, 'failed', OLD],
@@ -156,7 +156,7 @@ describe('agreedGossip', () => {
 
   it.each<[string, Said[], string]>([
     [
-      'one old word against two new ones',
+      'one old observation against two new ones',
       [
         [0, 'leaving', NEW, 101_000],
         [1, 'alive'],
@@ -165,7 +165,7 @@ describe('agreedGossip', () => {
       'alive',
     ],
     [
-      'two old words against a new one',
+      'two old observations against a new one',
       [
         [0, 'alive', NEW, 58_000],
         [1, 'failed'],
@@ -174,7 +174,7 @@ describe('agreedGossip', () => {
       'failed',
     ],
     [
-      'words of one round',
+      'observations from one polling round',
       [
         [0, 'failed', NEW, 9_000],
         [1, 'alive', NEW, 1_000],
@@ -183,7 +183,7 @@ describe('agreedGossip', () => {
       'failed',
     ],
     [
-      'its own old word',
+      'its own old observation',
       [
         [0, 'left'],
         [1, 'left'],
@@ -191,16 +191,16 @@ describe('agreedGossip', () => {
       ],
       'left',
     ],
-  ])('newer words overtake older ones: %s', (name, said, status) => {
+  ])('newer observations override older ones: %s', (name, said, status) => {
     const agreed = of2(said, [0, 1, 2, 3]);
     expect(agreed.status).toBe(status);
-    // What is overtaken is no disagreement.
+    // An outdated observation is not a disagreement.
     expect(agreed.disagreement === undefined).toBe(
-      name !== 'words of one round',
+      name !== 'observations from one polling round',
     );
   });
 
-  it('holds a server that is cut off for failed, whatever it says itself', () => {
+  it('reports a partitioned server as failed, whatever it reports itself', () => {
     expect(
       of2(
         [
@@ -223,7 +223,7 @@ describe('agreedGossip', () => {
     ).not.toBe('alive');
   });
 
-  it('does not hold the others for failed by the word of one that is cut off', () => {
+  it('ignores a partitioned server that reports the others as failed', () => {
     const seen = (said: Said[]) => of2(said, [0, 2]).status;
     expect(
       seen([
@@ -232,7 +232,7 @@ describe('agreedGossip', () => {
         [2, 'alive'],
       ]),
     ).toBe('alive');
-    // Those that have a leader were last asked a minute ago.
+    // The servers with a leader were last queried a minute ago.
     const early = of2(
       [
         [0, 'alive', NEW, 50_000],
@@ -244,11 +244,12 @@ describe('agreedGossip', () => {
     expect(early).toEqual({
       status: 'unknown',
       seenAliveBy: [],
-      disagreement: 'The servers disagree: alive for 0; failed for 1.',
+      disagreement:
+        'The servers disagree: alive according to 0; failed according to 1.',
     });
   });
 
-  it('lets its own word decide a draw, and is unknown without one', () => {
+  it("breaks a tie with the node's own view, and is unknown without it", () => {
     const draw: Said[] = [
       [0, 'failed'],
       [1, 'alive'],
@@ -257,11 +258,12 @@ describe('agreedGossip', () => {
     expect(of2([...draw, [2, 'alive']])).toEqual({
       status: 'alive',
       seenAliveBy: [1, 2],
-      disagreement: 'The servers disagree: failed for 0; alive for 1.',
+      disagreement:
+        'The servers disagree: failed according to 0; alive according to 1.',
     });
   });
 
-  it('goes by the address that a server advertises, where it is not its pod’s', () => {
+  it('uses the advertised address if it differs from the pod IP', () => {
     const there = '192.0.2.7';
     expect(
       of2([
@@ -271,7 +273,7 @@ describe('agreedGossip', () => {
     ).toEqual({ status: 'alive', seenAliveBy: [0, 2] });
   });
 
-  it('takes its own word where nobody else knows it', () => {
+  it("uses the node's own view if no other server knows it", () => {
     expect(of2([[2, 'alive']])).toEqual({ status: 'alive', seenAliveBy: [2] });
     expect(of2([])).toEqual({ status: 'unknown', seenAliveBy: [] });
   });

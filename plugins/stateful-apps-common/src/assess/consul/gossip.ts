@@ -2,31 +2,38 @@ import { MemberView } from '../../model';
 import { GossipObservation } from './roster';
 
 type Gossip = MemberView['gossip'];
-type Observation = [ordinal: number, word: GossipObservation];
+type Observation = [ordinal: number, observation: GossipObservation];
 
 /**
- * Words that are further apart are not of one moment. Servers of an app that is
- * not healthy are asked every 10 s and answer within 4 s; gossip itself needs
- * less than that to reach all of them.
+ * Observations further apart than this are not simultaneous. An unhealthy app's
+ * servers are polled every 10 s and respond within 4 s; gossip converges
+ * faster.
  */
 const SPREAD_MS = 15_000;
 
-/** Gossip status as the servers see it by now, and who sees it differently. @internal */
+/**
+ * The servers' combined gossip status of a node, and any disagreement.
+ *
+ * @internal
+ */
 export interface AgreedGossip {
-  /** `unknown` also where the servers disagree and nothing tells who is right. */
+  /** Also `unknown` if the servers disagree and nothing breaks the tie. */
   status: Gossip;
   seenAliveBy: number[];
-  /** The address at which the servers know it, where none knows its present one. */
+  /**
+   * The address at which the servers know the node, if none knows its current
+   * one.
+   */
   knownAt?: string;
-  /** One sentence where the servers disagree. */
+  /** Describes the disagreement, if there is one. */
   disagreement?: string;
 }
 
-/** What is known of a node besides the words. @internal */
+/** What is known of a node apart from gossip. @internal */
 export interface GossipSubject {
-  /** Ordinal of the node itself, if it is a server of the set. */
+  /** The node's ordinal, if it is a server of the StatefulSet. */
   self?: number;
-  /** Address of its present pod. */
+  /** The IP of its current pod. */
   podIP?: string;
   /** Ordinals of the servers that have a leader. */
   led: ReadonlySet<number>;
@@ -36,11 +43,11 @@ function statusOf([, { status }]: Observation): Gossip {
   return status === 'none' ? 'unknown' : status;
 }
 
-function group(words: readonly Observation[]): Map<Gossip, number[]> {
+function group(observations: readonly Observation[]): Map<Gossip, number[]> {
   const groups = new Map<Gossip, number[]>();
-  for (const word of words) {
-    const [ordinal] = word;
-    const key = statusOf(word);
+  for (const observation of observations) {
+    const [ordinal] = observation;
+    const key = statusOf(observation);
     const ordinals = groups.get(key);
     if (ordinals) ordinals.push(ordinal);
     else groups.set(key, [ordinal]);
@@ -48,48 +55,55 @@ function group(words: readonly Observation[]): Map<Gossip, number[]> {
   return groups;
 }
 
-function areUnanimous(words: readonly Observation[]): boolean {
-  return words.every(word => statusOf(word) === statusOf(words[0]));
+function areUnanimous(observations: readonly Observation[]): boolean {
+  return observations.every(
+    observation => statusOf(observation) === statusOf(observations[0]),
+  );
 }
 
-/** The status that most words give; `undefined` for a draw. */
-function majority(words: readonly Observation[]): Gossip | undefined {
-  if (words.length > 0 && areUnanimous(words)) return statusOf(words[0]);
-  const groups = [...group(words)];
+/** The most frequent status; `undefined` for a tie. */
+function majority(observations: readonly Observation[]): Gossip | undefined {
+  if (observations.length > 0 && areUnanimous(observations))
+    return statusOf(observations[0]);
+  const groups = [...group(observations)];
   const most = Math.max(...groups.map(([, ordinals]) => ordinals.length));
   const first = groups.filter(([, ordinals]) => ordinals.length === most);
   return first.length === 1 ? first[0][0] : undefined;
 }
 
-function newest(words: readonly Observation[]): number {
-  return Math.max(...words.map(([, { at }]) => at));
+function newest(observations: readonly Observation[]): number {
+  return Math.max(...observations.map(([, { at }]) => at));
 }
 
-function whoSeesItAlive(words: readonly Observation[]): number[] {
-  return words
+function whoSeesItAlive(observations: readonly Observation[]): number[] {
+  return observations
     .filter(([, { status }]) => status === 'alive')
     .map(([ordinal]) => ordinal)
     .sort((a, b) => a - b);
 }
 
-function distinctObservations(words: readonly Observation[]): string {
-  const views = [...group(words)].map(
+function distinctObservations(observations: readonly Observation[]): string {
+  const views = [...group(observations)].map(
     ([status, ordinals]) => `${status} according to ${ordinals.join(', ')}`,
   );
   return `The servers disagree: ${views.join('; ')}.`;
 }
 
-/** Nobody else has a word on it: its own counts, unless the others know it at another address. */
+/**
+ * No other server has observed the node. Its own view counts, unless the others
+ * know it at another address.
+ */
 function aloneAt(
   address: string | undefined,
-  words: readonly Observation[],
+  observations: readonly Observation[],
 ): AgreedGossip {
   const here: Observation[] = [];
   let elsewhere: GossipObservation | undefined;
-  for (const [ordinal, word] of words) {
-    if (address === undefined || word.address === address) {
-      here.push([ordinal, word]);
-    } else if (!elsewhere || word.at > elsewhere.at) elsewhere = word;
+  for (const [ordinal, observation] of observations) {
+    if (address === undefined || observation.address === address) {
+      here.push([ordinal, observation]);
+    } else if (!elsewhere || observation.at > elsewhere.at)
+      elsewhere = observation;
   }
   const seenAliveBy = whoSeesItAlive(here);
   return elsewhere
@@ -97,7 +111,11 @@ function aloneAt(
     : { status: majority(here) ?? 'unknown', seenAliveBy };
 }
 
-/** Who leaves says so itself, and is gone a second later. Others may go on to say it for good of one that was killed and came back at once. */
+/**
+ * A leaving server reports that itself, and is gone a second later. Other
+ * servers can list a killed and immediately restarted server as leaving
+ * indefinitely.
+ */
 function isRefuted(
   [, { status }]: Observation,
   own: GossipObservation | undefined,
@@ -106,75 +124,81 @@ function isRefuted(
 }
 
 /**
- * @param words - of now, by others than the node itself.
- * @param before - of servers that had a leader when they were last asked.
+ * @param observations - recent ones, by other servers.
+ * @param before - by servers that had a leader when last queried.
  */
 function decide(
-  words: readonly Observation[],
+  observations: readonly Observation[],
   own: Observation | undefined,
   led: ReadonlySet<number>,
   before: readonly Observation[],
 ): Gossip | undefined {
   const most = (list: readonly Observation[]) =>
     majority(list) ?? (own && majority([...list, own]));
-  const trusted = words.filter(([ordinal]) => led.has(ordinal));
+  const trusted = observations.filter(([ordinal]) => led.has(ordinal));
   if (trusted.length > 0) return most(trusted);
-  const status = most(words);
-  return before.every(([, word]) => word.status === status)
+  const status = most(observations);
+  return before.every(([, observation]) => observation.status === status)
     ? status
     : undefined;
 }
 
 /**
- * The gossip status of a node, from what the servers said last:
+ * The gossip status of a node, from each server's latest observation:
  *
- * - Words about another address than the node's present one are about its
- *   earlier pod. Where there are no others, the servers do not know it yet.
- * - Newer words overtake older ones: gossip agrees within seconds, so that a
- *   difference between a word of now and one of a minute ago is a change.
- * - Servers that have a leader go before those that have none: one that is cut
- *   off sees all others failed.
- * - Whether it leaves a server knows best itself, however long ago it was asked:
- *   leaving is its own act. Whether it can be reached the others know best: one
- *   that is cut off holds itself for alive. Its own word decides a draw between
- *   them.
+ * - An observation of another address describes the node's previous pod. If
+ * there are no others, the servers do not know the node yet.
+ * - Newer observations override older ones. Gossip converges within seconds, so
+ * a difference from a minute ago is a change.
+ * - Servers with a leader outrank those without, because a partitioned server
+ * sees all others as failed.
+ * - A server knows best whether it is leaving, however old its response is. The
+ * others know best whether it is reachable, because a partitioned server sees
+ * itself as alive. Its own view breaks a tie between them.
  *
- * @param words - by the ordinal of the server that says so.
+ * @param observations - by the ordinal of the reporting server.
+ *
  * @internal
  */
 export function agreedGossip(
-  words: ReadonlyMap<number, GossipObservation>,
+  observations: ReadonlyMap<number, GossipObservation>,
   { self, podIP, led }: GossipSubject,
 ): AgreedGossip {
-  const said = self === undefined ? undefined : words.get(self);
-  // What a server advertises need not be its pod's address.
-  const here = said?.address ?? podIP;
-  const others = [...words].filter(
+  const selfReport = self === undefined ? undefined : observations.get(self);
+  // A server may advertise an address other than its pod's.
+  const here = selfReport?.address ?? podIP;
+  const others = [...observations].filter(
     ([ordinal, { address }]) =>
       ordinal !== self && (here === undefined || address === here),
   );
-  if (others.length === 0) return aloneAt(here, [...words]);
+  if (others.length === 0) return aloneAt(here, [...observations]);
 
   const since = newest(others) - SPREAD_MS;
   const now = others.filter(([, { at }]) => at >= since);
   const own: Observation | undefined =
-    said && self !== undefined && said.at >= since ? [self, said] : undefined;
+    selfReport && self !== undefined && selfReport.at >= since
+      ? [self, selfReport]
+      : undefined;
   const seenAliveBy = whoSeesItAlive(own ? [...now, own] : now);
   const ownStatus = own?.[1].status;
   if (ownStatus === 'leaving' || ownStatus === 'left') {
     return { status: ownStatus, seenAliveBy };
   }
 
-  const standing = now.filter(word => !isRefuted(word, said));
+  const standing = now.filter(
+    observation => !isRefuted(observation, selfReport),
+  );
   const before = others.filter(([ordinal]) => led.has(ordinal));
   const status =
     standing.length > 0 ? decide(standing, own, led, before) : 'alive';
-  let heard = now;
-  if (own && standing.length < now.length) heard = [...now, own];
-  if (status === undefined) heard = others;
+  let reported = now;
+  if (own && standing.length < now.length) reported = [...now, own];
+  if (status === undefined) reported = others;
   return {
     status: status ?? 'unknown',
     seenAliveBy,
-    ...(!areUnanimous(heard) && { disagreement: distinctObservations(heard) }),
+    ...(!areUnanimous(reported) && {
+      disagreement: distinctObservations(reported),
+    }),
   };
 }

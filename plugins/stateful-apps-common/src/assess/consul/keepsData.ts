@@ -6,11 +6,12 @@ import { isPinnedTo } from '../volumes/nodeAffinity';
 import { lastSeenWith } from './formerServers';
 
 /**
- * Whether what a server wrote outlives its container, or its pod too, so that
- * the next one is the same server. A claim that was made anew has nothing of it.
- * If the data's location is uncertain, the server may come back, so this is true.
+ * Whether a server's data survives the loss of its container or pod, so that it
+ * restarts as the same server. A recreated PVC does not have the data. True if
+ * the data's location is uncertain, because the server may return.
  *
- * @param nodeId - of the server that wrote.
+ * @param nodeId - of the server that wrote the data.
+ *
  * @internal
  */
 export function keepsRaftData(
@@ -46,9 +47,10 @@ function outlivesPodOn(
 }
 
 /**
- * Whether a claim still has what was written to it.
+ * Whether a PVC still has the data that was written to it.
  *
- * @param uid - of the claim that it was written to, as far as it is remembered.
+ * @param uid - of the PVC that was written to, if recorded.
+ *
  * @internal
  */
 export function claimKeepsData(
@@ -66,9 +68,11 @@ export function claimKeepsData(
 }
 
 /**
- * A volume on the disks of nodes that exist no more will not be mounted again.
+ * Whether a volume can still be mounted. A local volume of deleted nodes
+ * cannot.
  *
- * @param nodes - those on which it may be mounted: all that exist, or fewer.
+ * @param nodes - the candidate nodes. Default: all.
+ *
  * @internal
  */
 export function isReachable(

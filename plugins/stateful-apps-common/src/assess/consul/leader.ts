@@ -5,17 +5,20 @@ import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
 import { RosterEntry } from './roster';
 import { ServerView } from './serverView';
 
-/** Who leads, as far as the servers agree. @internal */
+/** The leader, as far as the servers agree. @internal */
 export interface LeaderFinding {
   /** The leader, if there is exactly one and it is alive. */
   entry?: RosterEntry;
-  /** Servers that hold themselves for the leader. */
+  /** Servers that report being the leader. */
   claimants: ServerView[];
-  /** Addresses that servers name as leader, `''` for none; more than one means that they disagree. */
+  /**
+   * The leader addresses that servers report, `''` for none. More than one
+   * means that they disagree.
+   */
   named: Map<string, number[]>;
 }
 
-/** A leader that is deposed learns it within this time. */
+/** A deposed leader finds out within this time. */
 const MOMENT_MS = 2_000;
 
 function hasAddress(entry: RosterEntry, leader: string): boolean {
@@ -25,8 +28,8 @@ function hasAddress(entry: RosterEntry, leader: string): boolean {
 }
 
 /**
- * Whether a server said that it led before another took over: in a later term
- * there is a leader of the same servers, and it spoke no earlier.
+ * Whether a leadership claim is outdated: the same cluster has a leader in a
+ * later term, whose response is not older.
  */
 function isOvertaken(claim: ServerView, other: ServerView): boolean {
   const [before, after] = [claim.probe, other.probe];
@@ -38,9 +41,8 @@ function isOvertaken(claim: ServerView, other: ServerView): boolean {
 }
 
 /**
- * Finds the leader: the one server that says that it leads. Where no server
- * tells its raft state, the one that most others name. A leader that is not
- * alive is none.
+ * Finds the leader: the only server that reports being it. If no server reports
+ * its Raft state, the one that most servers name, provided that it is alive.
  *
  * @internal
  */
@@ -83,9 +85,9 @@ export function findLeader(
 }
 
 /**
- * Whether a server still led well after all of these voters were lost. A Raft
- * leader without a majority steps down within seconds, so some of the voters
- * do answer it, whatever their pods and gossip suggest.
+ * Whether a server was still the leader well after all of these voters were
+ * lost. A Raft leader without a majority steps down within seconds, so some of
+ * the voters do respond to it, whatever their pods and gossip suggest.
  *
  * @internal
  */

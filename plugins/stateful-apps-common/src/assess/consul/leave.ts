@@ -6,9 +6,9 @@ import { RosterEntry } from './roster';
 import { missingAccess } from './serverView';
 
 /**
- * The longest that a server takes to leave. Consul drains for 5 s
- * (`leave_drain_time`) and then waits up to 5 s until it is out of raft;
- * measured, the container ends 10 to 12 s after the deletion.
+ * The longest time that a server takes to leave. Consul drains for 5 s
+ * (`leave_drain_time`), then waits up to 5 s to be removed from Raft. The
+ * container was measured to exit 10 to 12 s after the deletion.
  *
  * @internal
  */
@@ -21,8 +21,8 @@ const WHY = {
 };
 
 /**
- * Why `consul leave` in the preStop hook is refused, or asks where nobody
- * listens; empty where nothing is known against it.
+ * The known reasons why `consul leave` in the preStop hook is denied or cannot
+ * connect.
  *
  * @internal
  */
@@ -31,12 +31,16 @@ export function leaveFailureReason(set: StatefulSetFacts): string[] {
   return missingAccess(set, preStop).map(what => WHY[what]);
 }
 
-/** Data of a lost server, with the identity that it was of. @internal */
+/** A lost server's data, with its replica. @internal */
 export interface LeftoverMember extends LeftoverData {
   slot: IdentitySlot;
 }
 
-/** What lost servers have left behind that they do not start on by themselves. @internal */
+/**
+ * Data of lost servers that their replicas will not start with automatically.
+ *
+ * @internal
+ */
 export function findLeftoverMembers(
   context: AssessContext,
   servers: readonly RosterEntry[],
@@ -48,7 +52,11 @@ export function findLeftoverMembers(
   });
 }
 
-/** The first of these servers that is alive, by its own word or by gossip. @internal */
+/**
+ * The first of these servers that is alive, by its own response or by gossip.
+ *
+ * @internal
+ */
 export function firstAliveServer(
   nodeIds: ReadonlySet<string>,
   { nodeId, members = [] }: ConsulProbe,

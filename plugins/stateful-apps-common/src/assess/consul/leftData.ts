@@ -5,18 +5,18 @@ import { claimedDirectory, identityVolumes } from '../volumes/dataLocation';
 import { lastSeenWith } from './formerServers';
 import { claimKeepsData, isReachable } from './keepsData';
 
-/** What a lost server has left behind. @internal */
+/** The remaining data of a lost server. @internal */
 export interface LeftoverData {
-  /** Name of the claim that it wrote to. */
+  /** The PVC that the server wrote to. */
   claim: string;
-  /** Name of its volume, where that was kept and the claim is gone. */
+  /** The PersistentVolume, if it was retained and the PVC is gone. */
   volume?: string;
-  /** Where its data are now, to follow upon "its data are". */
+  /** The data's location, phrased to follow "the data is". */
   where: string;
   evidence: Evidence;
 }
 
-/** Whether the pod of now, or the next one, has the data directory in the same place. */
+/** Whether the current or next pod has its data directory in the same place. */
 function isThere(
   context: AssessContext,
   slot: IdentitySlot,
@@ -25,9 +25,10 @@ function isThere(
   const { inputs, set } = context;
   const { endpoint, data } = set.app;
   const probe = inputs.probes.get(slot.pod?.uid ?? '');
-  const told = probe?.kind === 'consul' ? probe.config?.dataDir : undefined;
-  const directory = told ?? data?.path;
-  // Where only running servers tell it, nobody says yet that it was moved.
+  const reported = probe?.kind === 'consul' ? probe.config?.dataDir : undefined;
+  const directory = reported ?? data?.path;
+  // If only a running server can report the directory, nothing shows yet that
+  // it moved.
   if (!endpoint || !directory) return true;
   const now = claimedDirectory(identityVolumes(context, slot), {
     container: endpoint.container,
@@ -38,12 +39,12 @@ function isThere(
 }
 
 /**
- * Data of a lost server that are whole, and that its identity does not start on
- * by itself: the pod template has the data directory elsewhere by now, or the
- * claim was deleted and its volume kept. Whoever undoes that has the same server
- * start again.
+ * Intact data of a lost server that its replica will not start with: the pod
+ * template moved the data directory, or the PVC was deleted and its volume
+ * retained. Reverting that brings the same server back.
  *
- * @returns `undefined` where there are none, or the next pod finds them.
+ * @returns `undefined` if there is no such data, or the next pod finds it.
+ *
  * @internal
  */
 export function leftoverData(
@@ -66,7 +67,8 @@ export function leftoverData(
       ),
     };
   }
-  // One that somebody has freed for the next claim of this name has no uid.
+  // A volume that was freed for the next PVC of this name has no UID in its
+  // `claimRef`.
   const volume = context.inputs.persistentVolumes.find(
     it =>
       it.reclaimPolicy === 'Retain' &&

@@ -16,7 +16,7 @@ const NAMES: Array<[string, (name: string) => string]> = [
 ];
 
 describe('Consul nodes that are not named like their pods', () => {
-  it.each(NAMES)('are known by their pods all the same (%s)', (_, rename) => {
+  it.each(NAMES)('are still matched to their pods (%s)', (_, rename) => {
     const view = assessApp(renamed('consul-persistent-healthy', rename), 1);
     const plain = assessApp(loadFixture('consul-persistent-healthy'), 1);
     expect(view.verdict.state).toBe('healthy');
@@ -25,7 +25,7 @@ describe('Consul nodes that are not named like their pods', () => {
   });
 
   it.each(NAMES)(
-    'are joined by address where none says who it is (%s)',
+    'are matched by address if none reports its identity (%s)',
     (_, rename) => {
       const inputs = renamed('consul-persistent-healthy', rename);
       for (const probe of inputs.probes.values()) {
@@ -46,10 +46,12 @@ describe('Consul nodes that are not named like their pods', () => {
     expect(view.quorum?.aliveVoters).toBe(2);
   });
 
-  it('are known as the earlier servers of identities that have other pods', () => {
+  it('are recognized as previous servers of replaced pods', () => {
     const [[, rename]] = NAMES;
     const inputs = renameNodes(replacePods([1], 120), rename);
     const { verdict } = assessApp(inputs, 1);
-    expect(verdict.sentence).toMatch(/earlier server still runs on node-2/);
+    expect(verdict.sentence).toMatch(
+      /previous server is still running on node-2/,
+    );
   });
 });

@@ -3,25 +3,25 @@ import { MemberView } from '../../model';
 import { RosterEntry } from './roster';
 import { ServerView } from './serverView';
 
-/** What the views together say, as far as one member needs it. @internal */
+/** The cluster-wide findings that a member's view needs. @internal */
 export interface MemberContext {
   leader?: RosterEntry;
   alive: ReadonlyMap<RosterEntry, boolean | undefined>;
-  /** Whether the raft configuration is known at all. */
+  /** Whether the Raft configuration is known. */
   hasConfiguration: boolean;
-  /** Hosts of the servers in raft. */
+  /** Hosts of the servers in Raft. */
   peers: ReadonlySet<string>;
-  /** Autopilot's health as the leader tells it. */
+  /** The leader's response, which includes autopilot health. */
   leaderView?: ServerView;
 }
 
 function raftRole(
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberContext,
+  cluster: MemberContext,
 ): MemberView['raft'] {
-  if (entry === around.leader) return 'leader';
-  if (!entry.raft && around.hasConfiguration) return 'none';
+  if (entry === cluster.leader) return 'leader';
+  if (!entry.raft && cluster.hasConfiguration) return 'none';
   if (!view) return 'unknown';
   if (!entry.raft && view.probe.peers?.length === 0) return 'none';
   switch (view.probe.raft?.state) {
@@ -32,12 +32,15 @@ function raftRole(
     case 'Candidate':
       return 'candidate';
     default:
-      return followsUntold(entry, view, around) ? 'follower' : 'unknown';
+      return isImpliedFollower(entry, view, cluster) ? 'follower' : 'unknown';
   }
 }
 
-/** Where a server may not tell its raft state: it is in raft, and knows a leader other than itself. */
-function followsUntold(
+/**
+ * Infers a follower if the Raft state is hidden: the server is a peer and
+ * reports a leader other than itself.
+ */
+function isImpliedFollower(
   entry: RosterEntry,
   { probe }: ServerView,
   { leader, peers }: MemberContext,
@@ -56,10 +59,10 @@ function addNumbers(
   member: MemberView,
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberContext,
+  cluster: MemberContext,
 ) {
   const raft = view?.probe.raft;
-  const autopilot = around.leaderView?.probe.autopilot?.servers.find(
+  const autopilot = cluster.leaderView?.probe.autopilot?.servers.find(
     server => server.nodeId === entry.nodeId,
   );
   const lastIndex =
@@ -71,7 +74,10 @@ function addNumbers(
   if (lastContactMs !== undefined) member.lastContactMs = lastContactMs;
 }
 
-/** Beside what a server has told, that it was not reached would read as a contradiction. */
+/**
+ * A timeout is rephrased, because "not reached" would contradict the server's
+ * other responses.
+ */
 function whatIsUnanswered({ probe }: ServerView): string | undefined {
   const [error] = probe.errors;
   return error?.kind === 'timeout'
@@ -79,16 +85,16 @@ function whatIsUnanswered({ probe }: ServerView): string | undefined {
     : error?.message;
 }
 
-/** One Consul node as people see it. @internal */
+/** The view of one Consul node. @internal */
 export function memberView(
   entry: RosterEntry,
   view: ServerView | undefined,
-  around: MemberContext,
+  cluster: MemberContext,
 ): MemberView {
   const { status, seenAliveBy, knownAt, disagreement } = entry.gossip;
   const podIP = entry.slot?.pod?.podIP;
-  // Gossip goes on to call it alive for seconds after its pod is gone.
-  const gone = around.alive.get(entry) === false && status === 'alive';
+  // Gossip lists a server as alive for seconds after its pod is gone.
+  const gone = cluster.alive.get(entry) === false && status === 'alive';
   const member: MemberView = {
     name: entry.name,
     role: entry.role,
@@ -97,10 +103,10 @@ export function memberView(
   if (entry.address && !podIP) member.address = entry.address;
   if (entry.nodeId) member.nodeId = entry.nodeId;
   if (entry.role === 'server') {
-    member.raft = raftRole(entry, view, around);
+    member.raft = raftRole(entry, view, cluster);
     if (entry.raft) member.voter = entry.raft.voter;
-    else if (around.hasConfiguration) member.voter = false;
-    addNumbers(member, entry, view, around);
+    else if (cluster.hasConfiguration) member.voter = false;
+    addNumbers(member, entry, view, cluster);
   }
   if (entry.build) member.build = entry.build;
   member.seenAliveBy = knownAt ? [] : seenAliveBy;

@@ -13,8 +13,8 @@ function startBefore(inputs: AppInputs, ordinals: number[], seconds: number) {
   }
 }
 
-/** The view as the one before, had it said the same for longer. */
-function saidFor(view: AppView, since: string): AppView {
+/** The view as a previous view whose verdict has held since the given time. */
+function heldSince(view: AppView, since: string): AppView {
   const identities = view.identities.map(item => ({ ...item, since }));
   return { ...view, identities };
 }
@@ -38,14 +38,14 @@ describe('a new cluster', () => {
       state: 'healing',
       reason: 'Forming',
       sentence:
-        'A new cluster is forming: 3 of 3 servers answer, none has data.',
+        'A new cluster is forming: 3 of 3 servers respond, and none has data.',
     });
     expect(view.quorum?.sentence).toBe(
-      'Quorum unknown: no server has a raft configuration yet.',
+      'Quorum unknown: no server has a Raft configuration yet.',
     );
   });
 
-  it('needs a person once all that it waits for have run for minutes', () => {
+  it('requires action once all expected servers have run for minutes', () => {
     const { inputs, probes } = empty();
     for (const probe of probes) {
       probe.members = probe.members!.filter(
@@ -59,7 +59,7 @@ describe('a new cluster', () => {
       state: 'healing',
       reason: 'Forming',
     });
-    inputs.previous = saidFor(waiting, before(inputs, 380));
+    inputs.previous = heldSince(waiting, before(inputs, 380));
     expect(assessApp(inputs, 1).identities[0].state).toBe('healing');
 
     startBefore(inputs, [2], 390);
@@ -103,7 +103,7 @@ describe('a new cluster', () => {
     expect(view.quorum).toMatchObject({ voters: 2, needed: 2, canLose: 0 });
   });
 
-  it('needs a person for a server that the leader does not reach, and so gives no vote', () => {
+  it('requires action for a non-voter that the leader cannot reach', () => {
     const { inputs, probes } = consulInputs();
     const isIt = ({ nodeId }: { nodeId: string }) =>
       nodeId === probes[1].nodeId;
@@ -118,7 +118,7 @@ describe('a new cluster', () => {
     const first = seenHealthy(false);
     expect(first.verdict.state).toBe('healing');
 
-    inputs.previous = saidFor(first, before(inputs, 310));
+    inputs.previous = heldSince(first, before(inputs, 310));
     const view = seenHealthy(false);
     expect(view.identities[1]).toMatchObject({
       state: 'needs-person',
@@ -128,7 +128,8 @@ describe('a new cluster', () => {
       state: 'needs-person',
       reason: 'MemberFailed',
     });
-    // It gets its vote by itself, however long autopilot is told to wait.
+    // A healthy server is promoted eventually, however long the stabilization
+    // time is.
     expect(seenHealthy(true).verdict.state).toBe('healing');
   });
 });

@@ -3,22 +3,24 @@ import { ConsulProbe, FailureMode } from '../../model';
 import { replacePods } from '../__testUtils__/replacePods';
 import { assessApp } from '../assessApp';
 
-describe('a server whose pod was deleted by force', () => {
+describe('a server whose pod was force-deleted', () => {
   it.each<[string, number[], number, number, FailureMode]>([
-    ['still votes where no kubelet ends it', [1], 120, 3, 'MemberFailed'],
+    ['is still a voter if no kubelet stops it', [1], 120, 3, 'MemberFailed'],
     ['keeps the quorum with another one', [1, 2], 120, 3, 'MemberFailed'],
     ['is gone, whatever gossip says at first', [1], 20, 2, 'Healing'],
-    ['is gone, and the quorum with two', [1, 2], 20, 1, 'QuorumLost'],
+    ['loses the quorum together with another one', [1, 2], 20, 1, 'QuorumLost'],
   ])('%s', (_, ordinals, seconds, aliveVoters, reason) => {
     const { quorum, verdict } = assessApp(replacePods(ordinals, seconds), 1);
     expect(quorum).toMatchObject({ voters: 3, aliveVoters });
     expect(verdict.reason).toBe(reason);
   });
 
-  it('is to be ended by its own kubelet, and not to be taken out of raft', () => {
+  it('must be stopped by its kubelet, not removed from Raft', () => {
     const { verdict } = assessApp(replacePods([1], 120), 1);
-    expect(verdict.sentence).toMatch(/earlier server still runs on node-2/);
-    expect(verdict.next?.sentence).toMatch(/^Start the kubelet of node-2/);
+    expect(verdict.sentence).toMatch(
+      /previous server is still running on node-2/,
+    );
+    expect(verdict.next?.sentence).toMatch(/^Restart the kubelet on node-2/);
     expect(verdict.evidence).toContainEqual(
       expect.objectContaining({
         field: '/v1/agent/members',
@@ -27,7 +29,7 @@ describe('a server whose pod was deleted by force', () => {
     );
   });
 
-  it('is to be ended where it ran last, and not where it ran before', () => {
+  it('must be stopped on the node where it last ran', () => {
     const inputs = replacePods([1], 120);
     const [last] = inputs.history;
     inputs.history.unshift({
@@ -36,8 +38,10 @@ describe('a server whose pod was deleted by force', () => {
       to: last.from,
     });
     const { verdict } = assessApp(inputs, 1);
-    expect(verdict.sentence).toMatch(/earlier server still runs on node-2/);
-    expect(verdict.next?.sentence).toMatch(/^Start the kubelet of node-2/);
+    expect(verdict.sentence).toMatch(
+      /previous server is still running on node-2/,
+    );
+    expect(verdict.next?.sentence).toMatch(/^Restart the kubelet on node-2/);
   });
 
   it.each<[string, Partial<ConsulProbe>]>([
@@ -46,7 +50,7 @@ describe('a server whose pod was deleted by force', () => {
       'has not heard its leader for long',
       { raft: { state: 'Follower', lastContactMs: 60_000 } },
     ],
-  ])('is not alive by the word of one that %s', (_, change) => {
+  ])('does not count as alive if reported by a server that %s', (_, change) => {
     const inputs = replacePods([1, 2], 120);
     const { uid } = inputs.pods[0];
     const probe = inputs.probes.get(uid) as ConsulProbe;
@@ -55,7 +59,7 @@ describe('a server whose pod was deleted by force', () => {
     expect(quorum).toMatchObject({ voters: 3, aliveVoters: 1 });
   });
 
-  it('still votes while its identity has no other pod', () => {
+  it('is still a voter while its replica has no new pod', () => {
     const inputs = replacePods([1], 120);
     const [{ from, at }] = inputs.history.splice(0);
     inputs.pods = inputs.pods.filter(({ ordinal }) => ordinal !== 1);
@@ -67,7 +71,7 @@ describe('a server whose pod was deleted by force', () => {
     expect(seenGone(inputs.now)).toMatchObject({ voters: 3, aliveVoters: 2 });
   });
 
-  it('is not alive because it has had a pod before that one', () => {
+  it('does not count as alive because of an earlier pod', () => {
     const inputs = loadFixture('consul-quorum-away');
     inputs.pods = inputs.pods.filter(({ ordinal }) => ordinal !== 1);
     expect(assessApp(inputs, 1).quorum).toMatchObject({

@@ -5,18 +5,17 @@ import { RosterEntry } from './roster';
 import { leaderSilence, ServerView } from './serverView';
 
 /**
- * After this time nobody calls a server alive that was killed with its pod. It
- * is twice what gossip takes: the kubelet gives a pod a moment, an answer may
- * be seconds old when it is noted, and replicas of the backend have clocks of
- * their own.
+ * After this time, no server still lists a killed server as alive. It is twice
+ * the gossip delay, because the kubelet gives a pod a moment, a response can be
+ * seconds old, and the clocks of backend replicas differ.
  *
  * @internal
  */
 export const FAILURE_DETECTION_MS = 2 * THRESHOLDS.gossip;
 
 /**
- * When the last pod of an identity went, be there another by now or not. The
- * ones before do not count: a server with a claim was itself in each of them.
+ * When the replica's most recent pod ended, whether or not it was replaced.
+ * Earlier pods do not count: with a PVC, the same server ran in each of them.
  *
  * @internal
  */
@@ -30,8 +29,8 @@ export function lastEndOf(
 }
 
 /**
- * Whether a server runs on without its pod. One that is deleted by force ends
- * only once a kubelet hears of it.
+ * Whether a server is still running without its pod. A force-deleted pod stops
+ * only when its kubelet learns of the deletion.
  *
  * @internal
  */
@@ -45,14 +44,14 @@ export function outlivesPod(
   if (!endedAt || gossip.status !== 'alive') return false;
   const since = Date.parse(endedAt) + FAILURE_DETECTION_MS;
   return views.some(view => {
-    const word = words.get(view.slot.ordinal);
+    const observation = words.get(view.slot.ordinal);
     return (
-      word?.status === 'alive' &&
-      word.at > since &&
-      // At the address of the present pod its successor answers.
-      word.address !== slot.pod?.podIP &&
-      views.every(other => advertisedHost(other) !== word.address) &&
-      // One that is cut off, or hung itself, says what it knew before.
+      observation?.status === 'alive' &&
+      observation.at > since &&
+      // At the current pod's address, it is the successor that responds.
+      observation.address !== slot.pod?.podIP &&
+      views.every(other => advertisedHost(other) !== observation.address) &&
+      // A partitioned or recently hung server reports outdated gossip.
       Boolean(view.probe.leader) &&
       leaderSilence(view) === undefined
     );

@@ -58,12 +58,12 @@ export function outsideServers(
       probe.members?.length && (probe.leader || !context.inputs.raft),
   );
   if (!isListed) return unlisted(context, consul);
-  return [...consul.serverStatuses].flatMap(([entry, fate]) => {
+  return [...consul.serverStatuses].flatMap(([entry, status]) => {
     const { role, slot, name, nodeId, raft } = entry;
     if (role !== 'server' || slot || formerIdentity(context, entry)) return [];
-    const isAlive = fate === 'alive';
+    const isAlive = status === 'alive';
     // A dead server with a name of this StatefulSet was scaled away.
-    const exists = isAlive || (fate === 'away' && !isOwnName(context, name));
+    const exists = isAlive || (status === 'away' && !isOwnName(context, name));
     const votes = consul.voters.size > 0 ? raft?.voter : isAlive;
     return exists && votes ? [{ name, nodeId, isAlive }] : [];
   });

@@ -3,7 +3,7 @@ import { QuorumView } from '../../model';
 import { LeaderFinding } from './leader';
 import { RosterEntry } from './roster';
 
-/** A count of voters, and whether more are gone than writes allow. @internal */
+/** A voter count, and whether too few voters are alive for writes. @internal */
 export interface QuorumCount {
   view: QuorumView & { voters: number; aliveVoters: number; needed: number };
   lost: boolean;
@@ -14,12 +14,12 @@ function sentenceOf(
   hasLeader: boolean,
   atLeast: boolean,
 ): string {
+  const are = aliveVoters === 1 ? 'is' : 'are';
   if (aliveVoters < needed) {
-    const are = aliveVoters === 1 ? 'is' : 'are';
     return `Writes are failing: ${aliveVoters} of ${voters} voters ${are} alive.`;
   }
   if (!hasLeader) {
-    return `Writes are waiting for a leader: ${aliveVoters} of ${voters} voters are alive.`;
+    return `Writes are waiting for a leader: ${aliveVoters} of ${voters} voters ${are} alive.`;
   }
   const spare = aliveVoters - needed;
   if (spare === 0) return 'One more server failure stops writes.';
@@ -30,11 +30,12 @@ function sentenceOf(
 }
 
 /**
- * Counts voters. One that nobody can vouch for is neither alive nor dead: where
- * the answer hangs on it, the quorum is not known.
+ * Counts voters. A voter of unknown status is neither alive nor dead; if the
+ * result depends on it, the quorum is unknown.
  *
- * @param voters - of each whether it is alive, `undefined` where nobody can tell.
- * @param hasLeader - `undefined` where nobody can tell.
+ * @param voters - whether each is alive; `undefined` if unknown.
+ * @param hasLeader - `undefined` if unknown.
+ *
  * @internal
  */
 export function countQuorum(
@@ -67,20 +68,23 @@ export function countQuorum(
 /** The quorum, and the counts behind it. @internal */
 export interface QuorumFinding {
   view: QuorumView;
-  /** All voters, and whether each is alive; `undefined` where nobody can tell. */
+  /** All voters, and whether each is alive; `undefined` if unknown. */
   voters: ReadonlyMap<RosterEntry, boolean | undefined>;
   /** Voters that are certainly not alive. */
   dead: RosterEntry[];
-  /** Whether more voters are gone than writes allow. */
+  /** Whether too few voters are alive for writes. */
   lost: boolean;
 }
 
 /**
- * The quorum by the raft configuration, as far as it is known.
+ * The quorum according to the Raft configuration, as far as it is known.
  *
- * @param cutOff - voters that are alive, and do not count as they do not follow the leader.
- * @param peers - number of servers in raft, voters or not; told without a token.
- * @param why - why there is no raft configuration, where there is none.
+ * @param cutOff - live voters that do not count, because they do not follow the
+ * leader.
+ * @param peers - the number of servers in Raft, including non-voters; readable
+ * without a token.
+ * @param why - the reason if there is no Raft configuration.
+ *
  * @internal
  */
 export function quorumView(
@@ -93,7 +97,7 @@ export function quorumView(
 ): QuorumFinding {
   const voters = roster.filter(entry => entry.raft?.voter);
   if (voters.length === 0) {
-    // Where there are no pods of now, the leader is of before, too.
+    // Without a live watch on pods, the leader is outdated too.
     const name = roster.length > 0 ? leader.entry?.name : undefined;
     const sentences = [`Quorum unknown: ${asSentence(why)}`];
     if (roster.length > 0 && peers > 0) {
@@ -112,7 +116,7 @@ export function quorumView(
     voters.map(entry => alive.get(entry) && !cutOff.has(entry)),
     leader.entry !== undefined,
   );
-  // A leader without a quorum has not noticed yet that it leads nobody.
+  // A leader without a quorum has not yet noticed that it lost its majority.
   const leads = view.aliveVoters >= view.needed && leader.entry?.name;
   return {
     view: { ...view, ...(leads && { leader: leads }) },

@@ -4,10 +4,10 @@ import { isAccessDenied } from '../probeAccess';
 import { hostOf } from './addresses';
 import { ServerView } from './serverView';
 
-/** The raft configuration to count by, and who told it. @internal */
+/** The Raft configuration for the quorum count, and its source. @internal */
 export interface RaftConfiguration {
   servers: readonly RaftServerFacts[];
-  /** Left out where nobody tells it, and we remember it. */
+  /** Absent if the configuration comes from the record. */
   from?: ServerView;
 }
 
@@ -29,8 +29,8 @@ function isBetter(a: ServerView, b: ServerView): boolean {
 }
 
 /**
- * The raft configuration as the leader has it; without one, as the server with
- * the longest log has it.
+ * The leader's Raft configuration or, without a leader, that of the server with
+ * the longest log.
  *
  * @internal
  */
@@ -48,10 +48,9 @@ export function raftConfiguration(
 }
 
 /**
- * The raft configuration as it was last told, where nobody is left who tells
- * it: no server runs, those that do are empty or wait for a leader, or they
- * are too slow to answer. What is kept from us is not made up for by what we
- * remember.
+ * The recorded Raft configuration, for when no server reports one: none is
+ * running, or they are empty, leaderless or too slow. The record never
+ * substitutes for denied access.
  *
  * @internal
  */
@@ -68,8 +67,8 @@ export function recordedConfiguration(
 }
 
 /**
- * Hosts of the servers in raft, voters or not, as the server tells that knows
- * the most of them. Asked without a token, this is all that is told of raft.
+ * Hosts of the servers in Raft, including non-voters, from the longest peer
+ * list. Without a token, this is all that Consul reveals about Raft.
  *
  * @internal
  */

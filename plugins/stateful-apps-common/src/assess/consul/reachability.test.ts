@@ -4,7 +4,7 @@ import { assessApp } from '../assessApp';
 
 const LEADS = 'consul-persistent-0';
 
-/** Three servers, with something about what they answer; the first leads. */
+/** Three servers with modified probe results. The first is the leader. */
 function assess(change: (probes: ConsulProbe[]) => void): AppView {
   const inputs = loadFixture('consul-persistent-healthy');
   change(inputs.pods.map(pod => inputs.probes.get(pod.uid) as ConsulProbe));
@@ -40,7 +40,7 @@ describe('a voter that answers', () => {
         }
       },
     ],
-  ])('and %s makes up for no loss', (_, change) => {
+  ])('and %s adds no failure tolerance', (_, change) => {
     const { quorum, verdict } = assess(change);
     expect(quorum).toMatchObject({
       leader: LEADS,
@@ -51,7 +51,7 @@ describe('a voter that answers', () => {
     expect(verdict.state).not.toBe('needs-person');
   });
 
-  it('is not missed for a quorum that has a leader: others may have spoken before the election', () => {
+  it('still counts if the leader needs it, because responses may predate the election', () => {
     const { quorum, verdict } = assess(([, ...others]) =>
       others.forEach(forgetLeader),
     );

@@ -5,7 +5,10 @@ import { entriesBehind, trailingLogs } from './replication';
 import { RosterEntry } from './roster';
 import { isLeaderless, leaderSilence, ServerView } from './serverView';
 
-/** By its own word, by the address at which the others look for it, or by what it lacks. */
+/**
+ * Judged by the address that the others have for the server, its own response,
+ * or its log lag.
+ */
 function isCutOff(
   entry: RosterEntry,
   own: ServerView | undefined,
@@ -20,13 +23,14 @@ function isCutOff(
 }
 
 /**
- * Voters that are alive and do not follow the leader that there is: they cannot
- * take the place of one that is lost.
+ * Live voters that do not follow the leader, and so add no failure tolerance.
  *
- * A leader has a majority behind it. Where fewer seem to follow, some of them
- * spoke before it was elected, and no more are cut off than it can do without.
+ * A leader has a majority. If fewer seem to follow it, some responded before
+ * the election, so the result is capped at the number that the leader can do
+ * without.
  *
- * @param leader - left out where there is none: nobody is cut off from it then.
+ * @param leader - without one, no voter counts as partitioned.
+ *
  * @internal
  */
 export function findPartitioned(
@@ -52,24 +56,25 @@ export function findPartitioned(
   return new Set(cutOff.slice(0, canLose ?? 0));
 }
 
-/** What a server was asked and has not answered. @internal */
+/** A request to a server that failed. @internal */
 export interface UnansweredRequests extends ServerView {
   error: ProbeError;
 }
 
 /**
- * What is missing to count the quorum by, once for each server: of those that
- * answer the raft configuration, of the others what they were asked first. What
- * somebody keeps from us goes before what did not come: it does not pass.
+ * The failed requests that prevent counting the quorum, one per server: the
+ * Raft configuration for a responding server, else its first request. Access
+ * errors come first, because they do not clear with time.
  *
- * @param silent - servers that were asked and answered nothing.
+ * @param silent - servers that were queried and did not respond at all.
+ *
  * @internal
  */
 export function findUnanswered(
   views: readonly ServerView[],
   silent: readonly ServerView[],
 ): UnansweredRequests[] {
-  const asked = [
+  const failed = [
     ...views.map(view => ({
       ...view,
       error: view.probe.errors.find(({ endpoint }) =>
@@ -81,7 +86,7 @@ export function findUnanswered(
       error: view.probe.errors.find(isAccessError) ?? view.probe.errors[0],
     })),
   ];
-  return asked
+  return failed
     .flatMap(({ error, ...view }) => (error ? [{ ...view, error }] : []))
     .sort(
       (a, b) => Number(isAccessError(b.error)) - Number(isAccessError(a.error)),

@@ -1,8 +1,8 @@
 import { ServerView } from './serverView';
 
 /**
- * Entries by which the log of a server is shorter than that of the leader, who
- * tells the ends of all logs at one moment.
+ * How many entries a server lags behind the leader, which reports all log ends
+ * at one moment.
  *
  * @internal
  */

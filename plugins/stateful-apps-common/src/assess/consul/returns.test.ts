@@ -4,7 +4,7 @@ import { assessApp } from '../assessApp';
 import { nextHistory } from '../history';
 import { nextRaftRecord } from './history/nextRaftRecord';
 
-/** An app that is looked at again and again, with what is remembered of it. */
+/** An app that is assessed repeatedly, with its history. */
 class Watched {
   readonly inputs = loadFixture('consul-persistent-healthy');
   readonly probes = new Map(this.inputs.probes as Map<string, ConsulProbe>);
@@ -18,7 +18,7 @@ class Watched {
     delete this.inputs.previous;
   }
 
-  /** What is said of it so much later. */
+  /** The view after this many more seconds. */
   after(seconds: number): AppView {
     const { inputs } = this;
     const now = Date.parse(inputs.now) + seconds * 1000;
@@ -36,7 +36,7 @@ class Watched {
     return this.last;
   }
 
-  /** All servers start once more, at other addresses, and have not been asked yet. */
+  /** All servers restart at new addresses and have not been queried yet. */
   restartAll() {
     const startedAt = new Date(Date.parse(this.inputs.now) + 4_000);
     for (const pod of this.inputs.pods) {
@@ -49,8 +49,8 @@ class Watched {
   }
 }
 
-describe('servers that come back by themselves', () => {
-  it('call nobody while their new pods run and have not been asked yet', () => {
+describe('servers that recover automatically', () => {
+  it('require no action while their new pods have not been queried yet', () => {
     const app = new Watched();
     expect(app.after(0).verdict.reason).toBe('Healthy');
     app.restartAll();
@@ -60,12 +60,12 @@ describe('servers that come back by themselves', () => {
       expect(verdict).toMatchObject({
         state: 'healing',
         reason: 'QuorumAway',
-        next: { sentence: 'Writes go on once 2 of them are back.' },
+        next: { sentence: 'Writes resume once 2 of them return.' },
       });
     }
   });
 
-  it('have the data of their pods again once their machines have restarted', () => {
+  it('have their data again after their hosts restart', () => {
     const app = new Watched();
     for (const pod of app.inputs.pods) {
       pod.volumes = [{ name: 'data', source: 'emptyDir' }];
@@ -75,7 +75,7 @@ describe('servers that come back by themselves', () => {
     expect(app.after(5).verdict.reason).toBe('QuorumAway');
   });
 
-  it('are not called new because they were cut off in their first minutes', () => {
+  it('are not reported as new because of a partition in their first minutes', () => {
     const app = new Watched();
     for (const pod of app.inputs.pods) {
       for (const container of pod.containers) {
@@ -96,7 +96,7 @@ describe('servers that come back by themselves', () => {
   });
 });
 
-describe('servers that were killed while fewer were wanted', () => {
+describe('servers that were killed by a scale-down', () => {
   function scaledDown(): Watched {
     const app = new Watched();
     app.after(0);
@@ -112,7 +112,7 @@ describe('servers that were killed while fewer were wanted', () => {
     return app;
   }
 
-  it('still count, and come back from their claims when they are wanted again', () => {
+  it('still count as voters, and return from their PVCs after a scale-up', () => {
     expect(scaledDown().after(3).verdict).toMatchObject({
       state: 'needs-person',
       reason: 'QuorumAway',
@@ -120,7 +120,7 @@ describe('servers that were killed while fewer were wanted', () => {
     });
   });
 
-  it('are lost for good without a claim', () => {
+  it('are permanently lost without a PVC', () => {
     const app = scaledDown();
     app.inputs.claims = [];
     expect(app.after(3).verdict).toMatchObject({
@@ -129,7 +129,7 @@ describe('servers that were killed while fewer were wanted', () => {
     });
   });
 
-  it('are no servers of another cluster that has the next ordinals', () => {
+  it('are not confused with the servers of another cluster at the next ordinals', () => {
     const app = new Watched();
     const { inputs, probes } = app;
     for (const { uid } of inputs.pods.splice(1)) probes.delete(uid);
@@ -138,8 +138,8 @@ describe('servers that were killed while fewer were wanted', () => {
   });
 });
 
-describe('a server that had left raft and goes on alone', () => {
-  it('is not taken for an empty one, and its data are called old', () => {
+describe('a server that had left Raft and is recovered alone', () => {
+  it('is reported as outdated, not as empty', () => {
     const app = new Watched();
     app.after(0);
     const { inputs, probes } = app;

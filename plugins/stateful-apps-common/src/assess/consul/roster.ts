@@ -7,16 +7,16 @@ import { keepsRaftData } from './keepsData';
 import { RaftConfiguration } from './raftConfiguration';
 import { isHiddenByAcl, ServerView } from './serverView';
 
-/** What one server's gossip says of one node. @internal */
+/** One server's gossip observation of one node. @internal */
 export interface GossipObservation {
   status: ConsulMemberFacts['status'];
   /** Address at which that server knows the node, without the port. */
   address: string;
-  /** When the server said so, milliseconds since the epoch. */
+  /** When the server reported it, in milliseconds since the epoch. */
   at: number;
 }
 
-/** Everything that the views say about one Consul node. @internal */
+/** Everything that the servers report about one Consul node. @internal */
 export interface RosterEntry {
   nodeId?: string;
   name: string;
@@ -24,16 +24,18 @@ export interface RosterEntry {
   address?: string;
   role: 'server' | 'client';
   build?: string;
-  /** What gossip says of it, by the ordinal of the server that says so. */
+  /**
+   * Gossip observations of the node, by the ordinal of the reporting server.
+   */
   words: Map<number, GossipObservation>;
   gossip: AgreedGossip;
-  /** Its line in the raft configuration. */
+  /** Its entry in the Raft configuration. */
   raft?: RaftServerFacts;
-  /** Identity whose present pod runs it. */
+  /** The replica whose current pod runs it. */
   slot?: IdentitySlot;
 }
 
-/** Stands until all views are laid side by side. */
+/** Placeholder until all views are merged. */
 const NO_GOSSIP: AgreedGossip = { status: 'unknown', seenAliveBy: [] };
 
 function newEntry(
@@ -94,7 +96,10 @@ function nameOf(
   return known?.node ?? node;
 }
 
-/** Its own word on its address, else the newest of those who see it alive, else the newest. */
+/**
+ * The address that the node reports itself, else the newest "alive"
+ * observation, else the newest.
+ */
 function addressInGossip({ words, slot }: RosterEntry): string | undefined {
   const own = slot && words.get(slot.ordinal);
   if (own) return own.address;
@@ -106,7 +111,9 @@ function addressInGossip({ words, slot }: RosterEntry): string | undefined {
   return best?.address;
 }
 
-/** Its pod gets another address when its machine starts again, and the server still has its data there. */
+/**
+ * After a node restart, the pod has a new IP but still has the server's data.
+ */
 function isStillIn(
   context: AssessContext,
   slot: IdentitySlot,
@@ -126,7 +133,8 @@ function hasAddressOf(
   return (
     address !== undefined &&
     address === slot.pod?.podIP &&
-    // Addresses are given anew: one of another identity is of its earlier pod.
+    // IPs are reused: a match under another replica's name is that replica's
+    // previous pod.
     slots.every(other => other === slot || !matchesNodeName(name, other.name))
   );
 }
@@ -135,7 +143,7 @@ function isTaken(slot: IdentitySlot, roster: readonly RosterEntry[]): boolean {
   return roster.some(entry => entry.slot === slot);
 }
 
-/** Joins servers that do not tell their node id by what else tells in which pod they are. */
+/** Uses `isIn` to match servers that do not report their node ID to pods. */
 function joinSilent(
   context: AssessContext,
   roster: readonly RosterEntry[],
@@ -148,7 +156,7 @@ function joinSilent(
   }
 }
 
-/** A server that access control hides is known by its pod alone. */
+/** A server that ACLs hide is identified only by its pod. */
 function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
   for (const view of views) {
     const { slot } = view;
@@ -161,11 +169,11 @@ function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
 }
 
 /**
- * Lays the views side by side: one entry for each node that gossip, raft or a
- * server itself knows of, joined to the identity whose present pod runs it, by
- * node id, else by what was last seen in that pod, else by name and address. A
- * node of an earlier pod stays without an identity. A server that hides who it
- * is counts as its pod's.
+ * Merges the views into one entry per node known to gossip, Raft or the server
+ * itself. Each entry is matched to the replica whose current pod runs it: by
+ * node ID, else by what was last seen in that pod, else by name and address. A
+ * node of a previous pod has no replica. A server that ACLs hide is assigned to
+ * its pod.
  *
  * @internal
  */

@@ -15,24 +15,24 @@ import { RosterEntry } from './roster';
 import { ServerView } from './serverView';
 
 /**
- * What has become of a server.
+ * The status of a server.
  *
- * - `alive`: it answers, or the others reach it.
- * - `away`: it does not run now, and its data stand: it can come back as itself.
- * - `gone`: it will not come back, and its data neither.
- * - `unknown`: nobody can tell.
+ * - `alive`: it responds, or the other servers reach it.
+ * - `away`: it is not running, but its data is intact, so it can return.
+ * - `gone`: neither it nor its data will return.
+ * - `unknown`: the status cannot be determined.
  *
  * @internal
  */
 export type ServerStatus = 'alive' | 'away' | 'gone' | 'unknown';
 
 /**
- * What has become of a raft server by now.
+ * The current status of a Raft server.
  *
- * Consul itself goes on to call a killed server alive for six to nine seconds,
- * under the address of a pod that is gone. So a server of the set counts only
- * with a pod behind it: by its own answer, or by gossip at its pod's address;
- * without one, only where gossip has had the time to notice its end.
+ * Consul lists a killed server as alive for six to nine seconds, at the address
+ * of its deleted pod. So a server of the StatefulSet is alive only with a pod
+ * behind it: by its own response, or by gossip at the pod's address. Without a
+ * pod, it is alive only if gossip has had time to detect a failure.
  *
  * @internal
  */
@@ -47,7 +47,7 @@ export function classifyServer(
   if (former) return classifyWithoutPod(context, views, entry, former);
   const gossip = entry.gossip.status;
   if (gossip === 'alive' || gossip === 'leaving') return 'alive';
-  // Of a machine outside of the set nobody knows what became of its disk.
+  // The disk of a host outside the StatefulSet may be intact.
   if (gossip === 'failed') return 'away';
   if (gossip === 'left') return 'gone';
   return isForgotten(views, entry) ? 'gone' : 'unknown';
@@ -81,7 +81,10 @@ function isForgotten(
   );
 }
 
-/** The present pod of an identity runs it, or ran it in an earlier container. */
+/**
+ * For a server that runs in a replica's current pod, or ran in an earlier
+ * container of that pod.
+ */
 function classifyWithPod(
   context: AssessContext,
   views: readonly ServerView[],
@@ -100,21 +103,22 @@ function classifyWithPod(
   const isNew =
     words.size > 0 && [...words.values()].every(({ at }) => at < startedAt);
   if (isNew && ifLost('container') === 'gone') return 'gone';
-  // Since its machine started again it has another address, at which nobody knows it yet.
+  // After a node restart, the pod has a new IP that gossip does not know yet.
   if (address !== podIP) return mayRun(context, slot) ? 'unknown' : 'away';
   if (gossip.status === 'unknown') return 'unknown';
   if (gossip.status === 'alive') {
     return !isNew && isVouchedFor(context, views, slot) ? 'alive' : 'unknown';
   }
-  // Its container runs on, as far as Kubernetes knows, and has its data.
+  // As far as Kubernetes knows, the container is still running and has its
+  // data.
   return 'away';
 }
 
 /**
- * Whether gossip is right that a server is alive that does not answer us. The
- * others say so of a killed one for some seconds more, and one that hung itself
- * says so of all others when it goes on. So the leader has to have answered
- * since or, as it may be the silent one, more than half of the servers.
+ * Whether to trust gossip that an unresponsive server is alive. Gossip lists a
+ * killed server as alive for some seconds, and a server that resumes from a
+ * hang lists all others as alive. So the leader must have responded since, or
+ * more than half of the servers, because the leader may be the silent one.
  */
 function isVouchedFor(
   context: AssessContext,
@@ -127,14 +131,14 @@ function isVouchedFor(
   if (since && (timeSince(context, since) ?? 0) < THRESHOLDS.gossip) {
     return false;
   }
-  const told = views.filter(({ probe }) => probe.at > since);
+  const responded = views.filter(({ probe }) => probe.at > since);
   return (
-    told.some(({ probe }) => probe.raft?.state === 'Leader') ||
-    told.length > context.slots.length / 2
+    responded.some(({ probe }) => probe.raft?.state === 'Leader') ||
+    responded.length > context.slots.length / 2
   );
 }
 
-/** The pod that ran it is another by now, or there is none. */
+/** For a server whose pod was replaced or is missing. */
 function classifyWithoutPod(
   context: AssessContext,
   views: readonly ServerView[],
@@ -145,15 +149,19 @@ function classifyWithoutPod(
   if (outlivesPod(context, views, entry, slot)) return 'alive';
   const { nodeId } = entry;
   const now = views.find(view => view.slot === slot)?.probe;
-  // One that has joined meanwhile has taken its place.
+  // A server that has joined in the meantime has taken its place.
   if (!now?.peers?.length && leftoverData(context, slot, nodeId)) return 'away';
-  // Another server runs there already: this one's data are not on its disk.
+  // Another server already runs there, so the disk does not have this server's
+  // data.
   if (now?.nodeId && now.nodeId !== nodeId) return 'gone';
   if (!keepsRaftData(context, slot, nodeId, 'pod')) return 'gone';
   return mayRun(context, slot) ? 'unknown' : 'away';
 }
 
-/** It has run anew for long enough to be back, and has not said so: nobody knows. */
+/**
+ * Whether the container has run long enough that the server may be back without
+ * having responded.
+ */
 function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
   const age = timeSince(context, serverContainer(context, slot)?.startedAt);
   return (
@@ -163,9 +171,9 @@ function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
 }
 
 /**
- * Whether another server votes in place of one that is gone. Raft sends to
- * addresses, not to node ids: one that starts anew without data, at the same
- * address, follows the leader as its predecessor did.
+ * Whether another server votes in place of a lost one. Raft sends to addresses,
+ * not node IDs, so an empty server at the same address follows the leader as
+ * its predecessor did.
  *
  * @internal
  */

@@ -9,7 +9,11 @@ import { serverContainer, timeSince } from '../contextQueries';
 import { notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
 
-/** What one server of the set said about itself and the others, recently enough to count. @internal */
+/**
+ * A server's recent probe result about itself and the other servers.
+ *
+ * @internal
+ */
 export interface ServerView {
   slot: IdentitySlot;
   probe: ConsulProbe;
@@ -25,7 +29,7 @@ function answeredAnything(probe: ConsulProbe): boolean {
   );
 }
 
-/** The probe of an identity's pod, whatever its age. @internal */
+/** The probe result of a replica's pod, whatever its age. @internal */
 function probeOf(
   context: AssessContext,
   slot: IdentitySlot,
@@ -34,21 +38,24 @@ function probeOf(
   return probe?.kind === 'consul' ? probe : undefined;
 }
 
-/** One of the two; `silent` is what was asked of a server that answered nothing. */
-type Asked =
+/**
+ * A view, or the reason for none. `silent` is the probe result of a server that
+ * did not respond at all.
+ */
+type ViewOrReason =
   | { view: ServerView; why?: undefined; silent?: undefined }
   | { view?: undefined; why: string; silent?: ServerView };
 
 /**
- * The view of an identity's server, or why there is none. A probe that is too
- * old, or of a container that has been restarted since, does not count.
+ * The view of a replica's server, or why there is none. A probe result does not
+ * count if it is too old or the container has restarted since.
  *
  * @internal
  */
 export function toServerView(
   context: AssessContext,
   slot: IdentitySlot,
-): Asked {
+): ViewOrReason {
   const probe = probeOf(context, slot);
   if (!probe) return { why: notProbedReason(context, slot) };
   const age = timeSince(context, probe.at);
@@ -74,7 +81,12 @@ export function toServerView(
 
 const SELF = CONSUL_ENDPOINTS['consul-agent-self'];
 
-/** Whether a server that answers does not tell us who it is: only `status/*` is told to those who prove nothing. @internal */
+/**
+ * Whether a responding server hides its identity. Without a token, Consul may
+ * reveal only `status/*`.
+ *
+ * @internal
+ */
 export function isHiddenByAcl({ probe }: ServerView): boolean {
   return (
     probe.nodeId === undefined &&
@@ -82,7 +94,12 @@ export function isHiddenByAcl({ probe }: ServerView): boolean {
   );
 }
 
-/** Whether a server has no leader: by its word on it, by its vote for itself, or as it has heard none since its start. @internal */
+/**
+ * Whether a server has no leader: it reports none, is a candidate, or has had
+ * no leader contact since it started.
+ *
+ * @internal
+ */
 export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {
   if (leader === '' || raft?.state === 'Candidate') return true;
   return (
@@ -92,7 +109,11 @@ export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {
   );
 }
 
-/** Milliseconds for which a follower has not heard its leader, where that is too long. @internal */
+/**
+ * Milliseconds since a follower's last leader contact, if that is too long.
+ *
+ * @internal
+ */
 export function leaderSilence({ probe }: ServerView): number | undefined {
   const contact = probe.raft?.lastContactMs ?? 0;
   return probe.raft?.state === 'Follower' && contact > THRESHOLDS.leaderContact
@@ -101,10 +122,11 @@ export function leaderSilence({ probe }: ServerView): number | undefined {
 }
 
 /**
- * What a command of Consul in a server's container lacks to be answered; empty
- * where nothing is known to be missing.
+ * What a `consul` command in the server's container is known to lack for its
+ * request to succeed.
  *
  * @param given - what the command has.
+ *
  * @internal
  */
 export function missingAccess(

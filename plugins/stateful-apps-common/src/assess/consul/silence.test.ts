@@ -8,7 +8,10 @@ const TIMEOUT: ProbeError = {
   message: 'It has not begun to answer within 3 s.',
 };
 
-/** Three servers, of which the first leads; some have answered nothing for a minute, and gossip calls them alive. */
+/**
+ * Three servers; the first is the leader. Some have not responded for a minute,
+ * but are alive in gossip.
+ */
 function assess(silent: ReadonlyMap<number, ProbeError>): AppView {
   const inputs = loadFixture('consul-persistent-healthy');
   const since = new Date(Date.parse(inputs.now) - 60_000).toISOString();
@@ -38,17 +41,20 @@ function assess(silent: ReadonlyMap<number, ProbeError>): AppView {
 
 describe('servers that do not answer, and are alive in gossip', () => {
   it.each<[string, number[], string]>([
-    ['the leader answers', [1, 2], 'Can lose 1 more server.'],
-    ['most others answer', [0], 'Can lose 1 more server.'],
+    ['the leader answers', [1, 2], 'Can tolerate 1 more server failure.'],
+    ['most others answer', [0], 'Can tolerate 1 more server failure.'],
     [
       'a single follower answers',
       [0, 1],
-      'Quorum unknown: 2 of 3 voters cannot be asked.',
+      'Quorum unknown: 2 of 3 voters cannot be queried.',
     ],
-  ])('count only where others would know: %s', (_, ordinals, sentence) => {
-    const silent = new Map(ordinals.map(ordinal => [ordinal, TIMEOUT]));
-    expect(assess(silent).quorum?.sentence).toBe(sentence);
-  });
+  ])(
+    'count as alive only if others can confirm it: %s',
+    (_, ordinals, sentence) => {
+      const silent = new Map(ordinals.map(ordinal => [ordinal, TIMEOUT]));
+      expect(assess(silent).quorum?.sentence).toBe(sentence);
+    },
+  );
 
   it('are named where too few others answer', () => {
     const { verdict } = assessApp(loadFixture('consul-two-hang'), 1);
@@ -64,8 +70,8 @@ describe('servers that do not answer, and are alive in gossip', () => {
   });
 });
 
-describe('servers that somebody keeps us from asking', () => {
-  it('are told with what they said, to which question and when', () => {
+describe('servers that deny access', () => {
+  it('are reported with the error, request and time', () => {
     const tls = assessApp(loadFixture('consul-client-certificate'), 1).verdict;
     expect(tls.sentence).toMatch(
       /^Quorum unknown: .*tls: certificate required\.$/,
@@ -89,7 +95,7 @@ describe('servers that somebody keeps us from asking', () => {
     ]);
   });
 
-  it('are told before those that are slow', () => {
+  it('are reported before slow servers', () => {
     const refusal: ProbeError = {
       ...TIMEOUT,
       kind: 'tls',

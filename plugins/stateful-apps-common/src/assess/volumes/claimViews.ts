@@ -49,11 +49,7 @@ function usedClaims(context: AssessContext): Set<string> {
   return used;
 }
 
-/**
- * Claims that no pod uses and no replica will: those of ordinals that are gone.
- *
- * @internal
- */
+/** PVCs of scaled-away ordinals, which no pod or replica uses. @internal */
 export function leftoverClaims(context: AssessContext): ClaimView[] {
   const { set, inputs } = context;
   const used = usedClaims(context);

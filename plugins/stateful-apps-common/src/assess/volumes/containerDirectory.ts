@@ -1,6 +1,10 @@
 import { VolumeView } from '../../model';
 
-/** The data directory where no volume covers it: it is part of the container. @internal */
+/**
+ * A data directory without a volume, in the container's file system.
+ *
+ * @internal
+ */
 export function containerDirectory(path: string): VolumeView {
   return {
     name: path,

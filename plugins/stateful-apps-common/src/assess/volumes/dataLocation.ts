@@ -57,9 +57,10 @@ export function coveringMount(
 }
 
 /**
- * Where on a claim a directory of a pod's container lies.
+ * The PVC, and the path on it, of a container's directory.
  *
- * @returns `undefined` where it lies on none.
+ * @returns `undefined` if the directory is not on a PVC.
+ *
  * @internal
  */
 export function claimedDirectory(
@@ -79,10 +80,15 @@ export function claimedDirectory(
   return { claim: volume.claimName, path };
 }
 
-/** The service account's token, which Kubernetes mounts by itself. */
+/** The ServiceAccount token, which Kubernetes mounts automatically. */
 const TOKEN_VOLUME = /^kube-api-access-/;
 
-/** Volumes and mounts of an identity: of its pod, or as the next pod will have them. @internal */
+/**
+ * The volumes and mounts of a replica's pod, or those that its next pod will
+ * have.
+ *
+ * @internal
+ */
 export function identityVolumes(
   context: AssessContext,
   slot: IdentitySlot,

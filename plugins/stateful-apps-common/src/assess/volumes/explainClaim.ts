@@ -3,7 +3,7 @@ import { AssessContext } from '../context';
 import { hasData, isLive, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
 
-/** The newest event of a claim with one of some reasons. @internal */
+/** A PVC's newest event with one of these reasons. @internal */
 function latestClaimEvent(
   context: AssessContext,
   claim: ClaimFacts,
@@ -25,7 +25,7 @@ function latestClaimEvent(
 }
 
 const FAILURES = new Set(['ProvisioningFailed', 'FailedBinding']);
-/** What happens to a claim: the newest of it tells whether it is stuck. */
+/** Provisioning events. The newest one shows whether the PVC is stuck. */
 const STEPS = new Set([
   ...FAILURES,
   'WaitForFirstConsumer',
@@ -33,11 +33,14 @@ const STEPS = new Set([
   'Provisioning',
   'ProvisioningSucceeded',
 ]);
-/** Said every 15 s while a provisioner is to act, be it that it fails each time: overtakes nothing. */
+/**
+ * Repeated every 15 s even while provisioning fails, so it must not override
+ * other events.
+ */
 const REMINDERS = new Set(['ExternalProvisioning']);
 const MESSAGE_LENGTH = 160;
 
-/** Why a claim is not bound, and whether time alone may bind it. @internal */
+/** Why a PVC is not bound, and whether it is stuck. @internal */
 export interface ClaimExplanation {
   reason: string;
   /** One sentence. */
@@ -54,13 +57,16 @@ function statusEvidence(claim: ClaimFacts): Evidence {
   };
 }
 
-/** A class that is missing can be told from the objects, also where events are gone or may not be read. */
+/**
+ * A missing StorageClass is visible in the objects, even if events have expired
+ * or cannot be read.
+ */
 function explainByClass(
   context: AssessContext,
   claim: ClaimFacts,
 ): ClaimExplanation | undefined {
   if (!isLive(context, 'storageclasses')) return undefined;
-  // It waits for a volume that somebody makes by hand: no class would help.
+  // The PVC waits for a manually created volume, so no StorageClass would help.
   if (claim.storageClassName === '') return undefined;
   const { storageClasses } = context.inputs;
   const evidence = [statusEvidence(claim)];
@@ -116,9 +122,10 @@ function explainByEvent(
 }
 
 /**
- * Why a claim is not bound.
+ * Why a PVC is not bound.
  *
- * @returns `undefined` for one that is bound.
+ * @returns `undefined` for a bound PVC.
+ *
  * @internal
  */
 export function explainClaim(

@@ -5,7 +5,7 @@ import { assessApp } from '../assessApp';
 describe.each([
   ['names', ''],
   ['host names', 'host-of-'],
-])('volumes on nodes that drivers call by their %s', (_, prefix) => {
+])('volumes whose driver identifies nodes by their %s', (_, prefix) => {
   let inputs: AppInputs;
 
   beforeEach(() => {

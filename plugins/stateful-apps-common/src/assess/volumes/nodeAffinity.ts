@@ -2,8 +2,8 @@ import { NodeFacts, PersistentVolumeFacts } from '../../model';
 import { AssessContext } from '../context';
 
 /**
- * Whether the node affinity of a volume names this node. Some drivers call nodes
- * by their names, others by their host names.
+ * Whether a volume's node affinity names this node. Drivers use either the node
+ * name or the hostname.
  *
  * @internal
  */
@@ -15,9 +15,8 @@ export function isPinnedTo(
 }
 
 /**
- * The names of the nodes that the node affinity of a volume names, as far as
- * they are known: some drivers call nodes by their host names. Undefined where
- * it names none.
+ * The nodes in a volume's node affinity, with hostnames resolved to node names
+ * if possible. `undefined` if it names none.
  *
  * @internal
  */

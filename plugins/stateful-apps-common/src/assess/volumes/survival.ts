@@ -4,16 +4,16 @@ import { AssessContext } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
 import { pinnedNodes } from './nodeAffinity';
 
-/** Sources whose data lie on the machine itself. */
+/** Sources that store data on the node. */
 const ON_NODE = new Set(['local', 'hostPath']);
 
-/** What a volume outlives, and a sentence on it. @internal */
+/** The failures that a volume survives, with a description. @internal */
 interface SurvivalVerdict {
   survival: Survival;
   sentence: string;
 }
 
-/** The verdict on a volume with a claim. @internal */
+/** The durability of a volume with a PVC. @internal */
 export function claimSurvival(
   context: AssessContext,
   claim: ClaimFacts,
@@ -85,7 +85,7 @@ const NOT_DATA = new Set([
   'image',
 ]);
 
-/** Storage elsewhere that a pod names directly. */
+/** External storage that a pod references directly. */
 const REMOTE = new Set([
   'nfs',
   'cephfs',
@@ -108,7 +108,7 @@ const REMOTE = new Set([
   'flocker',
 ]);
 
-/** The verdict on a volume without a claim, by its source. @internal */
+/** The durability of a volume without a PVC, by its source. @internal */
 export function sourceSurvival(volume: PodVolumeFacts): SurvivalVerdict {
   const { source } = volume;
   if (NOT_DATA.has(source)) {

@@ -1,8 +1,11 @@
 import { loadFixture } from '../../__fixtures__';
 import { assessApp } from '../assessApp';
 
-describe('a claim that does not exist', () => {
-  /** The claims of the first server, where all are gone and the set also names one that all pods share. */
+describe('a PVC that does not exist', () => {
+  /**
+   * The first server's PVCs, if all are missing and the pod template also names
+   * a shared one.
+   */
   function claims({ hasPod }: { hasPod: boolean }) {
     const inputs = loadFixture('consul-persistent-healthy');
     const shared = {
@@ -18,7 +21,7 @@ describe('a claim that does not exist', () => {
     );
   }
 
-  const fault = { phase: 'Missing', why: 'The claim does not exist.' };
+  const fault = { phase: 'Missing', why: 'The PVC does not exist.' };
 
   it('is a fault while there is a pod', () => {
     expect(claims({ hasPod: true })).toEqual([
@@ -26,12 +29,12 @@ describe('a claim that does not exist', () => {
     ]);
   });
 
-  it('comes with the next pod only where a template makes it', () => {
+  it('is created with the next pod only if it has a template', () => {
     expect(claims({ hasPod: false })).toEqual([
       {
         name: 'data-consul-persistent-0',
         phase: 'Missing',
-        why: 'The claim is made with the next pod.',
+        why: 'The PVC is created with the next pod.',
         comesWithPod: true,
       },
       { name: 'shared', ...fault },

@@ -64,11 +64,7 @@ function survivalOfSubPath(
       };
 }
 
-/**
- * The volumes of an identity; the one with the app's data stands first.
- *
- * @internal
- */
+/** A replica's volumes, with the data volume first. @internal */
 export function volumeViews(
   context: AssessContext,
   slot: IdentitySlot,

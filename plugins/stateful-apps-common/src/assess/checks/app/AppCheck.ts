@@ -5,18 +5,18 @@ import { Rollout } from '../../rollout';
 import { Check } from '../check';
 import { IdentityVerdict } from '../identity/IdentityCheck';
 
-/** An app with all that its verdict is concluded from. @internal */
+/** Everything that an app's verdict is derived from. @internal */
 export interface AppCase {
   context: AssessContext;
-  /** Every identity with its own verdict, in ordinal order. */
+  /** Every replica with its verdict, in ordinal order. */
   identities: ReadonlyArray<{ view: IdentityView; verdict: IdentityVerdict }>;
   rollout: Rollout;
   consul?: ConsulFinding;
 }
 
-/** Looks for some failure modes of an app. @internal */
+/** Detects some failure modes of an app. @internal */
 export interface AppCheck {
-  /** Those that it may give, in the order of `FAILURE_MODES`. */
+  /** The modes that the check can return, in the order of `FAILURE_MODES`. */
   modes: readonly FailureMode[];
   check: Check<AppCase, AppVerdict>;
 }

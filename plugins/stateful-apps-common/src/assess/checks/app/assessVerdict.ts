@@ -32,8 +32,8 @@ import { checkHealthy, checkIdentities } from './identities';
 import { checkChanging, checkRollout } from './rollout';
 
 /**
- * The order in which an app is judged, which is that of `FAILURE_MODES`.
- * Nothing that is unknown gets as far as healthy.
+ * The checks in the order of `FAILURE_MODES`. Every unknown state is caught
+ * before an app can count as healthy.
  *
  * @internal
  */
@@ -121,7 +121,12 @@ function findVerdict(item: AppCase): AppVerdict {
   return checkHealthy(item);
 }
 
-/** The one verdict on an app. It names invalid annotations, because it may rest on a wrong guess then. @internal */
+/**
+ * The app's verdict. It lists invalid annotations, because they can make the
+ * detection wrong.
+ *
+ * @internal
+ */
 export function assessVerdict(item: AppCase): AppVerdict {
   const verdict = withCause(item, findVerdict(item));
   const errors = item.context.set.app.annotationErrors;

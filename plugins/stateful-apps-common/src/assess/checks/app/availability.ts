@@ -4,8 +4,11 @@ import { evidence } from '../check';
 import { nextStep } from '../nextStep';
 import { AppCase, AppCheck } from './AppCheck';
 
-/** What keeps a healthy pod from being a healthy identity: its claims, if it has any, and its node. */
-function restsOn({ context, identities }: AppCase): ResourceName[] {
+/**
+ * The resources that can make a replica unhealthy although its pod is healthy:
+ * its PVCs and its node.
+ */
+function requiredResources({ context, identities }: AppCase): ResourceName[] {
   const hasClaims = identities.some(({ view }) =>
     view.volumes.some(volume => volume.claim),
   );
@@ -35,9 +38,9 @@ function checkCandidate({ context }: AppCase): AppVerdict | undefined {
 }
 
 /**
- * A resource whose first list has not ended may hold what makes the app
- * unhealthy. One that cannot be read at all is another matter: it will not come,
- * and the view names it among what is not live.
+ * A resource that is still loading may hide a failure. An unreadable resource
+ * does not block the verdict, because waiting would not help; the view lists it
+ * in `notLive`.
  *
  * @internal
  */
@@ -45,7 +48,7 @@ export const checkLoaded: AppCheck = {
   modes: ['StillLoading'],
   check(item) {
     const { freshness } = item.context;
-    const loading = restsOn(item).filter(
+    const loading = requiredResources(item).filter(
       resource => (freshness.get(resource)?.state ?? 'loading') === 'loading',
     );
     if (loading.length === 0) return checkCandidate(item);
@@ -60,10 +63,17 @@ export const checkLoaded: AppCheck = {
   },
 };
 
-/** What every verdict rests on. Other resources degrade only what is read from them. */
+/**
+ * Every verdict requires these. Any other resource degrades only the fields
+ * derived from it.
+ */
 const NEEDED: ResourceName[] = ['statefulsets', 'pods'];
 
-/** Without the set and its pods of now nothing is known. @internal */
+/**
+ * Nothing is known without a live watch on the StatefulSet and its pods.
+ *
+ * @internal
+ */
 export const checkReadable: AppCheck = {
   modes: ['Unreadable'],
   check({ context }) {
@@ -93,7 +103,7 @@ export const checkReadable: AppCheck = {
   },
 };
 
-/** A set that is being deleted has nothing else to say. @internal */
+/** Deletion outranks every other status. @internal */
 export const checkDeleting: AppCheck = {
   modes: ['Deleting'],
   check({ context }) {
@@ -120,7 +130,7 @@ export const checkDeleting: AppCheck = {
   },
 };
 
-/** No identity is expected, and none is left. @internal */
+/** `spec.replicas` is 0 and no pods remain. @internal */
 export const checkScaledToZero: AppCheck = {
   modes: ['ScaledToZero'],
   check({ context, identities }) {

@@ -3,7 +3,12 @@ import { configurationFact } from '../../consul/evidence';
 import { evidence } from '../check';
 import { AppCase, AppCheck } from './AppCheck';
 
-/** Of what several wait for the one that takes longest; one without a time only where none has any. @internal */
+/**
+ * The step with the latest deadline. A step without a deadline is returned only
+ * if none has one.
+ *
+ * @internal
+ */
 export function latestStep(
   steps: ReadonlyArray<NextStep | undefined>,
 ): NextStep | undefined {
@@ -14,9 +19,9 @@ export function latestStep(
   return latest;
 }
 
-/** As many facts as a reader takes in; the identities themselves have the rest. */
+/** Limit on the app's evidence; the replicas carry the rest. */
 const EVIDENCE = 4;
-/** As many names as fit into a sentence. */
+/** Limit on the names in one sentence. */
 const NAMES = 3;
 
 function othersSentence(names: readonly string[], total: number): string {
@@ -50,9 +55,9 @@ function verdictOf(
 }
 
 /**
- * A check that gives the verdict of the identities that make one of these
- * modes of the app: the words of the first of them, the names of the others
- * and, for Consul, what quorum is left.
+ * Builds a check that lifts replica verdicts with one of these modes to the
+ * app. The message has the first replica's sentence, the names of the others
+ * and, for Consul, the remaining failure tolerance.
  *
  * @internal
  */
@@ -82,7 +87,7 @@ function readySentence({ identities, context }: AppCase): string {
     : `${identities.length} of ${replicas} replicas are ready.`;
 }
 
-/** Of an app of kind `other`, nothing shows whether it works. */
+/** For kind `other`, nothing shows whether the app itself works. */
 function scopeSentence({ context: { set } }: AppCase): string {
   const { kind, candidate } = set.app;
   if (kind !== 'other') return '';
@@ -92,7 +97,7 @@ function scopeSentence({ context: { set } }: AppCase): string {
     : scope;
 }
 
-/** What is left when no check has found anything. @internal */
+/** The verdict if no check finds a problem. @internal */
 export function checkHealthy(item: AppCase): AppVerdict {
   const { context, consul, rollout } = item;
   const { name, status } = context.set;

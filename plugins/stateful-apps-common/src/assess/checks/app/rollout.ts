@@ -27,7 +27,7 @@ function unobservedSince({ inputs }: AssessContext): string {
   return (wasUnobserved && before?.since) || wholeSeconds(inputs.now);
 }
 
-function notTakenIn(context: AssessContext): AppVerdict {
+function unobservedChange(context: AssessContext): AppVerdict {
   const { namespace, name, generation, status } = context.set;
   const since = unobservedSince(context);
   const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.pending;
@@ -56,11 +56,15 @@ function notTakenIn(context: AssessContext): AppVerdict {
   };
 }
 
-/** The controller is at work, or should be. @internal */
+/**
+ * A rollout is in progress, or the controller has not observed a change.
+ *
+ * @internal
+ */
 export const checkRollout: AppCheck = {
   modes: ['RolloutStuck', 'RollingUpdate'],
   check({ context, rollout }) {
-    if (!hasJoinedCluster(context.set)) return notTakenIn(context);
+    if (!hasJoinedCluster(context.set)) return unobservedChange(context);
     if (!rollout.moving || !rollout.sentence) return undefined;
     const { name, status } = context.set;
     return {
@@ -82,15 +86,15 @@ export const checkRollout: AppCheck = {
   },
 };
 
-/** Fewer voters than an election needs have said themselves that they are there. */
-function rests(consul: ConsulFinding): boolean {
+/** Whether fewer voters responded directly than an election needs. */
+function hasTooFewResponses(consul: ConsulFinding): boolean {
   const answered = [...consul.voters.keys()].filter(entry =>
     consul.views.some(view => view.slot === entry.slot),
   );
   return answered.length < (consul.quorum.needed ?? 0);
 }
 
-/** What is changing, while nobody can tell yet what it comes to. */
+/** Describes a change whose effect is not known yet. */
 function whatChanges(item: AppCase, consul: ConsulFinding) {
   const { identities } = item;
   if (isForming(item)) return undefined;
@@ -103,12 +107,15 @@ function whatChanges(item: AppCase, consul: ConsulFinding) {
     const hasNoLeader = consul.views.some(({ probe }) => probe.leader === '');
     return isMoving || hasNoLeader ? 'servers are not responding' : undefined;
   }
-  return !consul.leader.entry && rests(consul)
+  return !consul.leader.entry && hasTooFewResponses(consul)
     ? 'the leader is unavailable'
     : undefined;
 }
 
-/** What the servers say of the leader; where none of them says anything, that. */
+/**
+ * The leader that each server reports, or the replicas' evidence if no server
+ * responded.
+ */
 function evidenceOf({ identities }: AppCase, { views }: ConsulFinding) {
   return views.length > 0
     ? leaderFacts(views)
@@ -116,8 +123,8 @@ function evidenceOf({ identities }: AppCase, { views }: ConsulFinding) {
 }
 
 /**
- * Something has just happened, and the answers that tell what it comes to are
- * still of before. It is bounded: what stays so has another name.
+ * Something has just changed, and the probe results predate it. This status is
+ * time-limited: a lasting condition gets another reason.
  *
  * @internal
  */

@@ -4,19 +4,19 @@ import { AssessContext, IdentitySlot } from '../../context';
 import { Rollout } from '../../rollout';
 import { Check } from '../check';
 
-/** One identity with all that its state is concluded from. @internal */
+/** Everything that a replica's verdict is derived from. @internal */
 export interface IdentityCase {
   context: AssessContext;
   slot: IdentitySlot;
-  /** The identity's view so far. */
+  /** The replica's view so far. */
   view: Omit<IdentityView, 'state' | 'reason' | 'sentence'>;
   rollout: Rollout;
   consul?: ConsulFinding;
 }
 
-/** What is concluded about an identity, and what that makes of the app. @internal */
+/** A replica's verdict and its effect on the app. @internal */
 export interface IdentityVerdict extends Verdict {
-  /** The verdict on the app, if nothing that goes before it is found. */
+  /** The app's reason, unless an earlier check finds something. */
   mode: FailureMode;
 }
 

@@ -23,7 +23,7 @@ import { checkSharedVolume } from './sharedVolume';
 import { checkStart } from './start';
 import { checkClaims, checkMounts } from './storage';
 
-/** Nothing about an identity is known while its pods are not. @internal */
+/** Nothing is known about a replica without a live watch on pods. @internal */
 const checkReadable: IdentityCheck = ({ context, slot }) => {
   if (isLive(context, 'pods')) return undefined;
   const freshness = context.freshness.get('pods');
@@ -43,7 +43,7 @@ function describeMembers(member: MemberView): string {
   return member.raft === 'leader' ? 'leader' : 'follower';
 }
 
-/** What is left when no check has found anything. @internal */
+/** The verdict if no check finds a problem. @internal */
 function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   const { member, page } = view;
   let sentence = 'Ready.';
@@ -65,7 +65,7 @@ function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   };
 }
 
-/** What a pod may have from its template that keeps it from getting ready. */
+/** Failures that the pod template can cause. */
 const BY_TEMPLATE: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'ContainerFails',
   'CrashLoopBackOff',
@@ -75,13 +75,15 @@ const BY_TEMPLATE: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'Unschedulable',
 ]);
 
-/** Matters of the node, which no change of the template puts right: the pod goes on by itself once they are over. */
+/**
+ * Node problems. No template change fixes them, and the pod continues once they
+ * are resolved.
+ */
 const BY_NODE: ReadonlySet<string> = new Set(['FailedCreatePodSandBox']);
 
 /**
- * A pod that does not get ready in the middle of a roll-out holds it up, and
- * is not replaced when the template is put right: the controller waits for it
- * first (kubernetes#67250).
+ * A pod that does not become ready blocks a rollout. Fixing the template does
+ * not replace it, because the controller waits for it first (kubernetes#67250).
  *
  * @internal
  */
@@ -93,10 +95,11 @@ function withRollout(
   const { currentRevision, updateRevision } = context.set.status;
   if (!pod || !BY_TEMPLATE.has(verdict.mode)) return verdict;
   if (BY_NODE.has(verdict.reason)) return verdict;
-  const isWhole =
+  const isRolledOut =
     currentRevision === updateRevision && pod.revision === updateRevision;
-  if (isWhole) return verdict;
-  // What it waits for has to be known first: it may be at work.
+  if (isRolledOut) return verdict;
+  // Keep the next step: the pod may still be working, so find out first what it
+  // waits for.
   if (verdict.reason === 'NotStarted') {
     return { ...verdict, mode: 'RolloutStuck' };
   }
@@ -111,7 +114,10 @@ function withRollout(
   };
 }
 
-/** From what makes all else unknown, over what keeps a pod from running, to what the app in it says. */
+/**
+ * In order: what makes everything unknown, what keeps the pod from running,
+ * what the app reports.
+ */
 const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkReadable,
   checkName,
@@ -134,7 +140,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkMember,
 ];
 
-/** The one verdict on an identity. @internal */
+/** The replica's verdict. @internal */
 export function assessIdentity(item: IdentityCase): IdentityVerdict {
   const first = firstVerdict(IDENTITY_CHECKS, item);
   if (!first) return checkHealthy(item);

@@ -1,18 +1,18 @@
 import { loadFixture } from '../../../__fixtures__';
 import { assessApp } from '../../assessApp';
 
-describe('identities that serve the same page', () => {
+describe('replicas that serve the same page', () => {
   function reasons(change: (inputs: ReturnType<typeof loadFixture>) => void) {
     const inputs = loadFixture('web-same-page');
     change(inputs);
     return assessApp(inputs, 1).identities.map(({ reason }) => reason);
   }
 
-  it('need a person where each has a claim of its own', () => {
+  it('require action if each has its own PVC', () => {
     expect(reasons(() => {})).toEqual(['SamePage', 'SamePage']);
   });
 
-  it('are well where they have one claim together', () => {
+  it('are healthy if they share a PVC', () => {
     const together = reasons(({ statefulSet, pods }) => {
       statefulSet.claimTemplates = [];
       for (const { volumes } of pods) {

@@ -14,11 +14,11 @@ import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
-/** What web servers answer for a directory without an index, and for a page that is not there. */
+/** Status codes for a directory without an index and for a missing page. */
 const NO_PAGE = new Set([403, 404]);
 
-/** A server that wants a login first is well. */
-const WANTS_LOGIN = 401;
+/** A server that requires a login is healthy. */
+const UNAUTHORIZED = 401;
 
 const UNKNOWN = 'PageUnknown';
 
@@ -73,7 +73,10 @@ function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
   };
 }
 
-/** Only where a template gives each a claim of its own are identities surely meant to have pages of their own. */
+/**
+ * Replicas are only expected to have different pages if `volumeClaimTemplates`
+ * gives each its own PVC.
+ */
 function isMistakenlySame({ context, view }: IdentityCase): boolean {
   return (
     view.page?.sibling === 'same' &&
@@ -99,7 +102,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
       ', ',
     )}, although each replica has its own volume.`,
     next: operatorStep(
-      `Give each replica its own page. If the same page is intended, set the annotation ${ANNOTATION_SAME_PAGE}.`,
+      `Give each replica its own page. If the same page is intended, set the annotation ${ANNOTATION_SAME_PAGE}=intended.`,
       shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
     ),
     evidence: [
@@ -113,7 +116,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
   };
 }
 
-/** What a web server serves. @internal */
+/** Checks the page that a web server serves. @internal */
 export const checkPage: IdentityCheck = item => {
   const { page } = item.view;
   if (!page) return undefined;
@@ -122,10 +125,10 @@ export const checkPage: IdentityCheck = item => {
   if (status === undefined) return noAnswer(item, page);
   if (NO_PAGE.has(status)) {
     if (expectsIndex(app)) return noPage(item, page);
-    // Nobody said that this path has a page: a proxy, for one, may have none.
+    // No annotation promises a page at this path, and a proxy may have none.
     if (!app.settings.some(({ name }) => name === 'web-path')) return undefined;
   }
-  if (status < 400 || status === WANTS_LOGIN) {
+  if (status < 400 || status === UNAUTHORIZED) {
     return isMistakenlySame(item) ? samePage(item, page) : undefined;
   }
   return {

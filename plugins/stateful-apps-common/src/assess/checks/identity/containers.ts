@@ -11,7 +11,7 @@ import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck } from './IdentityCheck';
 
-/** Reasons that a container waits for and that time does not end. */
+/** Container waiting reasons that do not clear with time. */
 const FAILURES = new Map<string, [FailureMode, string]>([
   ['CrashLoopBackOff', ['CrashLoopBackOff', 'keeps crashing']],
   ['ImagePullBackOff', ['ImagePullBackOff', 'cannot pull its image']],
@@ -56,7 +56,7 @@ function remedyOf(
 
 const LOOP = 'CrashLoopBackOff';
 
-/** What a person looks for first; the runtime's own words are among the facts. */
+/** The most useful detail. The runtime's full message is in the evidence. */
 function detailsOf(
   mode: FailureMode,
   { image, message, exitCode, lastTermination, reason }: ContainerFacts,
@@ -75,10 +75,11 @@ function detailsOf(
 }
 
 /**
- * Why a container does not come up. Between two back-offs it runs for a moment,
- * or has just ended: that is the same loop until it has run for a while.
+ * Why a container does not start. Between back-offs it briefly runs or is
+ * terminated; that counts as the same crash loop until it has run for
+ * `THRESHOLDS.stable`.
  */
-function troubleOf(
+function failureReason(
   { context, slot }: IdentityCase,
   container: ContainerFacts,
 ): string | undefined {
@@ -94,19 +95,19 @@ function troubleOf(
   return state === 'terminated' || runs < THRESHOLDS.stable ? LOOP : undefined;
 }
 
-/** A container that does not come up by itself. @internal */
+/** A container that will not start without intervention. @internal */
 export const checkContainers: IdentityCheck = item => {
   const { slot } = item;
   for (const container of slot.pod?.containers ?? []) {
-    const reason = troubleOf(item, container);
+    const reason = failureReason(item, container);
     const failure = FAILURES.get(reason ?? '');
     if (!failure) continue;
-    const [mode, words] = failure;
+    const [mode, problem] = failure;
     return {
       state: 'needs-person',
       mode,
       reason: reason!,
-      sentence: `Container ${container.name} ${words}${detailsOf(
+      sentence: `Container ${container.name} ${problem}${detailsOf(
         mode,
         container,
       )}.`,

@@ -5,10 +5,10 @@ import { assessApp } from '../../assessApp';
 const REPLACED = '2026-12-17T06:43:27Z';
 
 /**
- * The verdict while another server takes the place of one that leaves by itself
- * when it is ended, so that no hook tells of it.
+ * The reason while a server is being replaced that leaves on SIGTERM, so there
+ * is no hook event.
  *
- * @param gossip - what the others say of the one before.
+ * @param gossip - the gossip status of the previous server.
  */
 function modeAfter(
   verdict: SeenBefore['verdict'],
@@ -30,22 +30,22 @@ function modeAfter(
   return assessApp({ ...inputs, previous }, 1).verdict.reason;
 }
 
-describe('a server that leaves as its process is ended', () => {
+describe('a server that leaves on SIGTERM', () => {
   const before = { reason: 'Healing', since: REPLACED } as const;
   const told = { reason: 'LeaveCutShort', since: REPLACED } as const;
 
-  it('was killed too early where the others do not know that it has left', () => {
+  it('was cut short if gossip does not show that it left', () => {
     expect(modeAfter(before, 'failed')).toBe('LeaveCutShort');
     expect(modeAfter(before, 'left')).toBe('Healing');
   });
 
-  it('was not given the time where its pod was deleted by force, whatever has befallen another', () => {
+  it('was not cut short if its pod was force-deleted, whatever happened to another server', () => {
     const byForce = { wasTerminating: false };
     expect(modeAfter(before, 'failed', byForce)).toBe('Healing');
     expect(modeAfter(told, 'failed', byForce)).toBe('Healing');
   });
 
-  it('is not missed where it may be alive again on its claim', () => {
+  it('was not cut short if it may be alive again on its PVC', () => {
     const onClaim = { claimUids: { data: 'kept' } };
     expect(modeAfter(before, 'alive')).toBe('LeaveCutShort');
     expect(modeAfter(before, 'alive', onClaim)).toBe('Healing');
@@ -53,11 +53,11 @@ describe('a server that leaves as its process is ended', () => {
     expect(modeAfter(before, 'failed', onClaim)).toBe('LeaveCutShort');
   });
 
-  it('is waited for as such until the next one is in, also when the leader has removed it', () => {
+  it('stays LeaveCutShort until its replacement joins, even after the leader removes it', () => {
     expect(modeAfter(told, 'left')).toBe('LeaveCutShort');
   });
 
-  it('is another matter than one that was killed too early after it', () => {
+  it('is not blamed for a later server that was cut short', () => {
     const later = { ...told, since: '2026-12-17T06:43:40Z' };
     expect(modeAfter(later, 'left')).toBe('Healing');
   });

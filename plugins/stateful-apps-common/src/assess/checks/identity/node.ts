@@ -7,8 +7,8 @@ import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /**
- * A pod on a machine that does not answer may still run there. Kubernetes
- * makes no other while it cannot tell.
+ * A pod on an unresponsive node may still be running, so Kubernetes does not
+ * replace it.
  *
  * @internal
  */

@@ -9,7 +9,11 @@ import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCheck } from './IdentityCheck';
 
-/** The newest word of the controller on this pod, if it is that it failed. @internal */
+/**
+ * The controller's latest event for this pod, if it is `FailedCreate`.
+ *
+ * @internal
+ */
 export function failedCreate(
   context: AssessContext,
   name: string,
@@ -20,17 +24,17 @@ export function failedCreate(
     if (event.involved.kind !== 'StatefulSet') continue;
     if (!event.message.includes(` ${name} `)) continue;
     if (event.reason === 'SuccessfulCreate') return undefined;
-    // The claim of the pod before goes first, and a new one is made with the new pod.
+    // Transient: the old PVC is deleted first, then recreated with the new pod.
     if (event.message.endsWith(' is being deleted')) return undefined;
     if (event.reason === 'FailedCreate') return event;
   }
   return undefined;
 }
 
-/** Said while a new pod is due at once. */
+/** The reason while a new pod is due immediately. */
 const REASON = 'PodMissing';
 
-/** An identity without a pod. @internal */
+/** A replica without a pod. @internal */
 export const checkMissing: IdentityCheck = item => {
   const { context, slot, view } = item;
   if (slot.pod) return undefined;
@@ -103,7 +107,11 @@ function endOf(pod: PodFacts | undefined): NextStep {
     : nextStep('The StatefulSet deletes the pod when its turn comes.');
 }
 
-/** Outside of the set's ordinals: on its way out. @internal */
+/**
+ * A pod outside the StatefulSet's ordinal range, which the controller removes.
+ *
+ * @internal
+ */
 export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
   if (slot.role !== 'condemned') return undefined;
   const { replicas } = context.set;
@@ -146,7 +154,12 @@ export const checkTerminating: IdentityCheck = item => {
   };
 };
 
-/** A pod that should have ended and has not. One that is wanted no more holds up roll-outs as well. @internal */
+/**
+ * A pod that is stuck in Terminating. A scaled-down pod counts too, because it
+ * also blocks rollouts.
+ *
+ * @internal
+ */
 export const checkOverdue: IdentityCheck = ({ context, slot }) => {
   const { pod, role } = slot;
   const overdue = timeSince(context, pod?.deletionTimestamp) ?? 0;

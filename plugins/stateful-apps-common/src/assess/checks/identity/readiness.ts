@@ -76,7 +76,7 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
   };
 }
 
-/** A pod that has not come so far that the set counts it. @internal */
+/** A pod that the StatefulSet does not count as available yet. @internal */
 export const checkPodReady: IdentityCheck = item => {
   const { context, slot } = item;
   const { pod } = slot;

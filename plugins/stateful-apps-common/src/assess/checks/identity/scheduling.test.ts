@@ -6,7 +6,7 @@ const NODE_GONE =
 const BINDING_FAILED =
   'running Reserve plugin "VolumeBinding": the claim is out of sync';
 
-/** What is to be done where the scheduler says this of a pod. */
+/** The next step for a pod with this scheduler message. */
 function adviceAfter(leftOut: string[], message = NODE_GONE): string {
   const inputs = loadFixture('pending-no-node-fits');
   const [pod] = inputs.pods;
@@ -22,21 +22,21 @@ function adviceAfter(leftOut: string[], message = NODE_GONE): string {
   return next!.sentence;
 }
 
-describe('a pod whose volume lies on a node that is gone', () => {
-  it('has the node brought back, unless a repair has left out the server that ran there', () => {
+describe('a pod whose volume is on a lost node', () => {
+  it('recommends restoring the node, unless a repair excluded its server', () => {
     expect(adviceAfter([])).toMatch(/^Bring back the node/);
     expect(adviceAfter(['first'])).toMatch(/^Bring back the node/);
-    expect(adviceAfter(['last'])).toMatch(/^Delete the claim.* Do not bring/);
+    expect(adviceAfter(['last'])).toMatch(/^Delete the PVC.* Do not bring/);
   });
 });
 
 describe('a pod whose volume the scheduler fails to bind', () => {
-  it('is not said to lack a node', () => {
+  it('is not reported as lacking a node', () => {
     const inputs = loadFixture('pending-no-node-fits');
     inputs.pods[0].conditions[0].message = BINDING_FAILED;
     const { verdict } = assessApp(inputs, 1);
     expect(verdict.reason).toBe('VolumeUnavailable');
-    expect(JSON.stringify(verdict)).not.toMatch(/no node takes/i);
+    expect(JSON.stringify(verdict)).not.toMatch(/cannot be scheduled/i);
   });
 
   it('waits for the scheduler at first, and not for a node', () => {
@@ -47,12 +47,12 @@ describe('a pod whose volume the scheduler fails to bind', () => {
     });
     const { state, next } = assessApp(inputs, 1).verdict;
     expect(state).toBe('healing');
-    expect(next?.sentence).toBe('The scheduler tries again.');
+    expect(next?.sentence).toBe('The scheduler retries.');
   });
 
-  it('keeps its claim, also where a repair has left out the server before', () => {
+  it('keeps its PVC, even if a repair excluded the previous server', () => {
     expect(adviceAfter(['last'], BINDING_FAILED)).toBe(
-      'Look at what provides the volumes.',
+      'Check the storage provisioner.',
     );
   });
 });

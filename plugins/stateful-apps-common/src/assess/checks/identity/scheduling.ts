@@ -9,12 +9,12 @@ import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCheck } from './IdentityCheck';
 
 const BRING_BACK =
-  'Restore the node that holds the volume. Or delete the PVC, which discards its data; the next pod starts empty.';
+  'Bring back the node that holds the volume. Or delete the PVC, which discards its data; the next pod starts empty.';
 
-/** These steps of the scheduler come after it has found a node. */
+/** These scheduler phases run after a node was found. */
 const BINDING_FAILED = /running (Reserve|PreBind) plugin "VolumeBinding"/;
 
-/** The scheduler's words for what keeps a pod from every node, the one that a person does most about first. */
+/** Patterns in the scheduler's message, most actionable first. */
 const CAUSES: Array<[RegExp, FailureMode, string]> = [
   [
     /volume node affinity|PersistentVolume's node affinity|unbound immediate PersistentVolumeClaims|persistentvolumeclaim "[^"]*" (not found|is being deleted)/i,
@@ -25,24 +25,27 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
   [
     /pod anti-affinity/i,
     'PendingByAntiAffinity',
-    'Add a node, or restore a missing one. If you let two replicas share a node, one node failure stops both.',
+    'Add a node, or bring back a missing one. If you let two replicas share a node, one node failure stops both.',
   ],
 ];
-const LEFT_OUT =
-  'Delete the PVC, which discards its data; the next pod starts empty. Do not restore the node that holds the volume: a repair excluded the server whose data is there.';
+const EXCLUDED =
+  'Delete the PVC, which discards its data; the next pod starts empty. Do not bring back the node that holds the volume: a repair excluded the server whose data is there.';
 const OTHER: [FailureMode, string] = [
   'Unschedulable',
   'Add a node that fits the pod, or lower the requirements in the pod template.',
 ];
 
-/** What the scheduler says of preemption and claims after it interests nobody here. */
+/** Drops the scheduler's trailing notes on preemption and claims. */
 function firstSentence(message: string): string {
   const end = message.indexOf('. ');
   return end < 0 ? message : message.slice(0, end + 1);
 }
 
-/** Whether a repair has left out the last server that ran here: it may never start on its data again. */
-function isLeftOut(
+/**
+ * Whether a repair excluded this replica's last server, which must never start
+ * with its data again.
+ */
+function isExcluded(
   { inputs: { history, leftOut } }: AssessContext,
   { ordinal }: IdentitySlot,
 ): boolean {
@@ -53,17 +56,17 @@ function isLeftOut(
 /** Deleting a PVC helps only if the StatefulSet recreates it, and is safe only if no other pod uses it. */
 function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
   const { set } = context;
-  const remedy = isLeftOut(context, slot) ? LEFT_OUT : BRING_BACK;
+  const remedy = isExcluded(context, slot) ? EXCLUDED : BRING_BACK;
   const named = namedClaims(set).join(', ');
   if (!named) return remedy;
   const keep = `Do not delete PVC ${named}: the pod template names it, so other pods may use it and nothing recreates it.`;
   if (set.claimTemplates.length > 0) return `${remedy} ${keep}`;
-  return remedy === LEFT_OUT
-    ? `Do not restore the node that holds the volume: a repair excluded the server whose data is there. Give the pod an empty volume. ${keep}`
+  return remedy === EXCLUDED
+    ? `Do not bring back the node that holds the volume: a repair excluded the server whose data is there. Give the pod an empty volume. ${keep}`
     : `Check that PVC ${named} exists and is bound, and that the node of its volume is schedulable. ${keep}`;
 }
 
-/** A pod for which there is no node. @internal */
+/** A pod that cannot be scheduled. @internal */
 export const checkScheduled: IdentityCheck = item => {
   const { context, slot } = item;
   const condition = slot.pod?.conditions.find(
@@ -75,7 +78,7 @@ export const checkScheduled: IdentityCheck = item => {
   const cause = CAUSES.find(([words]) => words.test(message));
   const [mode, remedy] = cause ? [cause[1], cause[2]] : OTHER;
   const isStuck = since > THRESHOLDS.unschedulable;
-  const [trouble, hope] = BINDING_FAILED.test(message)
+  const [trouble, outlook] = BINDING_FAILED.test(message)
     ? ['The volume could not be bound', 'The scheduler retries.']
     : [
         'The pod cannot be scheduled',
@@ -90,7 +93,11 @@ export const checkScheduled: IdentityCheck = item => {
       ? operatorStep(
           remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,
         )
-      : nextStep(hope, condition.lastTransitionTime, THRESHOLDS.unschedulable),
+      : nextStep(
+          outlook,
+          condition.lastTransitionTime,
+          THRESHOLDS.unschedulable,
+        ),
     evidence: [
       evidence(
         `Pod/${slot.name}`,

@@ -8,7 +8,7 @@ import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
-/** The kubelet's word that a pod does not get what its containers share, which is its network above all. */
+/** The kubelet's event for a failed pod sandbox, usually a network problem. */
 const NO_SANDBOX = 'FailedCreatePodSandBox';
 
 function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
@@ -71,7 +71,7 @@ function notStarted(
   };
 }
 
-/** A pod whose containers do not come to run. @internal */
+/** A scheduled pod whose containers do not start. @internal */
 export const checkStart: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
@@ -79,7 +79,7 @@ export const checkStart: IdentityCheck = ({ context, slot }) => {
   const failure = events.findLast(({ reason }) => reason === NO_SANDBOX);
   if (failure && forMs > THRESHOLDS.pending)
     return withoutSandbox(pod, failure);
-  // The kubelet itself gives up a pull that gets no further, and says so.
+  // The kubelet aborts and reports a stalled image pull itself.
   const isPulling = events.at(-1)?.reason === 'Pulling';
   return forMs > THRESHOLDS.notReady && !isPulling
     ? notStarted(pod, forMs, events.at(-1))

@@ -8,7 +8,7 @@ import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCheck } from './IdentityCheck';
 
-/** What a person does about a claim, by why it is not bound. */
+/** The fix for an unbound PVC, by reason. */
 const REMEDIES = new Map([
   [
     'NoDefaultStorageClass',
@@ -24,7 +24,7 @@ const REMEDIES = new Map([
   ],
 ]);
 
-/** A claim that nothing but a person can bind. @internal */
+/** A PVC that will not bind without intervention. @internal */
 export const checkClaims: IdentityCheck = ({ context, view }) => {
   if (!isLive(context, 'persistentvolumeclaims')) return undefined;
   for (const volume of view.volumes) {
@@ -53,7 +53,7 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
 
 const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
 
-/** A volume that is bound and does not get to the pod's node. @internal */
+/** A bound volume that cannot be attached or mounted. @internal */
 export const checkMounts: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;

@@ -4,7 +4,10 @@ import { replacePods } from '../../__testUtils__/replacePods';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from '../history/nextRaftRecord';
 
-/** Both others have lost their data after raft had let go of the last one, whose log is older. */
+/**
+ * The last server was removed from Raft and has an older log. The other two
+ * then lost their data.
+ */
 function assessLast(nodeId?: string): AppVerdict {
   const raft = nextRaftRecord(undefined, loadFixture('consul-no-volume'))!;
   const { highest, servers } = raft;
@@ -33,13 +36,13 @@ describe('the last server with a log, once all voters have lost their data', () 
     });
   });
 
-  it('has none of them if it is a new one', () => {
+  it('has no data if it is a new server', () => {
     expect(assessLast('anew').reason).toBe('AllLost');
   });
 });
 
-describe('the facts on a lost quorum', () => {
-  it('are answers: servers that give none take no place among them', () => {
+describe('the evidence for a lost quorum', () => {
+  it('omits servers that did not respond', () => {
     const inputs = replacePods([1, 2], 20);
     const silent = inputs.probes.get(inputs.pods[1].uid) as ConsulProbe;
     delete silent.leader;
@@ -54,23 +57,23 @@ describe('the facts on a lost quorum', () => {
 });
 
 describe('the loss of all data', () => {
-  it('is not certain while a machine is out of reach that had them', () => {
+  it('is not certain while a host that had the data is unreachable', () => {
     const inputs = loadFixture('consul-all-lost');
     expect(assessApp(inputs, 1).verdict.sentence).toMatch(
-      /^All servers with data are lost, and none can come back with them\./,
+      /^All servers that had the data are lost, and none can return with it\./,
     );
     const node = inputs.nodes.find(({ name }) => name === 'node-1')!;
     node.ready = 'Unknown';
     const { sentence, next } = assessApp(inputs, 1).verdict;
     expect(sentence).toMatch(
-      /lost, unless consul-2 still runs on node-1, out of reach\. They had come/,
+      /lost, unless consul-2 is still running on unreachable node-1\. The last known Raft index/,
     );
     expect(next!.sentence).toMatch(
       /^Copy the data directory from the disk of node-1 before/,
     );
   });
 
-  it('goes by the machine on which a server ran last', () => {
+  it('uses the host on which a server last ran', () => {
     const inputs = loadFixture('consul-all-lost');
     const { nodeId } = inputs.raft!.highest;
     const last = inputs.history.find(({ from }) => from.nodeId === nodeId)!;
@@ -81,7 +84,7 @@ describe('the loss of all data', () => {
     });
     inputs.nodes.find(({ name }) => name === 'node-1')!.ready = 'Unknown';
     expect(assessApp(inputs, 1).verdict.sentence).toMatch(
-      /lost, unless consul-2 still runs on node-1, out of reach\./,
+      /lost, unless consul-2 is still running on unreachable node-1\./,
     );
   });
 });

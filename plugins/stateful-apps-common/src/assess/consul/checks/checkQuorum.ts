@@ -27,7 +27,10 @@ import { ServerView } from '../serverView';
 import { describeBackups } from './describeBackups';
 import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
 
-/** What keeps the quorum: who is lost, and whether they come back. */
+/**
+ * Evidence for a lost quorum: the dead voters, and the leader that each server
+ * reports.
+ */
 function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
   return [
     ...voterFacts(context, consul, consul.deadVoters),
@@ -39,14 +42,14 @@ function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
 
 function votersWith(
   { voters, serverStatuses }: ConsulFinding,
-  fate: string,
+  status: string,
 ): RosterEntry[] {
   return [...voters.keys()]
-    .filter(entry => serverStatuses.get(entry) === fate)
+    .filter(entry => serverStatuses.get(entry) === status)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The last entry of a server's log, 0 where it has none. */
+/** The last entry of a server's log; 0 if it has none. */
 function logEndOf({ probe: { raft } }: ServerView) {
   return {
     lastTerm: raft?.lastLogTerm ?? 0,
@@ -55,15 +58,16 @@ function logEndOf({ probe: { raft } }: ServerView) {
 }
 
 /**
- * Whether a server that has no vote has data of before: it was in raft once, or
- * has all of its log, as one that voted in place of another.
+ * Whether a non-voter has the cluster's data. It was in Raft once, or it has
+ * the whole log because it voted in another server's place.
  */
 function hasOldData({ context }: AppCase, view: ServerView): boolean {
   const { raft } = context.inputs;
   const end = logEndOf(view);
   if (!raft || end.lastIndex === 0) return false;
   const { nodeId } = view.probe;
-  // Itself only: a new cluster may name the dead of before in its configuration.
+  // Only the server itself counts: a new cluster's configuration may list dead
+  // servers of the old one.
   const self = nodeId ? [{ nodeId }] : [];
   return (
     findFormerServers(raft, self) !== undefined ||
@@ -71,7 +75,7 @@ function hasOldData({ context }: AppCase, view: ServerView): boolean {
   );
 }
 
-/** Of the survivors the one whose log is furthest ahead. */
+/** The most up-to-date surviving server. */
 function bestSurvivor(
   item: AppCase,
   { views, voters }: ConsulFinding,
@@ -84,8 +88,11 @@ function bestSurvivor(
     ?.view;
 }
 
-/** Whether a machine that does not answer still has the data, and how they are saved from it. */
-function lastHope(context: AssessContext): { words: string; step: string } {
+/** Whether an unreachable host may still have the data, and how to save it. */
+function unreachableData(context: AssessContext): {
+  words: string;
+  step: string;
+} {
   const servers = unreachableServers(context);
   if (servers.length === 0) {
     return { words: ', and none can return with it.', step: '' };
@@ -102,7 +109,7 @@ function lastHope(context: AssessContext): { words: string; step: string } {
 
 function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   const highest = item.context.inputs.raft?.highest;
-  const { words, step } = lastHope(item.context);
+  const { words, step } = unreachableData(item.context);
   return {
     state: 'needs-person',
     reason: 'AllLost',
@@ -130,7 +137,7 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   };
 }
 
-/** Whether the data of an identity go with its pod. */
+/** Whether a replica's data is lost with its pod. */
 function isFragile({ identities }: AppCase, name: string): boolean {
   const identity = identities.find(({ view }) => view.name === name);
   return (
@@ -142,7 +149,9 @@ function isFragile({ identities }: AppCase, name: string): boolean {
   );
 }
 
-/** What to mind about the last copies of the data, and what the loss is at least. */
+/**
+ * Where the last copy of the data is, how to protect it, and the minimum loss.
+ */
 function describeSurvivors(item: AppCase, survivor: ServerView): string {
   const index = survivor.probe.raft?.lastLogIndex;
   const { name } = survivor.slot;
@@ -189,13 +198,16 @@ function quorumLost(
   };
 }
 
-/** What is not known of a server in its first moments, and nobody is called for. */
-const PASSING: ReadonlySet<FailureMode> = new Set<FailureMode>([
+/** Transient unknown states of a starting server, which need no operator. */
+const TRANSIENT: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'Changing',
   'StillLoading',
 ]);
 
-/** Servers that the StatefulSet does not bring back: it has fewer replicas by now, or they were never of it. */
+/**
+ * The step for servers that the StatefulSet will not recreate: they were scaled
+ * away, or never belonged to it.
+ */
 function bringBack(
   { set, inputs }: AssessContext,
   names: readonly string[],
@@ -221,7 +233,7 @@ function describeReturn(away: number, missing: number): string {
   return missing === 1 ? 'one of them returns' : `${missing} of them return`;
 }
 
-/** Writes do not wait for all that are away, only for the first that are enough. */
+/** Writes resume as soon as enough servers are back, not all of them. */
 function enoughBack(
   steps: ReadonlyArray<NextStep | undefined>,
   missing: number,
@@ -235,9 +247,10 @@ function enoughBack(
 }
 
 /**
- * What the missing servers wait for: a person, where one of them does.
+ * The next step for the missing servers. If one of them requires an operator,
+ * so does the app.
  *
- * @param missing - how many more voters writes need.
+ * @param missing - how many more voters a quorum needs.
  */
 function recoveryStep(
   { identities, context }: AppCase,
@@ -253,7 +266,7 @@ function recoveryStep(
   }
   const stuck = waiting.find(
     ({ verdict }) =>
-      !PASSING.has(verdict.mode) && isWorse(verdict.state, 'healing'),
+      !TRANSIENT.has(verdict.mode) && isWorse(verdict.state, 'healing'),
   );
   if (stuck) {
     const { view, verdict } = stuck;
@@ -301,7 +314,10 @@ function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
   };
 }
 
-/** New servers have begun a log of their own, and wait for their first leader. */
+/**
+ * Whether new servers have started their own log and are waiting for their
+ * first leader.
+ */
 function haveRebootstrapped(
   { context }: AppCase,
   { countedBy, leader }: ConsulFinding,
@@ -309,12 +325,12 @@ function haveRebootstrapped(
   const { raft } = context.inputs;
   if (!raft || leader.entry || !countedBy?.probe.raft) return false;
   const { raftServers = [] } = countedBy.probe;
-  // One that had left raft has its data still, if old ones.
+  // A server that had left Raft still has data, although outdated.
   if (findFormerServers(raft, raftServers)) return false;
   return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
 }
 
-/** More voters are gone than writes allow. @internal */
+/** Too few voters are alive for writes. @internal */
 export const checkQuorum: AppCheck = {
   modes: ['AllLost', 'QuorumLost', 'QuorumAway'],
   check(item) {

@@ -13,7 +13,7 @@ function ageOf(ms: number): string {
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-/** What is known of backups of the app's data, in a sentence or two. @internal */
+/** Describes the known backups of the app. @internal */
 export function describeBackups(context: AssessContext): string {
   const { set, inputs } = context;
   const { savedAt } = inputs;
@@ -43,6 +43,6 @@ export function describeBackups(context: AssessContext): string {
     return 'This StatefulSet has no backup from before the loss. The Backups section of the Stateful tab lists earlier backups and accepts uploads.';
   }
   return savedAt === 'never'
-    ? 'No backup is known: no repair has saved the data in the last week.'
+    ? 'No backup is known: no repair has backed up the data in the last week.'
     : 'It is unknown whether a backup exists.';
 }

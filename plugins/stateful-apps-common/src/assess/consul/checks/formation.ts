@@ -9,8 +9,8 @@ import { outsideJoins } from '../joinTargets';
 import { outsideServers } from '../outsideServers';
 
 /**
- * Whether a Consul has never had a leader, for all that is remembered: its
- * servers are still looking for each other.
+ * Whether the servers are still discovering each other, and no leader was ever
+ * recorded.
  *
  * @internal
  */
@@ -31,9 +31,9 @@ export function isForming({ context, identities, consul }: AppCase): boolean {
 }
 
 /**
- * Servers that wait for each other, to bootstrap a new cluster. Whatever
- * `isForming` says yes to has its verdict here, or others that leave it out
- * would let it pass for healthy.
+ * Servers that wait for each other to bootstrap a cluster. This must return a
+ * verdict whenever `isForming` is true: other checks skip that case, so the app
+ * would count as healthy.
  *
  * @internal
  */
@@ -76,7 +76,11 @@ export const checkForming: AppCheck = {
   },
 };
 
-/** Empty servers that wait for more than there will ever be. @internal */
+/**
+ * Empty servers whose `bootstrap-expect` exceeds the number of replicas.
+ *
+ * @internal
+ */
 export const checkBootstrapExpect: AppCheck = {
   modes: ['BootstrapExpectUnmet'],
   check({ context, consul }) {

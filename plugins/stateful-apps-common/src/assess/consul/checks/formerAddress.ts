@@ -12,26 +12,29 @@ import {
 } from '../leadershipTransfer';
 import { RosterEntry } from '../roster';
 
-/** Whether a leader calls a voter leaving that has been back for a while, and has it in raft where it was before. */
+/**
+ * Whether the leader lists a voter as leaving, with its old Raft address,
+ * although it has been back for a while.
+ */
 function isHeldForLeaving(
   context: AssessContext,
   leader: IdentitySlot,
   { slot, words, raft }: RosterEntry,
 ): boolean {
-  const word = words.get(leader.ordinal);
-  if (!slot || !raft || word?.status !== 'leaving') return false;
+  const observation = words.get(leader.ordinal);
+  if (!slot || !raft || observation?.status !== 'leaving') return false;
   const { startedAt = '' } = serverContainer(context, slot) ?? {};
   return (
-    word.address !== hostOf(raft.address) &&
-    word.at - Date.parse(startedAt) > THRESHOLDS.memberFailed
+    observation.address !== hostOf(raft.address) &&
+    observation.at - Date.parse(startedAt) > THRESHOLDS.memberFailed
   );
 }
 
 /**
- * A server that was killed and came back at once, at another address, may be
- * leaving to the leader for good. It votes and gets the log, and a leader takes
- * in only whom it calls alive. It is looked for last: what is under way
- * otherwise, a roll-out above all, mostly ends with another leader.
+ * A server that was killed and restarted immediately at a new address can stay
+ * "leaving" on the leader indefinitely. It votes and receives the log, but a
+ * leader updates only members that it lists as alive. This check runs last,
+ * because other activity, especially a rollout, usually changes the leader.
  *
  * @internal
  */
@@ -77,7 +80,7 @@ export const checkFormerAddress: AppCheck = {
         ...gossipFacts(
           consul.views,
           held,
-          (_, teller) => teller === leader || teller === next.slot,
+          (_, reporter) => reporter === leader || reporter === next.slot,
         ),
         ...voterFacts(context, consul, [held]),
       ],

@@ -13,7 +13,12 @@ import {
 import { findLeftoverMembers } from '../leave';
 import { ServerView } from '../serverView';
 
-/** A pod of somebody else under the identity's name keeps the set from making its own. @internal */
+/**
+ * A foreign pod with the replica's name keeps the StatefulSet from creating its
+ * own.
+ *
+ * @internal
+ */
 export const checkName: IdentityCheck = ({ slot }) => {
   const pod = slot.foreignPod;
   if (!pod || slot.pod) return undefined;
@@ -43,7 +48,7 @@ function gossipAddress(view: ServerView): string | undefined {
   return host && (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`);
 }
 
-/** The `consul` command uses port 8500 unless it is told otherwise. */
+/** The `consul` command defaults to port 8500. */
 function joinArguments({ app }: StatefulSetFacts, address: string): string {
   const { scheme, port = 8500 } = app.endpoint ?? {};
   const api =
@@ -91,8 +96,8 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
 };
 
 /**
- * The quorum waits for a server whose data are whole, and its identity does not
- * start on them by itself. How far its pod has come does not matter then.
+ * The quorum depends on a server whose data is intact, but its replica will not
+ * start with that data. This outranks the state of the pod.
  *
  * @internal
  */

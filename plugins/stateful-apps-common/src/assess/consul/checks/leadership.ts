@@ -6,7 +6,11 @@ import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { ConsulFinding } from '../assessConsul';
 import { leaderFacts } from '../evidence';
 
-/** Two servers that both hold themselves for the leader: two histories may be growing. @internal */
+/**
+ * Split brain: two servers report being the leader, so their logs may diverge.
+ *
+ * @internal
+ */
 export const checkTwoLeaders: AppCheck = {
   modes: ['TwoLeaders'],
   check({ consul }) {
@@ -39,7 +43,7 @@ export const checkTwoLeaders: AppCheck = {
   },
 };
 
-/** Enough voters are alive, and none of them leads yet. @internal */
+/** Enough voters are alive, but there is no leader yet. @internal */
 export const checkElecting: AppCheck = {
   modes: ['Electing'],
   check({ context, consul }) {
@@ -59,7 +63,10 @@ export const checkElecting: AppCheck = {
   },
 };
 
-/** For how long so many voters run, on machines that answer, that they could have elected a leader. */
+/**
+ * How long enough voters to elect a leader have been running on responsive
+ * nodes.
+ */
 function quorumFor(
   { context }: AppCase,
   { voters, quorum }: ConsulFinding,
@@ -78,7 +85,10 @@ function quorumFor(
   return ages[(quorum.needed ?? 1) - 1] ?? 0;
 }
 
-/** How long there has been no leader though there could be one: by the servers' own word, or since we see it. */
+/**
+ * How long a possible election has produced no leader, by the servers' last
+ * contact or by observation.
+ */
 function leaderlessFor(
   item: AppCase,
   consul: ConsulFinding,
@@ -93,7 +103,7 @@ function leaderlessFor(
   );
 }
 
-/** Enough voters are alive, and their election does not end. @internal */
+/** Enough voters are alive, but the election does not finish. @internal */
 export const checkNoLeader: AppCheck = {
   modes: ['NoLeader'],
   check(item) {
@@ -120,7 +130,12 @@ export const checkNoLeader: AppCheck = {
   },
 };
 
-/** Servers that name different leaders: between two elections for a moment, or split. @internal */
+/**
+ * Servers report different leaders: briefly around an election, or in a
+ * partition.
+ *
+ * @internal
+ */
 export const checkViews: AppCheck = {
   modes: ['Changing', 'ViewsDisagree'],
   check({ context, consul }) {

@@ -21,7 +21,10 @@ import { checkLeaderSeen, checkLogBehind } from './replication';
 
 const REASON = 'MemberUnknown';
 
-/** What came of asking it, if it was asked; of one that answers, what each says of it where they disagree. */
+/**
+ * The probe result, or each server's gossip view if the member responded and
+ * they disagree about it.
+ */
 function factsOf(
   item: IdentityCase,
   { gossip, probedAt }: MemberView,
@@ -29,14 +32,14 @@ function factsOf(
 ): Evidence[] {
   const { slot, consul } = item;
   const isDisputed = probedAt !== undefined && gossip === 'unknown';
-  const said = isDisputed ? gossipOf(item, () => true) : [];
-  if (said.length > 0) return said;
+  const gossipViews = isDisputed ? gossipOf(item, () => true) : [];
+  if (gossipViews.length > 0) return gossipViews;
   const silent = consul?.unanswered.find(each => each.slot === slot);
   const at = probedAt ?? silent?.probe.at;
   return [evidence(`${at ? 'Consul' : 'Pod'}/${slot.name}`, 'probe', why, at)];
 }
 
-/** A Consul server that does not say what it is doing, or not enough of it. @internal */
+/** A Consul server that does not respond, or reports too little. @internal */
 const checkSilentMember: IdentityCheck = item => {
   const { context, slot, view } = item;
   const { member } = view;
@@ -77,7 +80,10 @@ function runsFor({ context, slot }: IdentityCase): number {
   return timeSince(context, startedAt) ?? Infinity;
 }
 
-/** The others see it failed, or leaving, and its pod runs. */
+/**
+ * The other servers see it as failed, leaving or left, although its pod is
+ * running.
+ */
 function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
   const { context, slot } = item;
   const { startedAt } = serverContainer(context, slot) ?? {};
@@ -119,7 +125,7 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
   };
 }
 
-/** It answers us at an address that the others do not know yet. */
+/** The server responds at an address that the other servers do not know yet. */
 function notFound(item: IdentityCase): IdentityVerdict {
   const { context, slot } = item;
   const { startedAt } = serverContainer(context, slot) ?? {};
@@ -143,12 +149,16 @@ function notFound(item: IdentityCase): IdentityVerdict {
         ),
     evidence: [
       evidence(`Pod/${slot.name}`, 'status.podIP', slot.pod?.podIP),
-      ...gossipOf(item, (_, teller) => teller !== slot),
+      ...gossipOf(item, (_, reporter) => reporter !== slot),
     ],
   };
 }
 
-/** What an identity's Consul server is to the others: in gossip first, then in raft. @internal */
+/**
+ * Checks a replica's Consul server: in gossip first, then in Raft.
+ *
+ * @internal
+ */
 export const checkMember: IdentityCheck = item => {
   const { member } = item.view;
   const { consul, slot } = item;

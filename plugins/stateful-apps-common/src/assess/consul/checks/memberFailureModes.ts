@@ -13,7 +13,10 @@ import { isProbeBlocked } from '../../probeAccess';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { failedLeave, isMissed } from './memberState';
 
-/** Whether a pod that is not ready was ready before: its condition has changed since its containers run. */
+/**
+ * Whether an unready pod was ready before: its Ready condition changed after
+ * its containers started.
+ */
 function wasReady(pod: PodFacts): boolean {
   const ready = pod.conditions.find(({ type }) => type === 'Ready');
   const changed = Date.parse(ready?.lastTransitionTime ?? '');
@@ -22,7 +25,7 @@ function wasReady(pod: PodFacts): boolean {
   );
 }
 
-/** By now a first server would be whole. */
+/** Whether a new server has had ample time to become a voter. */
 function hasRunLong({ context, slot }: IdentityCase): boolean {
   const { startedAt } = serverContainer(context, slot) ?? {};
   return (
@@ -30,7 +33,10 @@ function hasRunLong({ context, slot }: IdentityCase): boolean {
   );
 }
 
-/** Whether the identity is on its way up for the first time, for all that is remembered. */
+/**
+ * Whether the replica is starting for the first time, as far as the history
+ * shows.
+ */
 function isFirst(item: IdentityCase): boolean {
   const { context, slot, view } = item;
   const { incarnations } = context.inputs;
@@ -46,7 +52,10 @@ function isFirst(item: IdentityCase): boolean {
   );
 }
 
-/** Whether its last server was killed while it was leaving. Without a hook no event tells of it: that it is missed is all there is. */
+/**
+ * Whether the previous server was killed while leaving. Without a preStop hook
+ * there is no event, so gossip is the only sign.
+ */
 function wasCutShort(item: IdentityCase): boolean {
   return item.context.set.app.consul?.leavesOnTerminate
     ? isMissed(item)
@@ -54,8 +63,8 @@ function wasCutShort(item: IdentityCase): boolean {
 }
 
 /**
- * What it means for the app that an identity is on its way up: it is being
- * made, replaced by the controller, or comes back after a loss.
+ * The app's reason while a replica is starting: first start, rollout, or
+ * recovery from a loss.
  *
  * @internal
  */
@@ -72,10 +81,11 @@ export function returnMode(item: IdentityCase): FailureMode {
 }
 
 /**
- * What the silence of a member makes of the app. One that has just begun is a
- * change; what it comes to shows soon.
+ * The app's reason while a member does not respond. A recent silence counts as
+ * `Changing`, because its effect shows soon.
  *
- * @param since - when it began, as far as it was seen.
+ * @param since - when the silence was first observed.
+ *
  * @internal
  */
 export function silenceMode(item: IdentityCase, since: string): FailureMode {
@@ -90,11 +100,12 @@ export function silenceMode(item: IdentityCase, since: string): FailureMode {
 }
 
 /**
- * What is expected of a member that says nothing.
+ * The next step for a member that does not respond.
  *
- * @param mode - what its silence makes of the app.
- * @param since - when it began, as far as it was seen.
- * @returns `undefined` for one that has yet to be asked.
+ * @param mode - the result of `silenceMode`.
+ * @param since - when the silence was first observed.
+ * @returns `undefined` if the member has not been queried yet.
+ *
  * @internal
  */
 export function silenceStep(
@@ -127,7 +138,7 @@ export function silenceStep(
   }
 }
 
-/** What a server does first that has just started. @internal */
+/** The next step for a server that has just started. @internal */
 export function answerStep({ context, slot }: IdentityCase): NextStep {
   return nextStep(
     "Waiting for the server's first response.",

@@ -7,10 +7,11 @@ import { THRESHOLDS } from '../../thresholds';
 import { gossipFacts } from '../evidence';
 
 /**
- * When the deletion of a pod was asked for; its timestamp is when the pod has to
- * be gone.
+ * When a pod's deletion was requested. `deletionTimestamp` is the end of the
+ * grace period.
  *
  * @returns ISO 8601.
+ *
  * @internal
  */
 export function probedAt(deletionTimestamp: string, graceSeconds = 0): string {
@@ -18,7 +19,10 @@ export function probedAt(deletionTimestamp: string, graceSeconds = 0): string {
   return new Date(instant).toISOString();
 }
 
-/** What is said only of a server that had answered, so that what befalls it has nothing to do with its start. */
+/**
+ * Reasons that imply the server has responded before, so a failure is not part
+ * of its startup.
+ */
 const ANSWERED: ReadonlySet<string> = new Set([
   'Healthy',
   'MemberFailed',
@@ -26,9 +30,13 @@ const ANSWERED: ReadonlySet<string> = new Set([
   'PageUnknown',
 ]);
 
-/** Whether its server was there when it was last looked at. @internal */
+/**
+ * Whether the server was past its startup in the previous assessment.
+ *
+ * @internal
+ */
 export function hasAnswered({ context, slot, view }: IdentityCase): boolean {
-  // What was said last was said of the pod that this one has just replaced.
+  // The previous assessment describes the pod that was just replaced.
   if (view.replaced?.at === context.inputs.now) return false;
   const last = context.inputs.previous?.identities.find(
     ({ ordinal }) => ordinal === slot.ordinal,
@@ -36,7 +44,11 @@ export function hasAnswered({ context, slot, view }: IdentityCase): boolean {
   return last !== undefined && ANSWERED.has(last.reason);
 }
 
-/** Whether its server has run for so short a time that silence means nothing yet. @internal */
+/**
+ * Whether the server started so recently that no response is expected yet.
+ *
+ * @internal
+ */
 export function isStarting(item: IdentityCase): boolean {
   const { context, slot } = item;
   if (context.inputs.probingOff || hasAnswered(item)) return false;
@@ -45,9 +57,9 @@ export function isStarting(item: IdentityCase): boolean {
 }
 
 /**
- * Whether the others hold on to the identity's last server though it was given
- * the time to leave, or did so when its new pod was first seen: they go on to
- * hold its name when the leader has removed it, and it is called left.
+ * Whether the replica's previous server had time to leave, but gossip does not
+ * show that it left. Once detected, this stays true for the new pod: the other
+ * servers keep reserving the name even after the leader marks it as left.
  *
  * @internal
  */
@@ -60,7 +72,7 @@ export function isMissed({
   const { previous, history } = context.inputs;
   const { replaced } = view;
   const last = history.find(({ to }) => to.podUid === slot.pod?.uid)?.from;
-  // One that was deleted by force was not given the time to leave.
+  // A force-deleted pod had no time to leave.
   if (!previous || !replaced || !last?.wasTerminating) return false;
   const { reason: before, since = '' } = previous.verdict;
   if (before === 'LeaveCutShort' && wholeSeconds(replaced.at) >= since) {
@@ -70,16 +82,17 @@ export function isMissed({
     ({ nodeId }) => nodeId !== undefined && nodeId === last.nodeId,
   );
   if (!server) return false;
-  // With a claim its id comes back: whoever is alive under it may be the new one.
+  // With a PVC the node ID is reused, so an alive member may be the new server.
   return last.hasClaims || Object.keys(last.claimUids).length > 0
     ? server.gossip === 'failed'
     : server.gossip !== 'left';
 }
 
 /**
- * What the servers say of the one that the present pod of an identity runs.
+ * The gossip evidence about the server in a replica's current pod.
  *
- * @param counts - which of their words are meant.
+ * @param counts - selects the observations to include.
+ *
  * @internal
  */
 export function gossipOf(
@@ -92,10 +105,15 @@ export function gossipOf(
   return consul && own ? gossipFacts(consul.views, own, counts) : [];
 }
 
-/** A large image takes its time: each pull is a step of its own. */
+/** A large image takes time, so each pull counts as progress. */
 const PULLS = new Set(['Pulling', 'Pulled']);
 
-/** How long a pod that does not run yet has got no further, in milliseconds, and its events since, newest last. @internal */
+/**
+ * How long a pending pod has made no progress, in milliseconds, and its events
+ * since then, newest last.
+ *
+ * @internal
+ */
 export function stalledReason(
   context: AssessContext,
   pod: PodFacts,
@@ -116,13 +134,12 @@ export function stalledReason(
   };
 }
 
-/** An event of the pod before that is older than this tells of an earlier end. */
+/** An older event belongs to an earlier termination. */
 const RECENT_MS = 120_000;
 
 /**
- * The kubelet's word that the hook of the identity's last pod, by which a
- * Consul server leaves the others, did not get to its end. Where the others
- * know that it has left, it was late enough.
+ * The kubelet's event that the previous pod's preStop hook (`consul leave`)
+ * failed. It is ignored if gossip shows that the server left anyway.
  *
  * @internal
  */

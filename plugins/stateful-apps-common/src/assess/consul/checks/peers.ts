@@ -10,7 +10,7 @@ import { THRESHOLDS } from '../../thresholds';
 import { voterFacts } from '../evidence';
 import { firstAliveServer } from '../leave';
 
-/** Voters that are not alive still count for the quorum. @internal */
+/** Dead voters still count toward the quorum size. @internal */
 export const checkDeadVoters: AppCheck = {
   modes: ['Healing'],
   check({ context, consul }) {
@@ -33,8 +33,8 @@ export const checkDeadVoters: AppCheck = {
 };
 
 /**
- * Voters that exist no more. The leader removes them within seconds, unless it
- * may not: each then costs a loss that the cluster could bear.
+ * Voters that no longer exist. The leader normally removes them within seconds.
+ * If it cannot, each one lowers the failure tolerance.
  *
  * @internal
  */
@@ -42,16 +42,16 @@ export const checkStalePeers: AppCheck = {
   modes: ['GhostPeer'],
   check({ context, consul }): AppVerdict | undefined {
     if (!consul?.leader.entry) return undefined;
-    const ghosts = consul.deadVoters.filter(
+    const stale = consul.deadVoters.filter(
       entry => consul.serverStatuses.get(entry) === 'gone',
     );
-    if (ghosts.length === 0) return undefined;
+    if (stale.length === 0) return undefined;
     const since = seenSince(context, ['GhostPeer', 'Healing', 'LeaveCutShort']);
     if ((timeSince(context, since) ?? 0) < THRESHOLDS.ghost) return undefined;
     const leader = consul.leader.entry;
-    const names = listNames(ghosts.map(({ name }) => name));
+    const names = listNames(stale.map(({ name }) => name));
     const count =
-      ghosts.length === 1
+      stale.length === 1
         ? 'no longer exists but still counts as a voter'
         : 'no longer exist but still count as voters';
     return {
@@ -59,7 +59,7 @@ export const checkStalePeers: AppCheck = {
       reason: 'GhostPeer',
       since,
       sentence: `${
-        ghosts.length === 1
+        stale.length === 1
           ? 'Stale Raft peer: a previous server'
           : 'Stale Raft peers: previous servers'
       } of ${names} ${count}. ${consul.quorum.sentence}`,
@@ -70,16 +70,21 @@ export const checkStalePeers: AppCheck = {
             context.set,
             leader.slot.name,
             `consul operator raft remove-peer -id=${quote(
-              ghosts[0].nodeId ?? '',
+              stale[0].nodeId ?? '',
             )}`,
           ),
       ),
-      evidence: voterFacts(context, consul, ghosts),
+      evidence: voterFacts(context, consul, stale),
     };
   },
 };
 
-/** Raft takes a server for one of its own whose log has grown apart from the others', and tells of no error. @internal */
+/**
+ * Raft accepts a returning excluded server with a diverged log, and reports no
+ * error.
+ *
+ * @internal
+ */
 export const checkExcluded: AppCheck = {
   modes: ['ExcludedReturned'],
   check({ context, consul }) {
@@ -114,7 +119,12 @@ export const checkExcluded: AppCheck = {
 
 const identities = checkIdentities('LeaveCutShort');
 
-/** Servers that come back later than they might, as those before them could not say goodbye. @internal */
+/**
+ * Servers that rejoin slowly because their predecessors could not leave
+ * gracefully.
+ *
+ * @internal
+ */
 export const checkLeaves: AppCheck = {
   modes: identities.modes,
   check(item) {

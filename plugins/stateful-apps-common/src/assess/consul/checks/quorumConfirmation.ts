@@ -20,9 +20,9 @@ const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
 ]);
 
 /**
- * Whether a server has told the voters since the last of them went. Those that
- * leave as they end are no voters any more, and an answer of before does not
- * know that yet.
+ * Whether the Raft configuration was read after the last server was lost. A
+ * server that leaves on shutdown stops being a voter, which an older response
+ * does not show.
  *
  * @internal
  */
@@ -32,21 +32,31 @@ export function isVoterSetConfirmed({
   consul,
 }: AppCase): boolean {
   const { previous } = context.inputs;
-  const told = consul?.countedBy?.probe.at;
-  if (!previous || !told || LOST.has(previous.verdict.reason)) return true;
+  const reportedAt = consul?.countedBy?.probe.at;
+  if (!previous || !reportedAt || LOST.has(previous.verdict.reason))
+    return true;
   return identities.every(
-    ({ verdict }) => !verdict.since || wholeSeconds(told) > verdict.since,
+    ({ verdict }) => !verdict.since || wholeSeconds(reportedAt) > verdict.since,
   );
 }
 
-/** A server that may run on, as nobody could end it. @internal */
+/**
+ * A server that may still be running, because no kubelet could stop it.
+ *
+ * @internal
+ */
 export interface UnreachableServer {
   name: string;
-  /** Its machine, which does not answer. */
+  /** Its unresponsive node. */
   node: string;
 }
 
-/** Servers that raft once had whose pods are gone, and whose kubelets have not heard of it. @internal */
+/**
+ * Recorded Raft servers whose last node is not ready, so its kubelet may not
+ * know that the pod was deleted.
+ *
+ * @internal
+ */
 export function unreachableServers({
   inputs,
   nodes,
@@ -62,7 +72,7 @@ export function unreachableServers({
   });
 }
 
-/** What was asked and not answered, by whom, and when. */
+/** The failed requests, with their server and time. */
 function factsOf(
   { set, inputs }: AssessContext,
   { unanswered }: ConsulFinding,
@@ -88,7 +98,7 @@ function retryStep(
   { unanswered, views }: ConsulFinding,
 ): NextStep {
   const { set } = context;
-  // If no server answers, the way to them is the likely cause.
+  // If no server responds, the network path is the likely cause.
   const [silent] = views.length === 0 ? unanswered : [];
   const cause = silent && unreachableStep(context, silent.slot);
   if (cause) return cause;
@@ -102,7 +112,7 @@ function retryStep(
     : operatorStep(again);
 }
 
-/** A Consul whose quorum is not known is not known to be healthy. @internal */
+/** Consul cannot count as healthy while its quorum is unknown. @internal */
 export const checkQuorumKnown: AppCheck = {
   modes: ['AccessPrevented', 'QuorumUnknown'],
   check(item) {

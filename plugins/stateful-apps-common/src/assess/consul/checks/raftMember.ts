@@ -18,17 +18,26 @@ import { RosterEntry } from '../roster';
 import { returnMode } from './memberFailureModes';
 import { failedLeave } from './memberState';
 
-/** The server that an identity had before, where that one runs on without its pod. @internal */
+/**
+ * The replica's previous server, if it is still running without its pod.
+ *
+ * @internal
+ */
 function formerServer({ slot, consul }: IdentityCase): RosterEntry | undefined {
   return [...(consul?.serverStatuses ?? [])].find(
-    ([entry, fate]) =>
-      fate === 'alive' && !entry.slot && matchesNodeName(entry.name, slot.name),
+    ([entry, serverStatus]) =>
+      serverStatus === 'alive' &&
+      !entry.slot &&
+      matchesNodeName(entry.name, slot.name),
   )?.[0];
 }
 
 type Conclusion = Omit<IdentityVerdict, 'evidence'>;
 
-/** Since when it may be on its way into raft: since its start, or since it was seen outside, where it had run and was cut off. */
+/**
+ * When the server began waiting to join Raft: its start or, for a long-running
+ * server, when it was first seen outside.
+ */
 function outsideSince({ context, slot }: IdentityCase): string {
   const { startedAt = '' } = serverContainer(context, slot) ?? {};
   const seen = seenSince(context, ['NotInRaft', 'NonVoter'], slot.ordinal);
@@ -36,11 +45,14 @@ function outsideSince({ context, slot }: IdentityCase): string {
   return running > THRESHOLDS.notInRaft ? seen : startedAt;
 }
 
-/** When it is likely to be a voter: at once, or after the others have let go of the server that it replaces. */
+/**
+ * When the server should become a voter: soon, or after the other servers
+ * release its predecessor's name.
+ */
 function joins(item: IdentityCase) {
   const { slot, consul } = item;
-  // Who said goodbye gives its name up at once. Who did not holds it, also when
-  // the leader has removed it and all call it left.
+  // A server that left gracefully releases its name immediately. Otherwise the
+  // name stays reserved, even after the leader marks the server as left.
   const isHeldUp = consul?.others.some(({ name }) =>
     matchesNodeName(name, slot.name),
   );
@@ -55,7 +67,10 @@ function joins(item: IdentityCase) {
   );
 }
 
-/** Its earlier server votes in its place, and only the kubelet that ran it ends it. */
+/**
+ * The previous server still votes in its place, and only its kubelet can stop
+ * it.
+ */
 function heldOut({ context, slot }: IdentityCase, nodeId?: string): Conclusion {
   const { nodeName = 'its node' } = lastSeenWith(context, slot, nodeId) ?? {};
   return {
@@ -109,14 +124,17 @@ function outsideRaft(item: IdentityCase): Conclusion {
   };
 }
 
-/** In raft, and without a vote until it has been stable for a while. */
+/**
+ * The server is in Raft, and is promoted once it has been stable for a while.
+ */
 function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
   const { context, slot, consul } = item;
   const health = consul?.views
     .flatMap(({ probe }) => probe.autopilot?.servers ?? [])
     .find(({ nodeId }) => nodeId === member.nodeId);
   const outside = timeSince(context, outsideSince(item)) ?? 0;
-  // A healthy one gets its vote, however long autopilot is told to wait.
+  // A healthy server is promoted eventually, however long autopilot's
+  // stabilization time is.
   if (health?.healthy === false && outside > THRESHOLDS.notInRaft) {
     return {
       state: 'needs-person',
@@ -162,7 +180,10 @@ function withoutLeader(item: IdentityCase): Conclusion {
   };
 }
 
-/** What tells that it is not in raft: the configuration or, where nobody has one, its own list of peers. */
+/**
+ * Evidence that the server is not in Raft: the configuration or, without one,
+ * its own peer list.
+ */
 function outsideFact(
   { context, slot, consul }: IdentityCase,
   { nodeId, voter, probedAt }: MemberView,
@@ -187,7 +208,7 @@ function conclude(
   const consul = item.consul!;
   const { quorum, quorumLost, leader } = consul;
   const leaderless = quorum.canLose !== undefined && !leader.entry;
-  // Only a leader gives votes: nobody is late for one while there is none.
+  // Only a leader promotes voters, so no promotion is overdue without one.
   if (quorumLost || leaderless) {
     const own = consul.views.filter(view => view.slot === slot);
     return { ...withoutLeader(item), evidence: leaderFacts(own) };
@@ -198,7 +219,7 @@ function conclude(
   return { ...nonVoter(item, member), evidence: [fact] };
 }
 
-/** What an identity's server is in raft. @internal */
+/** Checks the Raft role of a replica's server. @internal */
 export const checkRaftMember: IdentityCheck = item => {
   const { consul } = item;
   const { member } = item.view;

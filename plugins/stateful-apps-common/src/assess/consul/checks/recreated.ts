@@ -8,10 +8,10 @@ import { operatorStep } from '../../checks/nextStep';
 import { describeBackups } from './describeBackups';
 
 /**
- * New servers that find nobody with data form a cluster of their own within
- * seconds, and one that is told to go on alone does so with whatever it has.
- * All checks are green then. Only what was seen before tells it from the log
- * that was lost.
+ * New servers that find no server with data form an empty cluster within
+ * seconds. A server recovered with peers.json continues with whatever data it
+ * has. Every health check then passes, so only the recorded history shows the
+ * loss.
  *
  * @internal
  */
@@ -29,16 +29,17 @@ export const checkRecreated: AppCheck = {
         `node ${mark.nodeId}, term ${mark.lastTerm}, index ${mark.lastIndex}`,
         mark.at,
       );
-    // Each replica of the backend has seen the loss at another instant; all were before this is typed.
+    // Each backend replica saw the loss at a different time, but all before the
+    // operator runs this command.
     const command = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
-    const told: Pick<AppVerdict, 'state' | 'since' | 'evidence'> = {
+    const shared: Pick<AppVerdict, 'state' | 'since' | 'evidence'> = {
       state: 'needs-person',
       since: wholeSeconds(at),
       evidence: [markOf(highest), markOf(raft.highest)],
     };
     if (outdated) {
       return {
-        ...told,
+        ...shared,
         reason: 'OutdatedDataLead',
         sentence: `A server that had left Raft is the leader, with outdated data. Later writes are missing: the other servers had reached index ${highest.lastIndex}.`,
         next: operatorStep(
@@ -50,7 +51,7 @@ export const checkRecreated: AppCheck = {
       };
     }
     return {
-      ...told,
+      ...shared,
       reason: 'RecreatedEmpty',
       sentence: `All data was lost. New servers have formed an empty cluster that looks healthy. The previous cluster had reached index ${highest.lastIndex}.`,
       next: operatorStep(

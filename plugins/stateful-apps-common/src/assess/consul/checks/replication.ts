@@ -10,14 +10,22 @@ import { returnMode } from './memberFailureModes';
 
 const LOG_BEHIND = 'LogBehind';
 
-/** A server that hears its leader and lacks what it has written: it copies what it has missed, or its disk does not keep up. @internal */
+/**
+ * A follower whose log lags the leader's: it is catching up, or its disk is too
+ * slow.
+ *
+ * @internal
+ */
 export const checkLogBehind: IdentityCheck = item => {
   const { context, slot, consul, view } = item;
   const leader = consul?.leader.entry;
-  const told = consul?.views.find(({ slot: its }) => its === leader?.slot);
-  if (!leader || !told) return undefined;
-  const behind = entriesBehind(view.member?.nodeId, told);
-  if (behind <= trailingLogs(told) || behind === -Infinity) return undefined;
+  const leaderView = consul?.views.find(
+    ({ slot: its }) => its === leader?.slot,
+  );
+  if (!leader || !leaderView) return undefined;
+  const behind = entriesBehind(view.member?.nodeId, leaderView);
+  if (behind <= trailingLogs(leaderView) || behind === -Infinity)
+    return undefined;
   const since = seenSince(context, [LOG_BEHIND], slot.ordinal);
   const isStuck = (timeSince(context, since) ?? 0) > THRESHOLDS.notInRaft;
   return {
@@ -41,16 +49,16 @@ export const checkLogBehind: IdentityCheck = item => {
         `Consul/${leader.name}`,
         '/v1/operator/autopilot/health LastIndex',
         `${slot.name} is ${behind} entries behind`,
-        told.probe.at,
+        leaderView.probe.at,
       ),
     ],
   };
 };
 
-/** Servers are asked one after the other, and elect within less. */
+/** Servers are polled in turn, and an election can finish within this time. */
 const MOMENT_MS = 2_000;
 const LEADER_UNSEEN = 'LeaderNotSeen';
-const OF_BEFORE = 'LeaderJustElected';
+const JUST_ELECTED = 'LeaderJustElected';
 
 function whatIsWrong(own: ServerView, leader: string): string | undefined {
   if (isLeaderless(own)) {
@@ -64,8 +72,14 @@ function whatIsWrong(own: ServerView, leader: string): string | undefined {
       )} s.`;
 }
 
-/** Whether a server said that it has no leader when the others had not asked for one yet, or just had one. */
-function isOfBefore(own: ServerView, leader: ServerView | undefined): boolean {
+/**
+ * Whether a server reported no leader before, or just after, the leader
+ * responded.
+ */
+function predatesElection(
+  own: ServerView,
+  leader: ServerView | undefined,
+): boolean {
   return (
     isLeaderless(own) &&
     leader !== undefined &&
@@ -73,7 +87,12 @@ function isOfBefore(own: ServerView, leader: ServerView | undefined): boolean {
   );
 }
 
-/** A server without a leader where others have one: between two elections for a moment, or cut off. @internal */
+/**
+ * A server without a leader while the others have one: briefly around an
+ * election, or partitioned.
+ *
+ * @internal
+ */
 export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
   const leader = consul?.leader.entry;
   const own = consul?.views.find(view => view.slot === slot);
@@ -89,14 +108,14 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
       own.probe.at,
     ),
   ];
-  const since = seenSince(context, [LEADER_UNSEEN, OF_BEFORE], slot.ordinal);
+  const since = seenSince(context, [LEADER_UNSEEN, JUST_ELECTED], slot.ordinal);
   const isLasting = (timeSince(context, since) ?? 0) > THRESHOLDS.disagreement;
-  const told = consul?.views.find(view => view.slot === leader.slot);
-  if (!isLasting && isOfBefore(own, told)) {
+  const leaderView = consul?.views.find(view => view.slot === leader.slot);
+  if (!isLasting && predatesElection(own, leaderView)) {
     return {
       state: 'healing',
       mode: 'Electing',
-      reason: OF_BEFORE,
+      reason: JUST_ELECTED,
       since,
       sentence: `The server did not know yet that ${leader.name} is the leader.`,
       next: nextStep(

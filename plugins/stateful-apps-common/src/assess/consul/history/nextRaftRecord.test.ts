@@ -7,7 +7,7 @@ import { nextRaftRecord } from './nextRaftRecord';
 
 const LATER = '2026-11-22T15:00:00.000Z';
 
-/** Three healthy servers whose log has an end of our choice, and node ids that begin with a word. */
+/** Three healthy servers with the given last log index and node ID prefix. */
 function servers(lastLogIndex: number, word = ''): AppInputs {
   const inputs = loadFixture('consul-persistent-healthy');
   for (const probe of inputs.probes.values() as Iterable<ConsulProbe>) {
@@ -20,12 +20,12 @@ function servers(lastLogIndex: number, word = ''): AppInputs {
   return { ...inputs, now: LATER };
 }
 
-/** Node ids of the three. */
+/** The node IDs of the three servers. */
 const [A, B, C] = [
   ...(servers(1).probes.values() as Iterable<ConsulProbe>),
 ].map(({ nodeId }) => nodeId!);
 
-/** Only some of the three are in raft, and answer. */
+/** Only some of the three servers are in Raft and respond. */
 function among(ids: string[], lastLogIndex: number, word = ''): AppInputs {
   const inputs = servers(lastLogIndex, word);
   const inRaft = ids.map(id => `${word}${id}`);
@@ -39,7 +39,7 @@ function among(ids: string[], lastLogIndex: number, word = ''): AppInputs {
   return inputs;
 }
 
-/** One of the three answers besides, and has no leader. */
+/** Adds a responding server that has no leader. */
 function beside(inputs: AppInputs, id: string, lastLogIndex: number) {
   const probes = inputs.probes as Map<string, ConsulProbe>;
   for (const [uid, probe] of servers(lastLogIndex).probes as typeof probes) {
@@ -48,7 +48,7 @@ function beside(inputs: AppInputs, id: string, lastLogIndex: number) {
   return inputs;
 }
 
-/** Raft's configuration names one of the three that says nothing. */
+/** Adds an unresponsive server to the Raft configuration. */
 function naming(inputs: AppInputs, id: string): AppInputs {
   const [{ raftServers }] = servers(1).probes.values() as Iterable<ConsulProbe>;
   const named = raftServers!.find(({ nodeId }) => nodeId === id)!;
@@ -67,7 +67,7 @@ function withoutLeader(inputs: AppInputs): AppInputs {
   return inputs;
 }
 
-/** The newest snapshot of each ends there. */
+/** Sets the last index of each server's newest snapshot. */
 function withSnapshots(inputs: AppInputs, ...ends: number[]): AppInputs {
   const probes = inputs.probes.values() as Iterable<ConsulProbe>;
   [...probes].forEach((probe, index) => {
@@ -84,7 +84,7 @@ function recorded(...observations: AppInputs[]): RaftRecord | undefined {
 }
 
 describe('nextRaftRecord', () => {
-  it('keeps the log that was furthest ahead, whoever had it, and the servers', () => {
+  it('records the servers and the most up-to-date log', () => {
     const record = recorded(servers(812), servers(815), servers(813));
     expect(record).toMatchObject({
       highest: { lastIndex: 815, lastTerm: 2, ordinal: expect.any(Number) },
@@ -93,7 +93,7 @@ describe('nextRaftRecord', () => {
     expect(record?.lost).toBeUndefined();
   });
 
-  it('says nothing new where nothing is', () => {
+  it('returns the same record if nothing changed', () => {
     const record = recorded(servers(812));
     const again = servers(812);
     for (const probe of again.probes.values() as Iterable<ConsulProbe>) {
@@ -102,12 +102,12 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, again)).toBe(record);
   });
 
-  it('takes servers that were all replaced, one after the other, for the same cluster', () => {
+  it('treats servers that were replaced one by one as the same cluster', () => {
     expect(recorded(servers(812), servers(900, 'new-'))?.lost).toBeUndefined();
   });
 
   it.each([23, 900])(
-    'does not take the word of an empty server that got %d entries from the leader of another cluster',
+    'ignores an empty server that got %d entries from the leader of another cluster',
     lastLogIndex => {
       const record = recorded(servers(812));
       const strayed = withoutLeader(servers(lastLogIndex, 'foreign-'));
@@ -120,18 +120,18 @@ describe('nextRaftRecord', () => {
     },
   );
 
-  it('notices that others have begun from nothing', () => {
+  it('detects a new cluster that started empty', () => {
     const record = recorded(servers(812), servers(23, 'new-'));
     expect(record).toMatchObject({
       highest: { lastIndex: 23 },
       lost: { at: LATER, highest: { lastIndex: 812 } },
     });
-    // It grows, and stays another one.
+    // The new log grows, but is still a different log.
     const grown = nextRaftRecord(record, servers(2000, 'new-'));
     expect(grown?.lost?.highest.lastIndex).toBe(812);
   });
 
-  it('knows them also where they have taken in a dead server of before, as gossip still named it', () => {
+  it('detects a new cluster even if it added a dead server from gossip', () => {
     const until = [servers(812), among([B, C], 840)];
     for (const dead of [A, B, C]) {
       const record = recorded(...until, naming(servers(23, 'new-'), dead));
@@ -140,7 +140,7 @@ describe('nextRaftRecord', () => {
         lost: { highest: { lastIndex: 840 } },
       });
       expect(record?.lost?.outdated).toBeUndefined();
-      // They let go of it in time, or are lost themselves.
+      // The new servers eventually remove it, or are lost themselves.
       for (const next of [servers(24, 'new-'), servers(12, 'newer-')]) {
         const later = nextRaftRecord(record, naming(next, dead));
         expect(later?.lost?.highest.lastIndex).toBe(840);
@@ -148,7 +148,7 @@ describe('nextRaftRecord', () => {
     }
   });
 
-  it('waits for the leader where it alone can tell whether they have begun anew', () => {
+  it('waits for the leader if only the leader can show that the cluster is new', () => {
     const record = recorded(servers(812), among([B, C], 840));
     const began = (lastLogIndex: number) => {
       const inputs = naming(servers(lastLogIndex, 'new-'), C);
@@ -162,7 +162,7 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(first, began(7))?.lost).toBeDefined();
   });
 
-  it('is not alarmed by one that comes back into raft and is heard before the leader', () => {
+  it('reports no loss if a rejoining server responds before the leader', () => {
     const [leader] = [
       ...(servers(1).probes.values() as Iterable<ConsulProbe>),
     ].filter(({ raft }) => raft?.state === 'Leader');
@@ -173,7 +173,7 @@ describe('nextRaftRecord', () => {
     expect(recorded(servers(812), alone, first, both)?.lost).toBeUndefined();
   });
 
-  it('compares the log of who leads, and not of one that is left over', () => {
+  it('compares the log of the leader, not of a leftover server', () => {
     const record = recorded(
       servers(812),
       beside(among([A, B], 23, 'new-'), C, 845),
@@ -185,7 +185,7 @@ describe('nextRaftRecord', () => {
   });
 
   it.each([820, 900])(
-    'knows a server that had left raft and leads with the data of then, be it at index %i by now',
+    'detects a leader with outdated data, even at index %i',
     lastLogIndex => {
       const record = recorded(
         servers(812),
@@ -199,7 +199,7 @@ describe('nextRaftRecord', () => {
     },
   );
 
-  it('does not call data old whose server may have come back while nobody looked', () => {
+  it('does not report outdated data if the server may have rejoined unobserved', () => {
     const record = recorded(servers(812), among([B, C], 840))!;
     const resumed = { ...record, isResumed: true };
     expect(nextRaftRecord(resumed, among([A], 860))?.lost).toBeUndefined();
@@ -208,11 +208,11 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(seen, among([A], 860))?.lost?.outdated).toBe(A);
   });
 
-  it('takes one that was in raft to the end for the same cluster', () => {
+  it('treats a server that never left Raft as the same cluster', () => {
     expect(recorded(servers(812), among([A], 820))?.lost).toBeUndefined();
   });
 
-  it('says that all is gone where old data led and are lost as well', () => {
+  it('reports a total loss if the outdated data is lost too', () => {
     const record = recorded(
       servers(812),
       among([B, C], 840),
@@ -223,7 +223,7 @@ describe('nextRaftRecord', () => {
     expect(record?.lost?.outdated).toBeUndefined();
   });
 
-  it('is at ease once the lost log leads again, and not where its servers only joined', () => {
+  it('clears the loss when the lost log leads again, not when its servers only join', () => {
     const outdated = [servers(812), among([B, C], 840), among([A], 820)];
     const back = among([B, C], 841);
     expect(recorded(...outdated, back)).toMatchObject({
@@ -236,7 +236,7 @@ describe('nextRaftRecord', () => {
     ).toBeUndefined();
   });
 
-  it('does not believe one that holds itself for the leader after a halt', () => {
+  it('ignores a server that still claims leadership after a halt', () => {
     const record = recorded(servers(812), among([B, C], 840), among([A], 820));
     const both = among([A], 821);
     const probes = both.probes as Map<string, ConsulProbe>;
@@ -247,7 +247,7 @@ describe('nextRaftRecord', () => {
     expect(next?.lost).toBe(record!.lost);
   });
 
-  it('is at ease where a repair has left the others out, and not where all is gone', () => {
+  it('clears the loss if a repair excluded the other servers, unless all data is gone', () => {
     const leftOut = [B, C];
     const until = [servers(812), among([B, C], 840)];
     const repaired = { ...among([A], 820), leftOut };
@@ -256,7 +256,7 @@ describe('nextRaftRecord', () => {
     expect(recorded(...until, empty)?.lost).toBeDefined();
   });
 
-  it('tells of two losses the one that cost more', () => {
+  it('reports the larger of two losses', () => {
     const record = recorded(
       servers(812),
       servers(23, 'new-'),
@@ -265,7 +265,7 @@ describe('nextRaftRecord', () => {
     expect(record?.lost?.highest.lastIndex).toBe(812);
   });
 
-  it('is at ease once all servers have a restored snapshot', () => {
+  it('clears the loss once all servers have a restored snapshot', () => {
     const record = recorded(servers(812), servers(23, 'new-'));
     const first = withSnapshots(servers(815, 'new-'), 813, 0, 0);
     const all = withSnapshots(servers(816, 'new-'), 813, 813, 813);
@@ -274,13 +274,13 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(seen, all)?.lost).toBeUndefined();
   });
 
-  it('takes no ordinary snapshot for a restored one', () => {
+  it('does not mistake an ordinary snapshot for a restore', () => {
     const record = recorded(servers(812), servers(23, 'new-'));
     const ordinary = withSnapshots(servers(60, 'new-'), 58, 55, 59);
     expect(nextRaftRecord(record, ordinary)?.lost).toBeDefined();
   });
 
-  it('tells them apart by the index where one server is alone', () => {
+  it('detects a restore on a single server by the index', () => {
     const record = recorded(among([A], 812), among([A], 23, 'new-'));
     const ordinary = withSnapshots(among([A], 25, 'new-'), 22);
     expect(nextRaftRecord(record, ordinary)?.lost).toBeDefined();
@@ -289,13 +289,14 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, restored)?.restoredAt).toBe(restored.now);
     const leapt = withSnapshots(among([A], 50_002, 'new-'), 50_001);
     expect(nextRaftRecord(record, leapt)?.lost).toBeUndefined();
-    // It has written enough for one of its own, right after a write.
+    // The server has written enough for an ordinary snapshot, right after a
+    // write.
     const grown = nextRaftRecord(record, among([A], 16_390, 'new-'));
     const first = withSnapshots(among([A], 16_395, 'new-'), 16_394);
     expect(nextRaftRecord(grown, first)?.lost).toBeDefined();
   });
 
-  it('goes on to tell of old data that lead whatever snapshots there are, until that is accepted', () => {
+  it('reports outdated data until the loss is accepted, regardless of snapshots', () => {
     const record = recorded(servers(812), among([B, C], 840), among([A], 820));
     const later = withSnapshots(among([A], 900), 890);
     expect(nextRaftRecord(record, later)?.lost).toBeDefined();
@@ -303,7 +304,7 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, later)?.lost).toBeUndefined();
   });
 
-  it('is at ease once the loss is accepted, and not one before it', () => {
+  it('clears the loss once it is accepted, but not by an earlier acceptance', () => {
     const record = recorded(servers(812), servers(23, 'new-'));
     const accepted = servers(24, 'new-');
     accepted.statefulSet.annotations = { [ANNOTATION_ACCEPTED_LOSS]: LATER };
@@ -314,7 +315,7 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, accepted)?.lost).toBeDefined();
   });
 
-  it('takes the command below the headline for it, whenever this replica saw the loss', () => {
+  it('accepts the loss with the suggested command, whenever this backend saw the loss', () => {
     const inputs = loadFixture('consul-recreated-empty');
     const lost = { ...inputs.raft!.lost!, at: '2026-12-17T06:45:10.500Z' };
     const record = { ...inputs.raft!, lost };

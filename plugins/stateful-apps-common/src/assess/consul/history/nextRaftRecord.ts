@@ -13,7 +13,9 @@ import {
   mostUpToDate,
 } from './raftMarks';
 
-/** Gossip forgets lost servers in time, and raft then calls them `(unknown)`. */
+/**
+ * Gossip eventually forgets lost servers, and Raft then names them `(unknown)`.
+ */
 function withNames(
   before: readonly RecordedServer[],
   servers: readonly RecordedServer[],
@@ -27,7 +29,7 @@ function withNames(
 
 const MAX_FORMER = 20;
 
-/** Servers that have left raft by now. */
+/** The servers that have left Raft. */
 function formerOf(
   { servers, former = [] }: RaftRecord,
   now: readonly RecordedServer[],
@@ -38,7 +40,7 @@ function formerOf(
     .slice(0, MAX_FORMER);
 }
 
-/** The order does not count: servers that formed a cluster each have their own. */
+/** Ignores order: the servers that formed a cluster each have their own. */
 function isSame(
   a: readonly RecordedServer[],
   b: readonly RecordedServer[],
@@ -59,7 +61,10 @@ function isSame(
 
 type Loss = NonNullable<RaftRecord['lost']>;
 
-/** Whether the very log that was lost leads, and whoever had gone on without it is out of raft. */
+/**
+ * Whether the lost log is back, and the server with outdated data is out of
+ * Raft.
+ */
 function isBack(
   { highest, outdated }: Loss,
   servers: readonly RecordedServer[],
@@ -68,13 +73,16 @@ function isBack(
   return ids.includes(highest.nodeId) && !(outdated && ids.includes(outdated));
 }
 
-/** Takes in raft's configuration, and with it whether another log leads now. */
+/**
+ * Records the Raft configuration, and a loss if the cluster now has another
+ * log.
+ */
 function withServers(
   before: RaftRecord,
-  { mark, servers: told, active }: ReportingServer,
+  { mark, servers: reported, active }: ReportingServer,
   at: string,
 ): RaftRecord {
-  const servers = withNames(before.servers, told);
+  const servers = withNames(before.servers, reported);
   if (isSame(before.servers, servers)) return before;
   const next = { ...before, servers, former: formerOf(before, servers) };
   if (!hasDivergedLog(before, active, mark)) return next;
@@ -85,7 +93,7 @@ function withServers(
     ...rest,
     lost: {
       at,
-      // Of two losses in a row the one that cost more is told.
+      // Of two consecutive losses, report the larger.
       highest:
         lost && isAhead(lost.highest, before.highest)
           ? lost.highest
@@ -95,21 +103,28 @@ function withServers(
   };
 }
 
-/** Who is in raft has been seen since the record was loaded. */
+/**
+ * Clears `isResumed` once Raft membership has been observed after loading the
+ * record.
+ */
 function asSeen(record: RaftRecord): RaftRecord {
   const { isResumed, ...seen } = record;
   return isResumed ? seen : record;
 }
 
-/** So many entries raft writes before it makes an ordinary snapshot, where Consul's `raft_snapshot_threshold` is not set. */
+/**
+ * Consul's default `raft_snapshot_threshold`: the entries between ordinary
+ * snapshots.
+ */
 const SNAPSHOT_THRESHOLD = 16_384;
 
 /**
- * Whether a snapshot was restored into the new cluster. All its servers get it
- * from the leader, so that theirs end with the same entry; an ordinary one each
- * makes at its own time. Where there is one server alone, only the index tells
- * them apart: raft gives a restored snapshot one beyond the end of its log. One
- * that ends before an ordinary one is due, or leaps further than that, is such.
+ * Whether a snapshot was restored into the new cluster. All servers get it from
+ * the leader, so their snapshots end at the same index; ordinary snapshots are
+ * taken independently. With a single server, only the index shows a restore:
+ * Raft numbers a restored snapshot beyond the end of its log. So a snapshot
+ * counts as restored if it ends before an ordinary one is due, or jumps further
+ * than that threshold.
  */
 function isRestored(
   { servers, highest }: RaftRecord,
@@ -137,17 +152,21 @@ function isRestored(
   return leap > 0 && (end < SNAPSHOT_THRESHOLD || leap > SNAPSHOT_THRESHOLD);
 }
 
-/** Whoever had a repair leave a server out has accepted that what only it had is lost. */
-function isLeftOut({ highest }: Loss, { leftOut = [] }: AppInputs): boolean {
+/**
+ * An operator who excluded a server in a repair has accepted losing the writes
+ * that only it had.
+ */
+function isExcluded({ highest }: Loss, { leftOut = [] }: AppInputs): boolean {
   return leftOut.includes(highest.nodeId);
 }
 
 /**
- * What is to be remembered of an app's raft after an observation.
+ * Updates an app's Raft record with an observation.
  *
- * @param previous - what the previous call returned.
- * @returns the same object where nothing is new; `undefined` while there is
- * nothing to remember.
+ * @param previous - the result of the previous call.
+ * @returns the same object if nothing changed; `undefined` while there is
+ * nothing to record.
+ *
  * @public
  */
 export function nextRaftRecord(
@@ -155,12 +174,18 @@ export function nextRaftRecord(
   inputs: AppInputs,
 ): RaftRecord | undefined {
   const answers = raftAnswersOf(inputs);
-  const teller = pickReportingServer(answers, previous);
+  const reporter = pickReportingServer(answers, previous);
   const before: RaftRecord | undefined =
     previous ??
-    (teller && { highest: teller.mark, servers: teller.servers, former: [] });
+    (reporter && {
+      highest: reporter.mark,
+      servers: reporter.servers,
+      former: [],
+    });
   if (!before) return undefined;
-  let next = teller ? asSeen(withServers(before, teller, inputs.now)) : before;
+  let next = reporter
+    ? asSeen(withServers(before, reporter, inputs.now))
+    : before;
   const ids = new Set(next.servers.map(({ nodeId }) => nodeId));
   const best = mostUpToDate(answers.filter(({ mark }) => ids.has(mark.nodeId)));
   if (best && isAhead(best.mark, next.highest)) {
@@ -172,6 +197,6 @@ export function nextRaftRecord(
     return { ...rest, restoredAt: inputs.now };
   }
   const isOver =
-    isLossAccepted(lost, inputs) || (lost.outdated && isLeftOut(lost, inputs));
+    isLossAccepted(lost, inputs) || (lost.outdated && isExcluded(lost, inputs));
   return isOver ? rest : next;
 }

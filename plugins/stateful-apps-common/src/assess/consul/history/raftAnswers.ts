@@ -7,18 +7,21 @@ import {
 } from '../../../model';
 import { mostUpToDate } from './raftMarks';
 
-/** What one server says that has a part in raft. @internal */
+/** The response of a server that is in Raft. @internal */
 export interface RaftAnswer {
   mark: RaftMark;
-  /** The last entry of its newest snapshot, 0 where it has none. */
+  /** The last index of its newest snapshot; 0 if it has none. */
   snapshotIndex: number;
-  /** `ip:port`, `''` when it knows none. */
+  /** `ip:port`, or `''` if the server knows no leader. */
   leader?: string;
   leads: boolean;
   servers?: RecordedServer[];
 }
 
-/** How far a server's log reaches; only of one that is in raft, as an empty one has no part in it. */
+/**
+ * The end of a server's log. Only for servers in Raft, which an empty server is
+ * not.
+ */
 function markOf(probe: ConsulProbe, ordinal: number): RaftMark | undefined {
   const { raft, nodeId, peers, raftServers, at } = probe;
   if (!nodeId || !raft?.lastLogIndex || raft.lastLogTerm === undefined) {
@@ -35,7 +38,10 @@ function markOf(probe: ConsulProbe, ordinal: number): RaftMark | undefined {
   };
 }
 
-/** Raft's configuration as a server tells it that has a leader; without one it may be long outdated. */
+/**
+ * The Raft configuration, if the server has a leader. Without one it may be
+ * long outdated.
+ */
 function serversOf({
   leader,
   raftServers,
@@ -70,15 +76,19 @@ export function raftAnswersOf({ pods, probes }: AppInputs): RaftAnswer[] {
   });
 }
 
-/** One that has a leader, and so knows who is in raft. @internal */
+/**
+ * A server that has a leader, and so knows the current Raft membership.
+ *
+ * @internal
+ */
 export interface ReportingServer {
   mark: RaftMark;
   servers: RecordedServer[];
-  /** Of these servers those that say that they have the same leader. */
+  /** The listed servers that report the same leader. */
   active: ReadonlyArray<{ nodeId: string; leads: boolean }>;
 }
 
-function tellersAmong(answers: readonly RaftAnswer[]): ReportingServer[] {
+function reportersAmong(answers: readonly RaftAnswer[]): ReportingServer[] {
   return answers.flatMap(({ mark, leader, servers }): ReportingServer[] => {
     if (!servers) return [];
     const ids = new Set(servers.map(({ nodeId }) => nodeId));
@@ -91,10 +101,10 @@ function tellersAmong(answers: readonly RaftAnswer[]): ReportingServer[] {
 }
 
 /**
- * Whether it can be told if the servers of before have this log. Some may be in
- * raft's configuration by name alone: who forms a new cluster takes in whomever
- * gossip has not forgotten, also the dead. So one of them has to speak, or the
- * leader; one that had left raft speaks for nobody who stayed.
+ * Whether it can be determined if the recorded servers share this log. Being in
+ * the configuration is not enough: a new cluster adds every server that gossip
+ * remembers, even dead ones. So one of them, or the leader, must respond. A
+ * server that had left Raft proves nothing about those that stayed.
  */
 function isClear(
   { servers, active }: ReportingServer,
@@ -111,9 +121,9 @@ function isClear(
 }
 
 /**
- * Whose word on raft's configuration counts. While servers that we know have a
- * leader, others do not take their place: one that runs again after a halt
- * may still hold itself for the leader.
+ * The server whose Raft configuration is trusted. Known servers with a leader
+ * outrank others, because a server that resumes after a halt may still report
+ * being the leader.
  *
  * @internal
  */
@@ -122,9 +132,11 @@ export function pickReportingServer(
   before: Pick<RaftRecord, 'servers' | 'former'> = { servers: [] },
 ): ReportingServer | undefined {
   const ids = new Set(before.servers.map(({ nodeId }) => nodeId));
-  const tellers = tellersAmong(answers).filter(each => isClear(each, before));
-  const ofKnown = tellers.filter(({ servers }) =>
+  const reporters = reportersAmong(answers).filter(each =>
+    isClear(each, before),
+  );
+  const ofKnown = reporters.filter(({ servers }) =>
     servers.some(({ nodeId }) => ids.has(nodeId)),
   );
-  return mostUpToDate(ofKnown) ?? mostUpToDate(tellers);
+  return mostUpToDate(ofKnown) ?? mostUpToDate(reporters);
 }

@@ -2,7 +2,12 @@ import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
 import { wholeSeconds } from '../../../lib/format';
 import { AppInputs, RaftMark, RaftRecord } from '../../../model';
 
-/** Whether a log is ahead of another, by the rule that raft votes by: the later last term, then the longer log. @internal */
+/**
+ * Whether log `a` is more up to date than `b`, by Raft's election rule: later
+ * last term, then longer log.
+ *
+ * @internal
+ */
 export function isAhead(
   a: Pick<RaftMark, 'lastTerm' | 'lastIndex'>,
   b: Pick<RaftMark, 'lastTerm' | 'lastIndex'>,
@@ -14,7 +19,7 @@ export function isAhead(
 
 type LogEnd = Pick<RaftMark, 'lastTerm' | 'lastIndex'>;
 
-/** The one whose log is furthest ahead. @internal */
+/** The item with the most up-to-date log. @internal */
 export function mostUpToDate<T extends { mark: LogEnd }>(
   answers: readonly T[],
 ): T | undefined {
@@ -26,9 +31,10 @@ export function mostUpToDate<T extends { mark: LogEnd }>(
 }
 
 /**
- * Finds among some servers one that had left raft: it has the data of then.
+ * Finds a server that had left Raft, and so has outdated data.
  *
- * @returns raft's node id.
+ * @returns its node ID.
+ *
  * @internal
  */
 export function findFormerServers(
@@ -39,15 +45,17 @@ export function findFormerServers(
 }
 
 /**
- * Whether servers have another log than the one that is remembered. Index and
- * term of a log only grow, whoever of its servers is replaced; so where none of
- * the servers of before is left and one of the two moved back, others have
- * begun from nothing. One that had left raft has begun from less, however far
- * it has come until it is asked; but where nobody looked for a while, it may
- * have come back and got all data before the others left.
+ * Whether the servers have a different log from the recorded one. A log's index
+ * and term only grow, whichever servers are replaced. So if no recorded server
+ * remains and either number went back, the cluster started from nothing. A
+ * server that had left Raft started from older data, however far it has come
+ * since. The exception is a gap in observation (`isResumed`): the server may
+ * have rejoined and caught up before the others left.
  *
- * @param servers - that say that they have a leader; others may be in raft's configuration by name alone.
- * @param end - of the log of the server that tells it.
+ * @param servers - those that report a leader; others may be only listed in the
+ * configuration.
+ * @param end - the end of the reporting server's log.
+ *
  * @internal
  */
 export function hasDivergedLog(
@@ -64,13 +72,13 @@ export function hasDivergedLog(
   );
 }
 
-/** Whether somebody has said on the StatefulSet that the loss is known. @internal */
+/** Whether the StatefulSet's annotation accepts this loss. @internal */
 export function isLossAccepted(
   { at }: Pick<NonNullable<RaftRecord['lost']>, 'at'>,
   { statefulSet }: Pick<AppInputs, 'statefulSet'>,
 ): boolean {
   const accepted = statefulSet.annotations[ANNOTATION_ACCEPTED_LOSS];
-  // Whoever types the command tells no fractions.
+  // The annotation has whole seconds, so compare at that precision.
   const lostAt = Date.parse(wholeSeconds(at));
   return accepted !== undefined && Date.parse(accepted) >= lostAt;
 }

@@ -2,7 +2,7 @@ import { FixtureName, loadFixture } from '../../../__fixtures__';
 import { AppInputs, ConsulProbe, ServerViews } from '../../../model';
 import { compareServerViews } from './compareServerViews';
 
-/** The words of the servers of a recorded cluster, after a change of them. */
+/** Compares the server views of a recorded cluster after modifying them. */
 function compare(
   name: FixtureName,
   change: (probes: ConsulProbe[], inputs: AppInputs) => void = () => {},
@@ -24,7 +24,7 @@ const reasons = ({ differences }: ServerViews) =>
 const sentences = ({ differences }: ServerViews) =>
   differences.map(({ sentence }) => sentence);
 
-/** A server without a way to the others: to it they failed, to them it did. */
+/** Partitions a server: it and the others see each other as failed. */
 function cutOff(probes: ConsulProbe[], cut: number) {
   const { nodeId } = probes[cut];
   probes.forEach((probe, index) => {
@@ -38,7 +38,7 @@ function cutOff(probes: ConsulProbe[], cut: number) {
 }
 
 describe('compareServerViews', () => {
-  it('lays side by side what each server of a healthy cluster says', () => {
+  it('lists what each server of a healthy cluster reports', () => {
     const views = compare('consul-healthy');
     const names = [0, 1, 2].map(ordinal => `consul-headless-${ordinal}`);
     expect(views.members).toEqual(names);
@@ -61,7 +61,7 @@ describe('compareServerViews', () => {
     expect(views.notTold).toEqual([]);
   });
 
-  it('tells the survivor from the empty servers, without a leader', () => {
+  it('distinguishes the survivor from the empty servers, without a leader', () => {
     const views = compare('consul-quorum-lost-survivor-has-data');
     expect(views.comparedWith).toEqual({ name: 'consul-0', leads: false });
     expect(views.servers.map(({ leader }) => leader)).toEqual(['', '', '']);
@@ -71,14 +71,14 @@ describe('compareServerViews', () => {
       ['VoterUnseen', 0],
     ]);
     expect(sentences(views)).toEqual([
-      'consul-1 and consul-2 are empty: they know no servers in raft and have no log.',
+      'consul-1 and consul-2 are empty: they have no Raft peers and no log.',
       expect.stringMatching(
-        /^consul-0 has voters in raft that no server sees alive: .* at 10\.244\.2\.9 and .* at 10\.244\.1\.10\.$/,
+        /^consul-0 has voters in Raft that no server sees as alive: .* at 10\.244\.2\.9 and .* at 10\.244\.1\.10\.$/,
       ),
     ]);
   });
 
-  it('tells who knows a server at the address of its earlier pod', () => {
+  it('shows which servers list a member at the address of its previous pod', () => {
     const views = compare('consul-persistent-one-lost');
     expect(views.servers[0].members?.[1]).toEqual({
       name: 'consul-persistent-1',
@@ -91,7 +91,7 @@ describe('compareServerViews', () => {
     ]);
   });
 
-  it('shows a cluster that is parted, from both sides', () => {
+  it('shows a partition from both sides', () => {
     const views = compare('consul-healthy', probes => {
       cutOff(probes, 2);
       probes[2].leader = '';
@@ -103,13 +103,13 @@ describe('compareServerViews', () => {
       'failed failed alive',
     ]);
     expect(sentences(views)).toEqual([
-      'consul-headless-2 knows no leader; the others name consul-headless-0.',
+      'consul-headless-2 reports no leader; the other servers report consul-headless-0.',
       'consul-headless-2 is in term 7, consul-headless-0 in term 2.',
-      'consul-headless-0 and consul-headless-1 see consul-headless-0 alive; consul-headless-2 sees it failed.',
-      'consul-headless-0 and consul-headless-1 see consul-headless-1 alive; consul-headless-2 sees it failed.',
-      'consul-headless-0 and consul-headless-1 see consul-headless-2 failed; consul-headless-2 sees it alive.',
+      'consul-headless-0 and consul-headless-1 see consul-headless-0 as alive; consul-headless-2 sees it as failed.',
+      'consul-headless-0 and consul-headless-1 see consul-headless-1 as alive; consul-headless-2 sees it as failed.',
+      'consul-headless-0 and consul-headless-1 see consul-headless-2 as failed; consul-headless-2 sees it as alive.',
     ]);
-    // Whoever stands alone is marked, whatever it says.
+    // The minority is marked, whatever it reports.
     for (const { servers } of views.differences) expect(servers).toEqual([2]);
   });
 
@@ -134,11 +134,11 @@ describe('compareServerViews', () => {
       ['OtherTerm', 1],
     ]);
     expect(sentences(views)[1]).toBe(
-      'The servers name different leaders: consul-headless-0 (by consul-headless-0 and consul-headless-1), consul-headless-2 (by consul-headless-2).',
+      'The servers report different leaders: consul-headless-0 (according to consul-headless-0 and consul-headless-1), consul-headless-2 (according to consul-headless-2).',
     );
   });
 
-  it('tells whose raft configuration is another, and whose log is short', () => {
+  it('shows a different Raft configuration and a lagging log', () => {
     const views = compare('consul-healthy', probes => {
       const isLast = ({ nodeId }: { nodeId: string }) =>
         nodeId === probes[2].nodeId;
@@ -148,12 +148,12 @@ describe('compareServerViews', () => {
       leader.raftServers!.find(isLast)!.lastIndex = 700;
     });
     expect(sentences(views)).toEqual([
-      'consul-headless-1 has consul-headless-0 and consul-headless-1 in raft; consul-headless-0 has consul-headless-0, consul-headless-1 and consul-headless-2.',
+      'consul-headless-1 has consul-headless-0 and consul-headless-1 in Raft; consul-headless-0 has consul-headless-0, consul-headless-1 and consul-headless-2.',
       'consul-headless-2 is 300 entries behind consul-headless-0.',
     ]);
   });
 
-  it('makes do with one server that answers', () => {
+  it('works with one responding server', () => {
     const views = compare(
       'consul-quorum-lost-survivor-has-data',
       (probes, inputs) => {
@@ -166,11 +166,11 @@ describe('compareServerViews', () => {
     expect(reasons(views)).toEqual([['VoterUnseen', 0]]);
     expect(views.notTold).toContainEqual({
       servers: ['consul-1', 'consul-2'],
-      why: 'It has not been asked yet.',
+      why: 'It has not been queried yet.',
     });
   });
 
-  it('makes do with what is told without a token', () => {
+  it('works with what is readable without a token', () => {
     const message =
       'Consul refuses GET /v1/agent/self. It needs a token with agent:read.';
     const views = compare('consul-healthy', probes => {
@@ -201,7 +201,7 @@ describe('compareServerViews', () => {
     ]);
   });
 
-  it('does not compare words of different moments', () => {
+  it('does not compare responses from different moments', () => {
     const views = compare('consul-healthy', (probes, inputs) => {
       const earlier = Date.parse(inputs.now) - 20_000;
       probes[2].at = new Date(earlier).toISOString();
@@ -212,7 +212,9 @@ describe('compareServerViews', () => {
     expect(views.notTold).toEqual([
       {
         servers: ['consul-headless-2'],
-        why: expect.stringMatching(/^It was asked earlier than the others/),
+        why: expect.stringMatching(
+          /^It was queried earlier than the other servers/,
+        ),
       },
     ]);
   });
@@ -225,11 +227,11 @@ describe('compareServerViews', () => {
     expect(views.members).toHaveLength(4);
     expect(views.otherClients).toBe(0);
     expect(sentences(views)).toEqual([
-      'consul-headless-0 and consul-headless-2 see consul-client alive; consul-headless-1 sees it failed.',
+      'consul-headless-0 and consul-headless-2 see consul-client as alive; consul-headless-1 sees it as failed.',
     ]);
   });
 
-  it('has nothing to say of an app that is no Consul', () => {
+  it('is empty for an app that is not Consul', () => {
     expect(compareServerViews(loadFixture('web-two-identities'))).toEqual({
       servers: [],
       members: [],

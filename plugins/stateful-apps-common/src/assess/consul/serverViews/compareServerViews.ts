@@ -27,7 +27,7 @@ import {
   findTwoLeaders,
 } from './raftDifferences';
 
-/** All that is looked for, the grave first. @internal */
+/** All difference checks, most severe first. @internal */
 const DIFFERENCE_CHECKS: readonly DifferenceCheck[] = [
   findTwoLeaders,
   findLeaderMismatch,
@@ -52,7 +52,7 @@ const STATES: Readonly<
   Unknown: 'unknown',
 };
 
-/** What one server told. @internal */
+/** What one server reported. @internal */
 function serverAnswers(
   view: ServerView,
   { sights, nameAt }: Comparison,
@@ -75,10 +75,12 @@ function serverAnswers(
   };
 }
 
-/** Told by the leader about all: no view of its own. */
+/**
+ * The leader answers autopilot requests, so they are not a server's own view.
+ */
 const AUTOPILOT = '/v1/operator/autopilot/';
 
-/** What servers did not tell, and why; those with the same reason together. @internal */
+/** What servers did not report, grouped by reason. @internal */
 function describeMissingAnswers(
   { slots }: AssessContext,
   answered: readonly ServerView[],
@@ -118,7 +120,7 @@ function describeMissingAnswers(
   return [...reasons].map(([why, servers]) => ({ servers, why }));
 }
 
-/** Consul takes no more than a handful of servers. */
+/** Far more servers than a Consul cluster has in practice. */
 const SERVERS = 50;
 
 const NOTHING: ServerViews = {
@@ -130,16 +132,19 @@ const NOTHING: ServerViews = {
 };
 
 /**
- * Lays side by side what each Consul server says from its own knowledge: whom
- * it sees, whom it has in raft, who leads, in which term it is and where its
- * log ends. It needs no leader, and no more than one server that answers.
+ * Compares each Consul server's local view: members, Raft peers, leader, term
+ * and last log entry. Works without a leader, and with a single responding
+ * server.
  *
  * @public
  */
 export function compareServerViews(inputs: AppInputs): ServerViews {
-  const whole = createContext(inputs);
-  if (whole.set.app.kind !== 'consul') return NOTHING;
-  const context = { ...whole, slots: whole.slots.slice(0, SERVERS) };
+  const fullContext = createContext(inputs);
+  if (fullContext.set.app.kind !== 'consul') return NOTHING;
+  const context = {
+    ...fullContext,
+    slots: fullContext.slots.slice(0, SERVERS),
+  };
   const { comparison, answered, silent } = createComparison(context);
   const { views, reference, sights } = comparison;
   const servers = context.slots.map(({ ordinal, name }) => {

@@ -10,32 +10,37 @@ import { raftConfiguration } from '../raftConfiguration';
 import { buildRoster, RosterEntry } from '../roster';
 import { ServerView, toServerView } from '../serverView';
 
-/** Who sees whom in gossip. @internal */
+/** Each server's gossip view of each member. @internal */
 interface GossipMatrix {
   /** Names of the members that are shown. */
   members: string[];
-  /** What each server says of each of them, by its ordinal; servers that tell nothing are missing. */
+  /**
+   * Each server's observations, by ordinal. Servers without a member list are
+   * absent.
+   */
   byServer: ReadonlyMap<number, GossipSight[]>;
-  /** Client agents that are left out, as all servers see them alike. */
+  /** The number of client agents omitted because all servers agree on them. */
   otherClients: number;
 }
 
-/** The views of all servers that answered, with what is looked up in them. @internal */
+/** The views of the responding servers, with lookups. @internal */
 export interface Comparison {
-  /** Views of one moment, in ordinal order: only they are compared. */
+  /** The simultaneous views, in ordinal order. Only these are compared. */
   views: readonly ServerView[];
-  /** The leader, else the server with the longest log: the others are held against it. */
+  /** The baseline: the leader, else the server with the longest log. */
   reference?: ServerView;
   roster: readonly RosterEntry[];
   sights: GossipMatrix;
-  /** Name of the server with this raft address; the address itself where nobody knows it. */
+  /**
+   * The name of the server at a Raft address, or the address if it is unknown.
+   */
   nameAt(address: string): string;
 }
 
 /** Finds one kind of difference. @internal */
 export type DifferenceCheck = (comparison: Comparison) => ServerDifference[];
 
-/** Whether a server says that it has no data: no servers in raft, and no log. @internal */
+/** Whether a server reports no Raft peers and no log. @internal */
 export function isEmpty({ probe }: ServerView): boolean {
   return (
     !probe.raftServers?.length &&
@@ -45,9 +50,8 @@ export function isEmpty({ probe }: ServerView): boolean {
 }
 
 /**
- * The servers in raft as one server has them: its raft configuration, or,
- * where that is not told, the addresses of its peers. Raft says them in any
- * order.
+ * A server's Raft peers: from its configuration, else from its peer addresses.
+ * Sorted, because Raft returns them in any order.
  *
  * @internal
  */
@@ -66,8 +70,8 @@ export function peersOf(
 const NAMELESS = '(unknown)';
 
 /**
- * Finds who has a raft address: by the raft configurations, which also know
- * servers of before, else by the pods of now.
+ * Resolves a Raft address to a name: by the Raft configurations, which include
+ * previous servers, else by the current pods.
  *
  * @internal
  */
@@ -87,10 +91,10 @@ function nameAt(
   return slot?.name ?? address;
 }
 
-/** A matrix with more columns tells nobody anything. */
+/** A wider matrix would be unreadable. */
 const MEMBERS = 50;
 
-/** The address that a member has now: its own word, else that of its pod. */
+/** Each member's current address: as it reports it, else its pod's IP. */
 function addressesNow(
   { slots }: AssessContext,
   views: readonly ServerView[],
@@ -119,7 +123,7 @@ function sight(
   };
 }
 
-/** Servers in the order of their identities, others after them by name. */
+/** Replicas in ordinal order, then other names alphabetically. */
 function inOrder({ slots }: AssessContext, names: Iterable<string>): string[] {
   const ordinals = new Map(slots.map(({ name, ordinal }) => [name, ordinal]));
   return [...names].sort(
@@ -130,9 +134,8 @@ function inOrder({ slots }: AssessContext, names: Iterable<string>): string[] {
 }
 
 /**
- * Lays the members lists side by side. Names are unique in gossip, so that the
- * members are told apart by them. A server whose list is empty hides it: it
- * knows itself at least.
+ * Combines the member lists, keyed by name, which is unique in gossip. An empty
+ * list is hidden by ACLs, because a server always knows itself.
  *
  * @internal
  */
@@ -173,15 +176,21 @@ function createGossipMatrix(
   return { members, byServer, otherClients: alike - differently.length };
 }
 
-/** Servers that are looked at are asked every 10 s, and answer within 4 s. What is further apart is not of one moment. */
+/**
+ * Responses further apart than this are not simultaneous. Watched servers are
+ * polled every 10 s and respond within 4 s.
+ */
 const SPREAD_MS = 15_000;
 
-function ofOneMoment(views: readonly ServerView[]): ServerView[] {
+function simultaneous(views: readonly ServerView[]): ServerView[] {
   const newest = Math.max(...views.map(({ probe }) => Date.parse(probe.at)));
   return views.filter(({ probe }) => Date.parse(probe.at) > newest - SPREAD_MS);
 }
 
-/** Who knows most of raft: the leader, else the longest log; where neither is told, whoever names a leader. */
+/**
+ * The best-informed server: the leader, else the longest log, else any server
+ * that reports a leader.
+ */
 function referenceOf(views: readonly ServerView[]): ServerView | undefined {
   return (
     raftConfiguration(views)?.from ??
@@ -193,9 +202,9 @@ function referenceOf(views: readonly ServerView[]): ServerView | undefined {
 /** @internal */
 export function createComparison(context: AssessContext): {
   comparison: Comparison;
-  /** All that answered, also those that are too old to be compared. */
+  /** All servers that responded, including responses too old to compare. */
   answered: readonly ServerView[];
-  /** Why the others did not, by ordinal. */
+  /** Why the other servers have no response, by ordinal. */
   silent: ReadonlyMap<number, string>;
 } {
   const answered: ServerView[] = [];
@@ -205,7 +214,7 @@ export function createComparison(context: AssessContext): {
     if (view) answered.push(view);
     else silent.set(slot.ordinal, why);
   }
-  const views = ofOneMoment(answered);
+  const views = simultaneous(answered);
   const roster = buildRoster(context, answered, raftConfiguration(answered));
   return {
     comparison: {

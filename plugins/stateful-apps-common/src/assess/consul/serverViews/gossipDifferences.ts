@@ -4,7 +4,11 @@ import { hostOf } from '../addresses';
 import { ServerView } from '../serverView';
 import { DifferenceCheck } from './comparison';
 
-/** Members that others know at the address of an earlier pod. @internal */
+/**
+ * Members that some servers list at the address of a previous pod.
+ *
+ * @internal
+ */
 export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const by = views.filter(
@@ -45,14 +49,16 @@ function clause(by: readonly ServerView[], who: string, status: Status) {
   return `${names} ${isOne ? 'sees' : 'see'} ${who} ${state}`;
 }
 
-/** Those who say something else than most do; all where no word is said most. */
+/**
+ * The servers that differ from the most common status; all of them in a tie.
+ */
 function standOut(groups: ReadonlyMap<string, ServerView[]>): ServerView[] {
   const bySize = [...groups.values()].sort((a, b) => b.length - a.length);
   const isDraw = bySize[0].length === bySize[1].length;
   return bySize.slice(isDraw ? 0 : 1).flat();
 }
 
-/** Members that are alive to some servers and not to others. @internal */
+/** Members whose gossip status differs between servers. @internal */
 export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const groups = new Map<Status, ServerView[]>();

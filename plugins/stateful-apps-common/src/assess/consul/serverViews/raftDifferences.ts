@@ -38,10 +38,15 @@ function groupByLeader({ views, nameAt }: Comparison) {
   return groups;
 }
 
-/** Who leads, as the servers know it. Empty servers are told of by themselves. @internal */
+/**
+ * Servers that report different leaders, or none. `findEmptyServers` reports
+ * empty servers.
+ *
+ * @internal
+ */
 export const findLeaderMismatch: DifferenceCheck = comparison => {
   const groups = groupByLeader(comparison);
-  const unheard = (groups.get('') ?? []).filter(view => !isEmpty(view));
+  const leaderless = (groups.get('') ?? []).filter(view => !isEmpty(view));
   groups.delete('');
   const found: ServerDifference[] = [];
   if (groups.size > 1) {
@@ -61,14 +66,14 @@ export const findLeaderMismatch: DifferenceCheck = comparison => {
         'This is normal for a few seconds around an election. If it persists, groups of servers cannot reach each other.',
     });
   }
-  if (groups.size > 0 && unheard.length > 0) {
+  if (groups.size > 0 && leaderless.length > 0) {
     const [leader] = groups.size === 1 ? groups.keys() : [];
-    const verb = unheard.length === 1 ? 'reports' : 'report';
+    const verb = leaderless.length === 1 ? 'reports' : 'report';
     found.push({
       reason: 'LeaderUnheard',
-      servers: ordinals(unheard),
+      servers: ordinals(leaderless),
       fields: ['leader'],
-      sentence: `${serverNames(unheard)} ${verb} no leader${
+      sentence: `${serverNames(leaderless)} ${verb} no leader${
         leader ? `; the other servers report ${leader}` : ''
       }.`,
       explanation:
@@ -100,7 +105,10 @@ export const findTermMismatch: DifferenceCheck = ({ views, reference }) => {
   });
 };
 
-/** By what two sets of peers are compared: node ids, which outlive addresses, where both servers tell them. */
+/**
+ * The key for comparing peer lists: node IDs, which outlive addresses, if both
+ * servers report them.
+ */
 function keyOf({ probe }: ServerView, byNodeId: boolean): string | undefined {
   const keys = byNodeId
     ? probe.raftServers?.map(({ nodeId, voter }) => `${nodeId} ${voter}`)
@@ -120,7 +128,7 @@ function list({ nameAt }: Comparison, view: ServerView): string {
   return listNames((peersOf(view, nameAt) ?? []).map(withVote)) || 'no peers';
 }
 
-/** Servers that have others in raft than the reference has. @internal */
+/** Servers whose Raft peers differ from the reference's. @internal */
 export const findPeerMismatch: DifferenceCheck = comparison => {
   const { views, reference } = comparison;
   if (!reference) return [];
@@ -139,11 +147,10 @@ export const findPeerMismatch: DifferenceCheck = comparison => {
 };
 
 /**
- * Entries by which the log of a server is shorter. Two servers that were asked
- * at different moments cannot be compared while somebody writes; a leader's
- * word on both can.
+ * How many entries a server lags. Responses from different moments are not
+ * comparable under writes, so the leader's report on both logs is preferred.
  */
-function lacks(view: ServerView, reference: ServerView): number {
+function logLag(view: ServerView, reference: ServerView): number {
   const { raft } = reference.probe;
   if (raft?.state === 'Leader') {
     return entriesBehind(view.probe.nodeId, reference);
@@ -157,7 +164,7 @@ function lacks(view: ServerView, reference: ServerView): number {
 export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
   if (!reference) return [];
   return views.flatMap(view => {
-    const behind = lacks(view, reference);
+    const behind = logLag(view, reference);
     if (behind <= trailingLogs(reference) || isEmpty(view)) return [];
     return [
       {
@@ -173,7 +180,7 @@ export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
   });
 };
 
-/** Servers without data beside one that has some. @internal */
+/** Empty servers, if the reference has data. @internal */
 export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
   const empty = views.filter(isEmpty);
   if (!reference || isEmpty(reference) || empty.length === 0) return [];
