@@ -18,13 +18,39 @@ describe('changing an existing Consul cluster', () => {
   let cluster: FakeCreateGateway;
   let state: HealthState;
   let creator: DefaultAppCreationService;
+  /** The resource whose watch has just broken. */
+  let reconnecting: string | undefined;
+
+  const watcher = {
+    freshness: ({ ignoreReconnects }) =>
+      [
+        'pods',
+        'statefulsets',
+        'nodes',
+        'storageclasses',
+        'persistentvolumeclaims',
+      ].map(resource => ({
+        resource,
+        state: resourceState(resource, ignoreReconnects),
+      })),
+  };
+
+  function resourceState(resource, ignoreReconnects) {
+    if (resource !== 'pods' && resource !== 'statefulsets') return 'loading';
+    return resource === reconnecting && !ignoreReconnects ? 'stale' : 'live';
+  }
 
   beforeEach(() => {
     cluster = new FakeCreateGateway('course');
     state = 'healthy';
+    reconnecting = undefined;
     creator = new DefaultAppCreationService({
       gateway: cluster,
-      fleet: { clusters: () => new Map(), listed: () => true },
+      fleet: {
+        clusters: () =>
+          new Map([['one', { cluster: { name: 'one' }, watcher }]]),
+        listed: () => true,
+      },
       settings: {
         clusters: new Map([
           ['one', { namespaces: ['course'], createNamespaces: false }],
@@ -83,6 +109,18 @@ describe('changing an existing Consul cluster', () => {
     expect((await create({})).outcome).toBe('done');
   });
 
+  it.each(['pods', 'statefulsets'])(
+    'refuses changes while the watch of %s reconnects, although the status is healthy',
+    async resource => {
+      await create({});
+      setReady(3);
+      reconnecting = resource;
+      expect((await create(NEWER)).outcome).toBe('refused');
+      reconnecting = undefined;
+      expect((await create(NEWER)).outcome).toBe('done');
+    },
+  );
+
   it('leaves the StatefulSet as it is when a server goes down before it is written', async () => {
     await create({});
     setReady(3);
@@ -93,7 +131,9 @@ describe('changing an existing Consul cluster', () => {
     expect(outcome).toBe('failed');
     expect(failure).toMatchObject({
       object: { kind: 'StatefulSet' },
-      message: expect.stringMatching(/not as it was .* may have gone down/),
+      message: expect.stringMatching(
+        /has changed since the preflight.* may have gone down/,
+      ),
     });
     expect(existingSet().spec.template.spec.containers[0].image).toBe(
       'hashicorp/consul:1.22',

@@ -144,7 +144,7 @@ export async function gatherPreflightFacts(
   manifests: AppManifests,
   sources: PreflightSources,
 ): Promise<PreflightFacts> {
-  const { settings, gateway, watched, store, readable, signal } = sources;
+  const { settings, gateway, watched, readable, signal } = sources;
   const { cluster, namespace } = request.ref;
   const clusterSettings = settings.clusters.get(cluster);
   const mayCreate = clusterSettings?.createNamespaces ?? false;
@@ -158,7 +158,7 @@ export async function gatherPreflightFacts(
   const holdsObjects = isQueryable && state !== 'missing';
   const rights = listNeededRights(manifests, mayCreate && state === 'missing');
   const objects = listNeededObjects(manifests);
-  const verdict = store.get(request.ref)?.view.verdict;
+  const verdict = currentVerdict(sources, request.ref);
   const facts: PreflightFacts = {
     request,
     cluster: {
@@ -217,6 +217,25 @@ export async function gatherPreflightFacts(
     ...(admission && { admission }),
     ...(backups && { backups }),
   };
+}
+
+/**
+ * The displayed status stays healthy for a few seconds after a watch breaks.
+ * That must not permit replacing or removing servers, so a healthy status
+ * counts only while pods and StatefulSets are being watched.
+ */
+function currentVerdict(
+  { store, watched }: PreflightSources,
+  ref: AppRef,
+): PreflightFacts['verdict'] {
+  const verdict = store.get(ref)?.view.verdict;
+  if (verdict?.state !== 'healthy') return verdict;
+  const freshness = watched?.watcher?.freshness({ namespace: ref.namespace });
+  const isWatched = ['pods', 'statefulsets'].every(resource => {
+    const state = freshness?.find(it => it.resource === resource)?.state;
+    return state === 'live' || state === 'partial';
+  });
+  return isWatched ? verdict : undefined;
 }
 
 async function review(
