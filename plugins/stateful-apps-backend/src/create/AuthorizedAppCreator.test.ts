@@ -167,7 +167,9 @@ describe('permissions to create and delete apps', () => {
     );
     expect(await offered()).toEqual({
       clusters: [],
-      message: expect.stringMatching(/none.*stateful-apps\.app\.create/),
+      message: expect.stringMatching(
+        /stateful-apps\.app\.create .*covers none/,
+      ),
     });
   });
 
