@@ -12,6 +12,8 @@ describe('entityRefsOf', () => {
       'component:default/a, system:shop/b,component:default/a',
       ['component:default/a', 'system:shop/b'],
     ],
+    ['a space after the kind', 'resource: shop/db', ['resource:shop/db']],
+    ['no entity in a title', 'Payments API', []],
     ['nothing', '', []],
     ['nonsense', ':::, ,a:b:c', []],
   ])('reads %s from the annotation', (_, annotation, refs) => {

@@ -3,7 +3,7 @@ import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
   pointsBackAt,
-  splitList,
+  splitEntityRefs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 
@@ -25,7 +25,7 @@ export function entityRefsOf(
   ).split('.');
   const named = [
     `${kind}:${namespace}/${name.join('.')}`,
-    ...splitList(annotation),
+    ...splitEntityRefs(annotation),
   ];
   const refs = new Set<string>();
   for (const text of named.slice(0, MAX_ENTITIES)) {

@@ -33,6 +33,19 @@ describe('pointsBackAt', () => {
     expect(pointsBackAt(set, 'component:default/other')).toBe(false);
   });
 
+  it.each([
+    ['resource: shop/db', ['resource:shop/db']],
+    ['resource : shop / db', ['resource:shop/db']],
+    ['resource:shop/db component:api', ['resource:shop/db', 'api']],
+    ['Payments API', []],
+    ['resource:shop/db api', []],
+    ['Payments API; payments', ['payments']],
+  ])('links the annotation %j only to %j', (annotation, expected) => {
+    const set = { labels: {}, annotations: { [KEY]: annotation } };
+    const refs = ['resource:shop/db', 'shop/db', 'db', 'payments', 'api'];
+    expect(refs.filter(ref => pointsBackAt(set, ref))).toEqual(expected);
+  });
+
   it('accepts the label', () => {
     const set = {
       labels: { [KEY]: 'component.default.my.app' },

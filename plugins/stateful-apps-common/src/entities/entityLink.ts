@@ -1,5 +1,4 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
-import { splitList } from '../input/text';
 import { shellCommand } from '../lib/shell';
 import { AppRef, StatefulSetFacts } from '../model';
 
@@ -17,6 +16,27 @@ function normalize(entityRef: string): string | undefined {
 }
 
 /**
+ * Splits the annotation `stateful-apps.io/entity` into entity references.
+ * Commas, semicolons and line breaks separate them. Spaces do so only if every
+ * word has a `:` or `/`; other text with spaces, such as a title, is dropped,
+ * because its words could give permissions to unrelated entities.
+ *
+ * @public
+ */
+export function splitEntityRefs(annotation: string): string[] {
+  const compact = annotation
+    .split(/([:/])/)
+    .map(part => part.trim())
+    .join('');
+  return compact.split(/[,;\r\n]/).flatMap(item => {
+    const words = item.split(/\s+/).filter(Boolean);
+    const isUnambiguous =
+      words.length === 1 || words.every(word => /[:/]/.test(word));
+    return isUnambiguous ? words : [];
+  });
+}
+
+/**
  * Whether a StatefulSet is linked to an entity, by annotation (entity
  * references, separated by commas) or by label (`kind.namespace.name`). Only
  * this link gives the entity's owner permissions, so editing an entity cannot
@@ -31,7 +51,7 @@ export function pointsBackAt(
   const wanted = normalize(entityRef);
   if (!wanted) return false;
   const annotation = statefulSet.annotations[ANNOTATION_ENTITY] ?? '';
-  for (const part of splitList(annotation)) {
+  for (const part of splitEntityRefs(annotation)) {
     if (normalize(part) === wanted) return true;
   }
   const label = statefulSet.labels[LABEL_ENTITY];

@@ -103,6 +103,13 @@ describe('action inputs', () => {
     expect(parseBackupSchedule(typed)).toEqual(parseBackupSchedule(clean));
   });
 
+  it.each(['1h, 1d', '6h, 12h', '6h and 12h', '1h 30m, 2h'])(
+    'does not sum the list of intervals %j',
+    typed => {
+      expect(parseBackupSchedule(typed).type).toBe('invalid');
+    },
+  );
+
   it('suggests a preset, and does not guess at a decimal comma', () => {
     expect(parseBackupSchedule('@dialy')).toMatchObject({
       error: expect.stringContaining('Did you mean "daily"?'),
