@@ -288,7 +288,7 @@ describe('forecast', () => {
       inputs.nodes.at(-1)!.unschedulable = true;
       expect(forecast(inputs, simulateScale(5)).outcome).toBe('reduced');
       expect(forecast(inputs, simulateScale(4)).sentence).toMatch(
-        /lose 1 more server/,
+        /tolerate 1 more server failure/,
       );
     });
   });

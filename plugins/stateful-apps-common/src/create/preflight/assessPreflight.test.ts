@@ -315,7 +315,7 @@ describe('a preflight', () => {
     });
     expect(within('a', 'b', undefined)).toMatchObject({
       level: 'warning',
-      sentence: expect.stringMatching(/missing on 1 of 3 nodes/),
+      sentence: expect.stringMatching(/missing on 1 of 3 schedulable nodes/),
     });
   });
 

@@ -36,7 +36,7 @@ function readConsulFailure(
   return {
     kind: 'failed',
     endpoint,
-    message: `Consul responded to ${endpoint} with status ${status}: ${detail} Check the server's log.`,
+    message: `Consul returned status ${status} for ${endpoint}: ${detail} Check the server's log.`,
   };
 }
 
