@@ -229,6 +229,15 @@ describe('probeMember', () => {
     });
   });
 
+  it('reports a 403 with an unreadable token as an ACL error', async () => {
+    const message = 'The ACL token cannot be read.';
+    answers['web-page'] = new GatewayError('unreadable', message, {
+      status: 403,
+    });
+    const { errors } = await ask<WebProbe>(WEB);
+    expect(errors).toMatchObject([{ kind: 'acl', message }]);
+  });
+
   it.each([
     ['forbidden', /cannot get pods\/proxy in namespace course.*Bind the role/],
     ['unauthorized', /rejects the credential.*Renew the cluster's token/],

@@ -40,6 +40,14 @@ export function toProbeError(
   endpoint: string,
 ): ProbeError {
   const message = error instanceof Error ? error.message : String(error);
+  // Consul returned 403, and the gateway could not read the app's token.
+  if (
+    error instanceof GatewayError &&
+    error.reason === 'unreadable' &&
+    error.status === 403
+  ) {
+    return { kind: 'acl', endpoint, message };
+  }
   const kind = kindOf(error, message);
   if (
     (kind === 'forbidden' || kind === 'unauthorized') &&
