@@ -15,6 +15,8 @@ function assess(name: FixtureName, change?: (inputs: AppInputs) => void) {
   return assessApp(inputs, 1);
 }
 
+const TOLERATES_ONE = 'Healthy. Can tolerate 1 more server failure.';
+
 describe('assessApp', () => {
   describe.each(FIXTURE_NAMES)('%s', name => {
     const view = JSON.parse(JSON.stringify(sentView(assess(name))));
@@ -41,21 +43,9 @@ describe('assessApp', () => {
   });
 
   it.each<[FixtureName, string, string]>([
-    [
-      'consul-healthy',
-      'healthy',
-      'Healthy. Can tolerate 1 more server failure.',
-    ],
-    [
-      'consul-no-volume',
-      'healthy',
-      'Healthy. Can tolerate 1 more server failure.',
-    ],
-    [
-      'consul-persistent-healthy',
-      'healthy',
-      'Healthy. Can tolerate 1 more server failure.',
-    ],
+    ['consul-healthy', 'healthy', TOLERATES_ONE],
+    ['consul-no-volume', 'healthy', TOLERATES_ONE],
+    ['consul-persistent-healthy', 'healthy', TOLERATES_ONE],
     ['single', 'healthy', 'Healthy. One more server failure stops writes.'],
     ['web-two-identities', 'healthy', 'Healthy. 2 of 2 replicas are ready.'],
     [
@@ -94,11 +84,7 @@ describe('assessApp', () => {
       'healing',
       'web-shrinking-2: Being removed: the StatefulSet is scaled to 2 replicas.',
     ],
-    [
-      'rbac-no-claims',
-      'healthy',
-      'Healthy. Can tolerate 1 more server failure.',
-    ],
+    ['rbac-no-claims', 'healthy', TOLERATES_ONE],
   ])('reports %s as %s: %s', (name, state, sentence) => {
     const { verdict } = assess(name);
     expect(verdict.state).toBe(state);
