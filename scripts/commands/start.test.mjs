@@ -116,9 +116,9 @@ test('npm start with a kubeconfig shows the apps of its cluster, and nothing can
   );
   const { clusters, message } = await ask('/create/options');
   assert.deepEqual(clusters, []);
-  assert.match(message, /^Creating apps is switched off/);
+  assert.match(message, /^Creating apps is disabled/);
   const { off } = await ask(`/apps/${apps[0]}/repairs`);
-  assert.match(off, /^Repairs are switched off/);
+  assert.match(off, /^Repairs are disabled/);
   await reader.interrupt();
 });
 

@@ -84,7 +84,7 @@ export async function appCreated(
     if (JSON.stringify(before) !== JSON.stringify(after)) {
       throw new Error(`Objects changed:\n${end.text}`);
     }
-    mustSay(end.text, /unchanged|nothing (was )?changed|no change/i);
+    mustSay(end.text, /is up to date: nothing to change/);
     return `${before.length} objects as they were`;
   });
   return told.join('\n');

@@ -64,7 +64,7 @@ export async function consulReadToken(
   await told(
     'without one the right that is missing is named',
     'unknown',
-    /Consul wants a token with operator:read/,
+    /Consul requires a token with operator:read/,
     NARROW_CLUSTER,
   );
   let good = '';
@@ -79,10 +79,14 @@ export async function consulReadToken(
   await told(
     'without the right to connect',
     'unknown',
-    /may not (create|get) pods\/portforward/,
+    /cannot (create|get) pods\/portforward/,
   );
   await run.allowConnecting(ref.namespace);
-  await told('a whole verdict', 'healthy', /Can lose 1 more server/);
+  await told(
+    'a whole verdict',
+    'healthy',
+    /Can tolerate 1 more server failure/,
+  );
   await report.check('read token: all that the servers know', () =>
     eventually(WITHIN_MS, async () => {
       const { identities } = await run.api.app(ref);
@@ -99,7 +103,7 @@ export async function consulReadToken(
   );
 
   await writeFile(access.tokenFile, '00000000-0000-4000-8000-000000000000');
-  await told('a wrong one', 'unknown', /does not know the token/);
+  await told('a wrong one', 'unknown', /does not recognize the token/);
 
   await consul(
     'acl',
@@ -119,10 +123,14 @@ export async function consulReadToken(
     '-policy-name=stateful-apps-read',
   );
   await writeFile(access.tokenFile, tokenIn(passing));
-  await told('another one, without a restart', 'healthy', /Can lose 1 more/);
+  await told(
+    'another one, without a restart',
+    'healthy',
+    /Can tolerate 1 more server failure/,
+  );
   const accessor = /^AccessorID:\s+(\S+)$/m.exec(passing)?.[1];
   await consul('acl', 'token', 'delete', `-id=${accessor}`);
-  await told('one that is revoked', 'unknown', /does not know the token/);
+  await told('one that is revoked', 'unknown', /does not recognize the token/);
 
   await writeFile(access.tokenFile, good);
   const authority = await readFile(access.caFile, 'utf8');
@@ -132,9 +140,9 @@ export async function consulReadToken(
     'configmap/kube-root-ca.crt',
   ]);
   await writeFile(access.caFile, stranger.data['ca.crt']);
-  await told('another authority', 'unknown', /not signed by an authority/);
+  await told('another authority', 'unknown', /not signed by a trusted CA/);
   await writeFile(access.caFile, authority);
-  await told('all as it was', 'healthy', /Can lose 1 more server/);
+  await told('all as it was', 'healthy', /Can tolerate 1 more server failure/);
 
   await report.check('read token: in no log and no answer', async () =>
     mustNotTell(run, [good], JSON.stringify(await run.api.app(ref))),

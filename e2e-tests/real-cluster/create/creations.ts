@@ -247,7 +247,7 @@ export function creationsOf(prefix: string) {
         }),
       ),
       'a namespace without rights': refused(
-        /may not|right/i,
+        /lacks RBAC permissions/,
         creation('norights', CREATE_NGINX, {
           ...place('norights'),
           namespace: `${prefix}-${CREATION_NAMESPACES.withoutRights}`,

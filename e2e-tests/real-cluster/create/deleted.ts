@@ -50,7 +50,7 @@ export async function deleted(run: Run, creations: Creations): Promise<void> {
     'deleted: what is left is given to no other owner',
     async () => {
       const { text } = await refused(run, creations.left.taken);
-      mustSay(text, /belonged to .* of group:default\/guests/);
+      mustSay(text, /belonged to .* \(owner group:default\/guests\)/);
     },
   );
   await run.report.check(

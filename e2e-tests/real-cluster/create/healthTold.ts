@@ -17,7 +17,7 @@ export async function healthTold(
   await run.report.check('a created cluster explained in a task', async () => {
     const { output } = await completed(run, creations.explained);
     const told = JSON.stringify(output);
-    mustSay(told, /How that is known:/);
-    mustSay(told, /Advice:/);
+    mustSay(told, /Evidence:/);
+    mustSay(told, /Recommendations:/);
   });
 }

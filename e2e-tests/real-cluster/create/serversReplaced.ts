@@ -22,7 +22,7 @@ export async function serversReplaced(
   await run.report.check(
     'changed: to one server at once is refused',
     async () => {
-      mustSay((await refused(run, fewer)).text, /fewer than can keep a quorum/);
+      mustSay((await refused(run, fewer)).text, /too few to keep quorum/);
     },
   );
   await run.report.check(
@@ -40,7 +40,7 @@ export async function serversReplaced(
         if (await isHealthy()) throw new Error('It still counts as healthy.');
       });
       const { text } = await refused(run, newer);
-      mustSay(text, /not known to be whole/);
+      mustSay(text, /not known to be healthy/);
       const [set] = await run.kubectl.get([
         ...inNamespace(newer),
         `statefulset/${ref.name}`,
@@ -83,7 +83,7 @@ export async function serversReplaced(
         }
       });
       const { text } = await completed(run, newer);
-      mustSay(text, /lie on no claim/);
+      mustSay(text, /Without a PVC, each server starts empty/);
       const pods = await run.kubectl.get([
         ...inNamespace(newer),
         'pods',

@@ -92,7 +92,9 @@ export class RepairApiDriver {
   /** For {@link eventually}: where the plan has changed since it was read, it is read again, as its dialog has one do. */
   approveRead(request: RepairRequest, plan: RepairPlanView) {
     return this.approve(request, plan).catch((error: Error) => {
-      throw /another one by now/.test(error.message) ? error : new Final(error);
+      throw /has changed because/.test(error.message)
+        ? error
+        : new Final(error);
     });
   }
 

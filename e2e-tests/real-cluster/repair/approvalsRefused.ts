@@ -60,7 +60,7 @@ export async function approvalsRefused(
     if (begun.length !== 1) throw new Error(`${begun.length} have begun.`);
     const words = await desk.denied(
       late,
-      /409 .*(repaired already|another one by now)/,
+      /409 .*(already being repaired|has changed because)/,
     );
     await desk.done(begun[0]);
     return words;

@@ -57,7 +57,7 @@ export async function quorumRepairRefused(run: Run): Promise<void> {
     await stops(
       'no space for the backup',
       `dd if=/dev/urandom of=${RAFT}/large bs=1M count=${TOO_MUCH_MIB}`,
-      /too much for Backstage's database/,
+      /exceeds 32 MiB compressed\. Raise statefulApps\.repair\.maxBackupMiB/,
       `rm ${RAFT}/large`,
     );
     await bench.check(

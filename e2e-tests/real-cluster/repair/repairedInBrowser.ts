@@ -60,7 +60,7 @@ async function repairIn(
     await page.getByRole('button', { name: /^Repair: / }).click();
     const dialog = page.getByRole('dialog');
     await consent(dialog, app.statefulSet);
-    const begin = { name: 'Repair the lost quorum' };
+    const begin = { name: 'Recover from quorum loss' };
     await dialog.getByRole('button', begin).click();
     return await seenToItsEnd(page, app);
   } finally {
@@ -71,14 +71,14 @@ async function repairIn(
 /** How it ended, once its steps, its report and the board have said the same. */
 async function seenToItsEnd(page: Page, app: AppUnderTest): Promise<string> {
   const repair = page.getByRole('region', { name: 'Repair', exact: true });
-  const end = repair.getByText(/(Done|Ended early|Needs a person)\./).first();
+  const end = repair.getByText(/(Done|Stopped|Action required)\./).first();
   const said = (await end.textContent()) ?? '';
   if (!said.includes('Done.')) throw new Error(said);
   const isTimed = { hasText: /done, took \d+ / };
   const steps = repair.getByRole('listitem').filter(isTimed);
   await steps.first().waitFor();
   await repair.getByRole('button', { name: 'Read the report' }).click();
-  await repair.getByText('Lost or not').first().waitFor();
+  await repair.getByRole('heading', { name: 'Data loss' }).waitFor();
   const board = new AppBoard(page, app.statefulSet);
   const healthy = board.identities().filter({ hasText: /Healthy/ });
   await healthy.nth(serversOf(app).length - 1).waitFor();

@@ -75,7 +75,7 @@ export async function serverCameBack(run: Run): Promise<void> {
             if (id === plan.id) throw new Error('The plan is still the same.');
           });
           const approval = desk.approve(REQUEST, plan);
-          return desk.denied(approval, /409 .*another one by now/);
+          return desk.denied(approval, /409 .*has changed because/);
         });
       },
       () => tool.node(['plug'], node),

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { ConsulObserver } from '../../world/testing/ConsulObserver';
 import { TestCluster } from '../../world/testing/TestCluster';
 
-/** What the plugin runs in containers, as it stands; no room may import this one from there. */
+/** The plugin's real scripts, loaded by path because its package does not export them. */
 const { MARKER, serverCommands } = jest.requireActual(
   join(
     __dirname,
-    '../../../../../plugins/kubernetes-backend-module-stateful-apps/src/upstream/serverCommands',
+    '../../../../../plugins/kubernetes-backend-module-stateful-apps/src/consul/scripts',
   ),
 );
 
