@@ -1,5 +1,5 @@
 /** The backend's message, which a `ResponseError` keeps in its cause, or else the error's message. */
-export function saidBy(error: Error): string {
+export function errorMessage(error: Error): string {
   const { cause } = error as { cause?: unknown };
   return cause instanceof Error ? cause.message : error.message;
 }

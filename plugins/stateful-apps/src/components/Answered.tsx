@@ -3,8 +3,8 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { ReactNode } from 'react';
-import { saidBy } from '../api/saidBy';
-import { Answer } from '../hooks/useAnswer';
+import { errorMessage } from '../api/saidBy';
+import { QueryResult } from '../hooks/useAnswer';
 import { useText } from '../hooks/useText';
 import { formatTime } from '../viewModel/formatTime';
 import { visibleText } from '../viewModel/visibleText';
@@ -15,8 +15,8 @@ const useStyles = makeStyles(
 );
 
 /** What was asked for, once it is there; until then, or where it fails, that. The last answer stays below a later failure. */
-export function Answered<TValue extends { asOf: string }>(props: {
-  answer: Answer<TValue>;
+export function AsyncContent<TValue extends { asOf: string }>(props: {
+  answer: QueryResult<TValue>;
   /** Whose messages say what is loading or failed. */
   of:
     | 'advice'
@@ -39,7 +39,7 @@ export function Answered<TValue extends { asOf: string }>(props: {
       </div>
     );
   }
-  const message = error ? visibleText(saidBy(error)) : '';
+  const message = error ? visibleText(errorMessage(error)) : '';
   return (
     <>
       {error && (

@@ -28,8 +28,8 @@ import { RepairButton } from './repair/RepairButton';
 import { RepairMenu } from './repair/RepairMenu';
 import { RepairOffers } from './repair/RepairOffers';
 import { BoardSkeleton } from './states/BoardSkeleton';
-import { Failed } from './states/Failed';
-import { Gone } from './states/Gone';
+import { LoadError } from './states/Failed';
+import { AppGone } from './states/Gone';
 import { toneColor } from './useToneStyles';
 
 const useStyles = makeStyles(
@@ -92,7 +92,7 @@ export function AppBoard(
     [view],
   );
   if (state.status === 'connecting') return <BoardSkeleton />;
-  if (state.status === 'failed') return <Failed error={state.error} />;
+  if (state.status === 'failed') return <LoadError error={state.error} />;
   return (
     <Paper variant="outlined" component="article" className={classes.root}>
       <RepairOffers.Provider value={offers}>
@@ -108,7 +108,7 @@ export function AppBoard(
           <RepairMenu name={app.name} />
         </header>
         {state.status === 'gone' && (
-          <Gone
+          <AppGone
             app={app}
             reason={state.reason}
             isLastSeenBelow={view !== undefined}

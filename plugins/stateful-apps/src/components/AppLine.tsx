@@ -4,10 +4,10 @@ import classNames from 'classnames';
 import { ReactNode } from 'react';
 import { BackupAge } from '../features/backups/BackupAge';
 import { useText } from '../hooks/useText';
-import { stateLook } from '../viewModel/stateLook';
+import { stateAppearance } from '../viewModel/stateLook';
 import { summarySentence } from '../viewModel/summarySentence';
 import { ChangingText } from './ChangingText';
-import { Squares } from './Squares';
+import { ReplicaSquares } from './Squares';
 import { ToneIcon } from './ToneIcon';
 import { toneColor, useToneStyles } from './useToneStyles';
 
@@ -48,7 +48,7 @@ export function AppLine(props: {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  const { word, tone } = stateLook(summary.state, t);
+  const { word, tone } = stateAppearance(summary.state, t);
   return (
     <div className={classes.root}>
       <ToneIcon tone={tone} className={classNames(classes.icon, tones[tone])} />
@@ -62,7 +62,7 @@ export function AppLine(props: {
             {t('board.subtitle', { ...ref })}
           </span>
           <span className={classes.squares}>
-            <Squares identities={summary.identities} />
+            <ReplicaSquares identities={summary.identities} />
           </span>
         </div>
         <div className={classes.sentence}>

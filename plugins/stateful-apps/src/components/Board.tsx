@@ -5,7 +5,7 @@ import { useText } from '../hooks/useText';
 import { BoardModel, IdentityModel } from '../viewModel/boardModel';
 import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
-import { TurnedBoard } from './TurnedBoard';
+import { RowBoard } from './TurnedBoard';
 
 /** With more identities than this the columns would be too narrow to read. */
 const MOST_COLUMNS = 6;
@@ -38,7 +38,7 @@ export function Board(props: {
     [onLogs],
   );
   const Oriented =
-    board.identities.length > MOST_COLUMNS ? TurnedBoard : ColumnBoard;
+    board.identities.length > MOST_COLUMNS ? RowBoard : ColumnBoard;
   const identity = board.identities.find(
     ({ ordinal }) => ordinal === inspected?.ordinal,
   );

@@ -5,7 +5,7 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useState } from 'react';
-import { keepPlaces } from '../hooks/keepPlaces';
+import { preserveOrder } from '../hooks/keepPlaces';
 import { useText } from '../hooks/useText';
 import { AppAccordion } from './AppAccordion';
 import { AppBoard } from './AppBoard';
@@ -33,7 +33,7 @@ export function EntityApps(props: {
   const t = useText();
   const [{ items, of }, setShown] = useState({ items: list.items, of: list });
   if (of !== list) {
-    setShown({ items: keepPlaces(list.items, items), of: list });
+    setShown({ items: preserveOrder(list.items, items), of: list });
   }
   if (items.length === 1) {
     return (

@@ -8,7 +8,7 @@ import { EntityApps } from './EntityApps';
 import { KubernetesTabLink } from './KubernetesTabLink';
 import { ListProblems } from './ListProblems';
 import { BoardSkeleton } from './states/BoardSkeleton';
-import { Failed } from './states/Failed';
+import { LoadError } from './states/Failed';
 import { NotAnnotated } from './states/NotAnnotated';
 import { NotFound } from './states/NotFound';
 
@@ -39,7 +39,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
     return (
       <>
         {above}
-        <Failed error={state.error} />
+        <LoadError error={state.error} />
       </>
     );
   }

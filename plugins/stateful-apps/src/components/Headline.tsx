@@ -7,7 +7,7 @@ import { HeadlineModel } from '../viewModel/headlineModel';
 import { NextStep } from './NextStep';
 import { ToneIcon } from './ToneIcon';
 import { toneColor, useToneStyles } from './useToneStyles';
-import { WhyTable } from './WhyTable';
+import { EvidenceTable } from './WhyTable';
 import { GuideLinks } from '../features/manual/GuideLinks';
 import { ReasonLink } from '../features/manual/ReasonLink';
 
@@ -126,7 +126,7 @@ export function Headline(props: {
       <div className={classes.aside}>{props.aside}</div>
       {isWhyShown && (
         <div className={classes.evidence}>
-          <WhyTable evidence={evidence} />
+          <EvidenceTable evidence={evidence} />
         </div>
       )}
     </div>

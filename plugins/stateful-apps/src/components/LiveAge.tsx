@@ -3,7 +3,7 @@ import classNames from 'classnames';
 import { LiveState } from '../hooks/live/LiveState';
 import { useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { isOld } from '../viewModel/isOld';
+import { isStale } from '../viewModel/isOld';
 import { liveText } from '../viewModel/liveText';
 import { visibleText } from '../viewModel/visibleText';
 import { toneColor } from './useToneStyles';
@@ -33,7 +33,7 @@ export function LiveAge(props: { state: LiveState<unknown> }) {
   const classes = useStyles();
   const t = useText();
   const text = useNow(now => liveText(state, now, t));
-  const hasOldData = useNow(now => isOld(state, now));
+  const hasOldData = useNow(now => isStale(state, now));
   const isLive = state.status === 'live' && !hasOldData;
   const isTrouble =
     hasOldData || state.status === 'stale' || state.status === 'reconnecting';

@@ -24,7 +24,10 @@ const useStyles = makeStyles(
 );
 
 /** That the owners of an entity hear nothing of its app, as the StatefulSet does not name the entity, and how to change that. */
-export function OwnersNotTold(props: { view: AppView; entityRef: string }) {
+export function MissingEntityLinkNotice(props: {
+  view: AppView;
+  entityRef: string;
+}) {
   const { view, entityRef } = props;
   const classes = useStyles();
   const t = useText();

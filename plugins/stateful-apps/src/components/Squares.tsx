@@ -4,7 +4,7 @@ import {
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../hooks/useText';
-import { stateLook } from '../viewModel/stateLook';
+import { stateAppearance } from '../viewModel/stateLook';
 import { useToneStyles } from './useToneStyles';
 
 const SIZE = 12;
@@ -47,7 +47,7 @@ const SHAPES: Record<HealthState, JSX.Element> = {
 };
 
 /** One small shape for each identity of a row, in the order of their ordinals. */
-export function Squares(props: { identities: string }) {
+export function ReplicaSquares(props: { identities: string }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -56,7 +56,7 @@ export function Squares(props: { identities: string }) {
     .map(({ ordinal, state }) =>
       t('fleet.identityLabel', {
         ordinal: String(ordinal),
-        state: stateLook(state, t).word.toLocaleLowerCase(),
+        state: stateAppearance(state, t).word.toLocaleLowerCase(),
       }),
     )
     .join(', ');
@@ -66,7 +66,9 @@ export function Squares(props: { identities: string }) {
         <svg
           key={ordinal}
           viewBox="0 0 12 12"
-          className={`${classes.square} ${tones[stateLook(state, t).tone]}`}
+          className={`${classes.square} ${
+            tones[stateAppearance(state, t).tone]
+          }`}
           aria-hidden
         >
           {SHAPES[state]}

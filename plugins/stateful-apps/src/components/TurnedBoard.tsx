@@ -8,7 +8,7 @@ import { useText } from '../hooks/useText';
 import { IdentityModel } from '../viewModel/boardModel';
 import { IdentityOrder, sortIdentities } from '../viewModel/sortIdentities';
 import { Inspection } from './InspectButtons';
-import { TurnedRow } from './TurnedRow';
+import { BoardRow } from './TurnedRow';
 import { useFactNavigation } from './useFactNavigation';
 import { toneColor } from './useToneStyles';
 
@@ -85,7 +85,7 @@ const useStyles = makeStyles(
 );
 
 /** The board with one row for each identity, for sets of many; only rows in sight are rendered. */
-export function TurnedBoard(props: {
+export function RowBoard(props: {
   caption: string;
   board: OverviewModel;
   asOf: string;
@@ -194,7 +194,7 @@ export function TurnedBoard(props: {
               <td colSpan={columns.length + 1} style={{ height: before }} />
             </tr>
             {items.map(item => (
-              <TurnedRow
+              <BoardRow
                 key={item.key}
                 ref={virtualizer.measureElement}
                 index={item.index}

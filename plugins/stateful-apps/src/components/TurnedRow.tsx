@@ -18,7 +18,7 @@ const useStyles = makeStyles(
 );
 
 /** One identity of a turned board. */
-export const TurnedRow = forwardRef<
+export const BoardRow = forwardRef<
   HTMLTableRowElement,
   {
     /** Its place in the current order. */
@@ -54,4 +54,4 @@ export const TurnedRow = forwardRef<
   );
 });
 
-TurnedRow.displayName = 'TurnedRow';
+BoardRow.displayName = 'TurnedRow';

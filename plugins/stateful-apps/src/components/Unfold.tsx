@@ -2,7 +2,7 @@ import { ReactNode, useState } from 'react';
 import { TextButton } from './TextButton';
 
 /** A button below which more is shown, made when it is unfolded. Whoever gives `isOpen` has to keep it. */
-export function Unfold(props: {
+export function Collapsible(props: {
   show: string;
   hide: string;
   isOpen?: boolean;

@@ -3,7 +3,7 @@ import { HeadlineModel } from '../viewModel/headlineModel';
 import { SmallTable } from './SmallTable';
 
 /** The facts that a verdict rests on. */
-export function WhyTable(props: { evidence: HeadlineModel['evidence'] }) {
+export function EvidenceTable(props: { evidence: HeadlineModel['evidence'] }) {
   const t = useText();
   return (
     <SmallTable

@@ -6,16 +6,16 @@ import {
   FleetStreamMessage,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../api';
-import { refusalOf } from '../api/refusalOf';
+import { streamLimitMessage } from '../api/refusalOf';
 import { applyFleetChanges } from './applyFleetChanges';
 import { FleetData } from './FleetData';
-import { isAskedFor } from './isAskedFor';
-import { keepPlaces } from './keepPlaces';
+import { matchesFleetQuery } from './isAskedFor';
+import { preserveOrder } from './keepPlaces';
 import { listKnownApps } from './listKnownApps';
 import { Clock, systemClock } from './live/Clock';
 import { LiveSource, LiveStep } from './live/LiveSource';
-import { sentOf } from './live/sentOf';
-import { ToldRows } from './ToldRows';
+import { sendTimeOf } from './live/sentOf';
+import { StreamedRows } from './ToldRows';
 
 /** How many rows are shown at first, and added when more are asked for. */
 const STEP = 50;
@@ -27,7 +27,7 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
   readonly #api: StatefulAppsApi;
   readonly #query: AppListQuery;
   /** What the stream that is open has told lately. */
-  readonly #told: ToldRows;
+  readonly #streamed: StreamedRows;
   #wanted = STEP;
   /** What was loaded last, in the order in which it is shown. */
   #placed: readonly AppSummary[] = [];
@@ -39,19 +39,19 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
   ) {
     this.#api = api;
     this.#query = query;
-    this.#told = new ToldRows(clock);
+    this.#streamed = new StreamedRows(clock);
   }
 
   async load(signal: AbortSignal) {
-    const fresh = this.#withTold(await this.#listWanted(signal));
-    const items = keepPlaces(fresh.items, this.#placed);
+    const fresh = this.#withStreamed(await this.#listWanted(signal));
+    const items = preserveOrder(fresh.items, this.#placed);
     this.#placed = items;
     const awaited = this.#awaitedIn(fresh);
     const data: FleetData = { ...fresh, items, awaited };
-    return { data, revision: fresh.revision, ...sentOf(fresh) };
+    return { data, revision: fresh.revision, ...sendTimeOf(fresh) };
   }
 
-  readonly refusal = refusalOf;
+  readonly refusal = streamLimitMessage;
 
   readonly changes = {
     stream: (after: number, signal: AbortSignal) => this.#stream(after, signal),
@@ -64,14 +64,14 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
           return {
             type: 'data',
             data: this.#matching(applyFleetChanges(data, message)),
-            ...sentOf(message),
+            ...sendTimeOf(message),
           };
         case 'resync':
           return { type: 'reload' };
         case 'error':
           return { type: 'problem', message: message.message };
         case 'heartbeat':
-          return { type: 'heartbeat', ...sentOf(message) };
+          return { type: 'heartbeat', ...sendTimeOf(message) };
         default:
           return { type: 'unknown' };
       }
@@ -95,20 +95,20 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     try {
       for await (const message of this.#api.streamFleet({ after, signal })) {
         if (message.type === 'changes') {
-          this.#told.remove(message.removed);
-          this.#told.add(message.changed);
+          this.#streamed.remove(message.removed);
+          this.#streamed.add(message.changed);
         }
         yield message;
       }
     } finally {
       // Without it nobody tells when they change again.
-      this.#told.clear();
+      this.#streamed.clear();
     }
   }
 
   /** The replica that gives a list may have yet to notice what the one behind the stream has told, and will not tell again. */
-  #withTold(list: AppListView): FleetData {
-    const told = this.#told.of(list.items);
+  #withStreamed(list: AppListView): FleetData {
+    const told = this.#streamed.of(list.items);
     if (told.changed.length + told.removed.length === 0) return list;
     const { revision, asOf, sentAt } = list;
     const data = this.#matching(
@@ -127,10 +127,10 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
   #awaitedIn({ items, nextCursor, asOf }: FleetData): AppSummary[] | undefined {
     // A row that sorts after the last row may be on a page that is not loaded.
     const last = nextCursor ? items.at(-1) : undefined;
-    const awaited = this.#told
+    const awaited = this.#streamed
       .beyond(items)
       .filter(row => !last || fleetOrder(this.#query)(row, last) < 0)
-      .filter(row => isAskedFor(row, this.#query, Date.parse(asOf)));
+      .filter(row => matchesFleetQuery(row, this.#query, Date.parse(asOf)));
     return awaited.length > 0 ? awaited : undefined;
   }
 
@@ -156,7 +156,7 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     const { state, dataAtRisk, noRecentBackup } = this.#query;
     const now = Date.parse(data.asOf);
     const items = data.items.filter(item =>
-      isAskedFor(item, { state, dataAtRisk, noRecentBackup }, now),
+      matchesFleetQuery(item, { state, dataAtRisk, noRecentBackup }, now),
     );
     const total = data.total - (data.items.length - items.length);
     return { ...data, items, total };

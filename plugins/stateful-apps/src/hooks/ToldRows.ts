@@ -13,16 +13,16 @@ const BEHIND_MS = 2 * 60_000;
 const MOST = 1_000;
 
 /** What was told of one app; it is gone where there is no row. */
-interface Told {
+interface StreamedRow {
   row?: AppSummary;
   until: number;
 }
 
 /** The rows that a stream has told lately, and the apps that are gone. */
-export class ToldRows {
+export class StreamedRows {
   readonly #clock: Clock;
   /** The oldest first. */
-  readonly #told = new Map<string, Told>();
+  readonly #streamed = new Map<string, StreamedRow>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -55,24 +55,24 @@ export class ToldRows {
   /** The rows that were told of all other apps. */
   beyond(rows: readonly AppSummary[]): AppSummary[] {
     const ids = new Set(rows.map(({ id }) => id));
-    return [...this.#told.keys()]
+    return [...this.#streamed.keys()]
       .filter(id => !ids.has(id))
       .flatMap(id => this.#recent(id)?.row ?? []);
   }
 
   clear(): void {
-    this.#told.clear();
+    this.#streamed.clear();
   }
 
   #remember(id: string, row?: AppSummary): void {
-    this.#told.delete(id);
-    this.#told.set(id, { row, until: this.#clock.now() + BEHIND_MS });
-    const [oldest] = this.#told.keys();
-    if (this.#told.size > MOST) this.#told.delete(oldest);
+    this.#streamed.delete(id);
+    this.#streamed.set(id, { row, until: this.#clock.now() + BEHIND_MS });
+    const [oldest] = this.#streamed.keys();
+    if (this.#streamed.size > MOST) this.#streamed.delete(oldest);
   }
 
-  #recent(id: string): Told | undefined {
-    const told = this.#told.get(id);
+  #recent(id: string): StreamedRow | undefined {
+    const told = this.#streamed.get(id);
     return told && this.#clock.now() < told.until ? told : undefined;
   }
 }

@@ -4,10 +4,10 @@ import {
   AppView,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { refusalOf } from '../api/refusalOf';
-import { saidBy } from '../api/saidBy';
+import { streamLimitMessage } from '../api/refusalOf';
+import { errorMessage } from '../api/saidBy';
 import { LiveSource, LiveStep } from './live/LiveSource';
-import { sentOf } from './live/sentOf';
+import { sendTimeOf } from './live/sentOf';
 
 /** One app, as it is and as it changes. */
 export function appSource(
@@ -17,12 +17,12 @@ export function appSource(
   return {
     load: async signal => {
       const data = await api.getApp(ref, { signal });
-      return { data, revision: data.revision, ...sentOf(data) };
+      return { data, revision: data.revision, ...sendTimeOf(data) };
     },
-    refusal: refusalOf,
+    refusal: streamLimitMessage,
     goneReason: error =>
       (error as { statusCode?: number }).statusCode === 404
-        ? saidBy(error)
+        ? errorMessage(error)
         : undefined,
     changes: {
       stream: (after, signal) => api.streamApp(ref, { after, signal }),
@@ -45,10 +45,10 @@ function applyMessage(
           entityRefs,
           pointedAt: message.view.entityRefs,
         },
-        ...sentOf(message.view),
+        ...sendTimeOf(message.view),
       };
     case 'heartbeat':
-      return { type: 'heartbeat', ...sentOf(message) };
+      return { type: 'heartbeat', ...sendTimeOf(message) };
     case 'gone':
       return { type: 'gone', reason: message.reason };
     case 'error':

@@ -7,7 +7,7 @@ import {
 import { AppListQuery } from '../api';
 
 /** Whether an app is among those that a query asks for, as far as its row tells. */
-export function isAskedFor(
+export function matchesFleetQuery(
   row: AppSummary,
   query: AppListQuery,
   now: number,

@@ -1,7 +1,7 @@
 import { AppSummary } from '@stateful-apps/backstage-plugin-common';
 
 /** Apps in the places that they have on the page, new ones at the end: what somebody reads does not jump. */
-export function keepPlaces(
+export function preserveOrder(
   fresh: readonly AppSummary[],
   placed: readonly AppSummary[],
 ): AppSummary[] {

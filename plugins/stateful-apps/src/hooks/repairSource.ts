@@ -1,6 +1,6 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { saidBy } from '../api/saidBy';
+import { errorMessage } from '../api/saidBy';
 import { LiveSource } from './live/LiveSource';
 
 const RUNNING_MS = 1_000;
@@ -22,7 +22,7 @@ export function repairSource(
     },
     goneReason: error =>
       (error as { statusCode?: number }).statusCode === 404
-        ? saidBy(error)
+        ? errorMessage(error)
         : undefined,
     get pollMs() {
       return isRunning ? RUNNING_MS : ENDED_MS;

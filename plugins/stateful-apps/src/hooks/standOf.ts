@@ -1,7 +1,7 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 
 /** What a forecast starts from, as far as the view tells it: it is the same as long as this is. */
-export function standOf(view: AppView): string {
+export function forecastCacheKey(view: AppView): string {
   const { identities, notLive, quorum, set, verdict } = view;
   return JSON.stringify([
     verdict.reason,

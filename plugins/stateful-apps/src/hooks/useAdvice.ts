@@ -1,10 +1,10 @@
 import { AdviceView, AppRef } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { Answer, useAnswer } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAnswer';
 
 const ask = (api: StatefulAppsApi, app: AppRef) => api.getAdvice(app);
 
 /** What is advised for an app, loaded again whenever `mark` changes. */
-export function useAdvice(app: AppRef, mark: string): Answer<AdviceView> {
-  return useAnswer(app, mark, ask);
+export function useAdvice(app: AppRef, mark: string): QueryResult<AdviceView> {
+  return useAppQuery(app, mark, ask);
 }

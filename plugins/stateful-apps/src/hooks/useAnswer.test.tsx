@@ -1,8 +1,8 @@
 import { act, renderHook } from '@testing-library/react';
 import { withApi } from '../__testUtils__/withApi';
-import { useAnswer } from './useAnswer';
+import { useAppQuery } from './useAnswer';
 
-describe('useAnswer', () => {
+describe('useAppQuery', () => {
   const app = { cluster: 'practice', namespace: 'course', name: 'consul' };
   let answers: Array<(value: string) => void>;
 
@@ -14,7 +14,7 @@ describe('useAnswer', () => {
         answers.push(resolve);
       });
     const { result, rerender } = renderHook(
-      ({ mark }) => useAnswer(app, mark, ask),
+      ({ mark }) => useAppQuery(app, mark, ask),
       { initialProps: { mark: 1 }, wrapper: withApi({}) },
     );
     rerender({ mark: 2 });

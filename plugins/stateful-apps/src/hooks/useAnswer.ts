@@ -5,7 +5,7 @@ import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { StatefulAppsApi, statefulAppsApiRef } from '../api';
 
 /** What is loaded about an app when somebody asks for it. */
-export interface Answer<TValue> {
+export interface QueryResult<TValue> {
   value?: TValue;
   error?: Error;
   isLoading: boolean;
@@ -18,11 +18,11 @@ export interface Answer<TValue> {
  *
  * @param ask - stays the same function from one rendering to the next.
  */
-export function useAnswer<TValue>(
+export function useAppQuery<TValue>(
   app: AppRef,
   mark: string | number,
   ask: (api: StatefulAppsApi, app: AppRef) => Promise<TValue>,
-): Answer<TValue> {
+): QueryResult<TValue> {
   const api = useApi(statefulAppsApiRef);
   const { cluster, namespace, name } = app;
   const key = `${cluster}/${namespace}/${name}`;

@@ -3,13 +3,13 @@ import {
   DrainOrderView,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { standOf } from './standOf';
-import { Answer, useAnswer } from './useAnswer';
+import { forecastCacheKey } from './standOf';
+import { QueryResult, useAppQuery } from './useAnswer';
 
-const ask = (api: StatefulAppsApi, app: AppView['ref']) =>
+const fetchDrainOrder = (api: StatefulAppsApi, app: AppView['ref']) =>
   api.getDrainOrder(app);
 
 /** In which order to drain the nodes of an app, asked again whenever it stands differently. */
-export function useDrainOrder(view: AppView): Answer<DrainOrderView> {
-  return useAnswer(view.ref, standOf(view), ask);
+export function useDrainOrder(view: AppView): QueryResult<DrainOrderView> {
+  return useAppQuery(view.ref, forecastCacheKey(view), fetchDrainOrder);
 }

@@ -6,7 +6,7 @@ import { StatefulAppsApi, statefulAppsApiRef } from '../api';
 import { listKnownApps } from './listKnownApps';
 import { LiveSource } from './live/LiveSource';
 import { LiveState } from './live/LiveState';
-import { sentOf } from './live/sentOf';
+import { sendTimeOf } from './live/sentOf';
 import { sharedStore } from './live/sharedStore';
 
 const POLL_MS = 10_000;
@@ -28,7 +28,7 @@ function entitySource(
   return {
     load: async signal => {
       const data = await listKnownApps(api, { entityRef }, signal);
-      return { data, revision: data.revision, ...sentOf(data) };
+      return { data, revision: data.revision, ...sendTimeOf(data) };
     },
     pollMs: POLL_MS,
   };

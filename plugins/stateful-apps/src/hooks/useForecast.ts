@@ -5,18 +5,18 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import { StatefulAppsApi } from '../api';
-import { standOf } from './standOf';
-import { Answer, useAnswer } from './useAnswer';
+import { forecastCacheKey } from './standOf';
+import { QueryResult, useAppQuery } from './useAnswer';
 
 /** What would happen to an app, asked again whenever it stands differently. */
 export function useForecast(
   view: AppView,
   question: ForecastQuestion,
-): Answer<ForecastView> {
+): QueryResult<ForecastView> {
   const ask = useCallback(
     (api: StatefulAppsApi, app: AppView['ref']) =>
       api.getForecast(app, question),
     [question],
   );
-  return useAnswer(view.ref, standOf(view), ask);
+  return useAppQuery(view.ref, forecastCacheKey(view), ask);
 }

@@ -5,7 +5,7 @@ import {
 import { useState } from 'react';
 
 /** The plan that somebody reads while it is made again and again. */
-export interface ReadPlan {
+export interface DisplayedPlan {
   /** The newest; valid as long as when this plan was first shown. */
   plan?: RepairPlanView;
   /** Whether it took the place of one that could have been approved. */
@@ -15,10 +15,10 @@ export interface ReadPlan {
 }
 
 /** Keeps in mind which plan the reader has seen first, and whether another one took its place. */
-export function useReadPlan(
+export function useDisplayedPlan(
   request: RepairRequest,
   newest: RepairPlanView | undefined,
-): ReadPlan {
+): DisplayedPlan {
   const [first, setFirst] = useState<{
     request: RepairRequest;
     plan: RepairPlanView;

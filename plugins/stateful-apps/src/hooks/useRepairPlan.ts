@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import { StatefulAppsApi } from '../api';
-import { Answer, useAnswer } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAnswer';
 import { useNow } from './useNow';
 
 const AGAIN_MS = 10_000;
@@ -14,7 +14,7 @@ const AGAIN_MS = 10_000;
 export function useRepairPlan(
   { ref, revision }: AppView,
   request: RepairRequest,
-): Answer<RepairPlanView> {
+): QueryResult<RepairPlanView> {
   const turn = useNow(now => Math.floor(now / AGAIN_MS));
   const ask = useCallback(
     async (api: StatefulAppsApi, app: AppView['ref']) => ({
@@ -23,7 +23,7 @@ export function useRepairPlan(
     }),
     [request],
   );
-  const { value, ...answer } = useAnswer(ref, `${revision} ${turn}`, ask);
+  const { value, ...answer } = useAppQuery(ref, `${revision} ${turn}`, ask);
   // The plan of another request says nothing about this one.
   return value?.request === request ? { ...answer, value: value.plan } : answer;
 }

@@ -2,7 +2,7 @@ import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
 import { StatefulAppsApi } from '../api';
 import { runningRepair } from './runningRepair';
-import { Answer, useAnswer } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAnswer';
 
 /** While one runs; another replica of the backend may be the one that knows when it ends. */
 const AGAIN_MS = 10_000;
@@ -13,8 +13,8 @@ const ask = (api: StatefulAppsApi, app: AppView['ref']) => api.getRepairs(app);
 export function useRepairs({
   ref,
   timeline = 0,
-}: AppView): Answer<RepairsView> {
-  const answer = useAnswer(ref, timeline, ask);
+}: AppView): QueryResult<RepairsView> {
+  const answer = useAppQuery(ref, timeline, ask);
   const { value, isLoading, retry } = answer;
   const isRunning = runningRepair(value) !== undefined;
   useEffect(() => {

@@ -3,7 +3,7 @@ import {
   ServerViewsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { Answer, useAnswer } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAnswer';
 
 const ask = (api: StatefulAppsApi, app: AppRef) => api.getServerViews(app);
 
@@ -11,6 +11,6 @@ const ask = (api: StatefulAppsApi, app: AppRef) => api.getServerViews(app);
 export function useServerViews(
   app: AppRef,
   revision: number,
-): Answer<ServerViewsView> {
-  return useAnswer(app, revision, ask);
+): QueryResult<ServerViewsView> {
+  return useAppQuery(app, revision, ask);
 }

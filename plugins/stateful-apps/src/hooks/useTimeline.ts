@@ -2,7 +2,7 @@ import { AppRef, TimelineView } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useState } from 'react';
 import { StatefulAppsApi } from '../api';
 import { loadTimeline } from './loadTimeline';
-import { Answer, useAnswer } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAnswer';
 
 /** Entries that are shown at first, and added when older ones are asked for. */
 const STEP = 50;
@@ -11,14 +11,14 @@ const STEP = 50;
 export function useTimeline(
   app: AppRef,
   newest = 0,
-): Answer<TimelineView> & { showOlder(): void } {
+): QueryResult<TimelineView> & { showOlder(): void } {
   const [count, setCount] = useState(STEP);
   const ask = useCallback(
     (api: StatefulAppsApi, of: AppRef) => loadTimeline(api, of, count),
     [count],
   );
   return {
-    ...useAnswer(app, newest, ask),
+    ...useAppQuery(app, newest, ask),
     showOlder: () => setCount(count + STEP),
   };
 }

@@ -9,10 +9,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useState } from 'react';
 import { statefulAppsApiRef } from '../api';
-import { saidBy } from '../api/saidBy';
+import { errorMessage } from '../api/saidBy';
 import { listKnownApps } from '../hooks/listKnownApps';
 import { useText } from '../hooks/useText';
-import { stateLook } from '../viewModel/stateLook';
+import { stateAppearance } from '../viewModel/stateLook';
 import { summarySentence } from '../viewModel/summarySentence';
 import { visibleText } from '../viewModel/visibleText';
 import { ChoiceSelect } from './ChoiceSelect';
@@ -61,7 +61,7 @@ export function StatefulAppPicker(
         value: item.id,
         label: t('create.app.choice', {
           ...parseAppId(item.id),
-          state: stateLook(item.state, t).word,
+          state: stateAppearance(item.state, t).word,
         }),
       }))}
       help={
@@ -71,7 +71,8 @@ export function StatefulAppPicker(
       }
       isRequired={required}
       error={
-        error && t('create.app.failed', { message: visibleText(saidBy(error)) })
+        error &&
+        t('create.app.failed', { message: visibleText(errorMessage(error)) })
       }
       onChange={next => onChange(parseAppId(next))}
     />

@@ -9,7 +9,7 @@ import { statefulAppsTranslationRef } from '../translation';
  *
  * @throws Error while the reader's language is still being loaded.
  */
-export function textOf(apis: ApiHolder): Translate {
+export function translatorOf(apis: ApiHolder): Translate {
   const snapshot = apis
     .get(translationApiRef)
     ?.getTranslation(statefulAppsTranslationRef);

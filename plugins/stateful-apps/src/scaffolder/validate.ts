@@ -9,7 +9,7 @@ import { PagesOptions, PagesValue } from './PagesValue';
 import { Place } from './Place';
 import { PreflightOptions, PreflightValue } from './PreflightOptions';
 import { StorageOptions, StorageValue } from './StorageValue';
-import { textOf } from './textOf';
+import { translatorOf } from './textOf';
 
 /** Whether a cluster and a namespace are chosen. */
 export const validatePlace: CustomFieldValidator<Place> = (
@@ -17,7 +17,7 @@ export const validatePlace: CustomFieldValidator<Place> = (
   field,
   { apiHolder },
 ) => {
-  const t = textOf(apiHolder);
+  const t = translatorOf(apiHolder);
   if (!value?.cluster) field.addError(t('create.place.chooseCluster'));
   else if (!value.namespace) field.addError(t('create.place.chooseNamespace'));
 };
@@ -28,7 +28,8 @@ export const validateApp: CustomFieldValidator<Partial<AppRef>> = (
   field,
   { apiHolder },
 ) => {
-  if (!value?.name) field.addError(textOf(apiHolder)('create.app.choose'));
+  if (!value?.name)
+    field.addError(translatorOf(apiHolder)('create.app.choose'));
 };
 
 /** Whether it is chosen where the data lie, and the size of a claim is one. */
@@ -36,7 +37,7 @@ export const validateStorage: CustomFieldValidator<
   StorageValue,
   StorageOptions
 > = (value, field, { apiHolder }) => {
-  const t = textOf(apiHolder);
+  const t = translatorOf(apiHolder);
   if (!value?.type) field.addError(t('create.storage.choose'));
   if (value?.type !== 'claim') return;
   const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
@@ -49,7 +50,7 @@ export const validatePages: CustomFieldValidator<PagesValue, PagesOptions> = (
   field,
   { apiHolder },
 ) => {
-  const t = textOf(apiHolder);
+  const t = translatorOf(apiHolder);
   if (value?.source === 'inline' && !Object.keys(value.pages ?? {}).length) {
     field.addError(t('create.pages.noPage'));
   }
@@ -66,6 +67,6 @@ export const validatePreflight: CustomFieldValidator<
   PreflightOptions
 > = (value, field, { apiHolder }) => {
   if (value === 'refused') {
-    field.addError(textOf(apiHolder)('create.preflight.refusedError'));
+    field.addError(translatorOf(apiHolder)('create.preflight.refusedError'));
   }
 };

@@ -10,7 +10,7 @@ import { pageFacts } from './pageFacts';
 import { placeFacts } from './placeFacts';
 import { podFacts } from './podFacts';
 import { seenAliveFacts } from './seenAliveFacts';
-import { stateLook } from './stateLook';
+import { stateAppearance } from './stateLook';
 import { StepModel, stepModel } from './stepModel';
 import { Translate } from '../Translate';
 import { visibleSentence } from './visibleSentence';
@@ -93,7 +93,7 @@ function identityHead(
     ordinal,
     name,
     state,
-    ...stateLook(state, t),
+    ...stateAppearance(state, t),
     sentence:
       state === 'healthy' ? undefined : visibleSentence(identity.sentence),
     next: identity.next?.by ? stepModel(identity.next) : undefined,

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 
 /** As many replicas as the backend looks at. */
-export const MOST_REPLICAS = 100;
+export const MAX_REPLICAS = 100;
 
 /** What the reader has chosen so far; parts of another question are kept. */
 export interface QuestionDraft {
@@ -41,7 +41,7 @@ export function draftQuestion(
     case 'drain-node':
       return node ? { type, node } : undefined;
     case 'scale':
-      return /^\d{1,3}$/.test(replicas) && Number(replicas) <= MOST_REPLICAS
+      return /^\d{1,3}$/.test(replicas) && Number(replicas) <= MAX_REPLICAS
         ? { type, replicas: Number(replicas) }
         : undefined;
     default:

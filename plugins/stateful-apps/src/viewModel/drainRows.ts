@@ -1,5 +1,5 @@
 import { DrainOrderView } from '@stateful-apps/backstage-plugin-common';
-import { outcomeLook } from './outcomeLook';
+import { outcomeAppearance } from './outcomeLook';
 import { Translate } from '../Translate';
 import { visibleSentence } from './visibleSentence';
 import { visibleText } from './visibleText';
@@ -10,7 +10,7 @@ export function drainRows(
   t: Translate,
 ): Array<{ key: string; cells: string[] }> {
   return nodes.map(({ node, zone, identities, leads, forecast }, index) => {
-    const { word } = outcomeLook(forecast.outcome, t);
+    const { word } = outcomeAppearance(forecast.outcome, t);
     const place = zone ? `, ${t('whatIf.drain.zone', { zone })}` : '';
     const leader = leads ? ` (${t('whatIf.drain.leads')})` : '';
     return {

@@ -1,5 +1,5 @@
 import { statefulAppsAppReadPermission } from '@stateful-apps/backstage-plugin-common';
-import { saidBy } from '../api/saidBy';
+import { errorMessage } from '../api/saidBy';
 import { Translate } from '../Translate';
 
 /** Why something could not be loaded, and what to do next. */
@@ -14,7 +14,7 @@ export interface FailureModel {
 /** What an error of the API client means to a person. */
 export function failureModel(error: Error, t: Translate): FailureModel {
   const status = statusOf(error);
-  const details = saidBy(error);
+  const details = errorMessage(error);
   if (status === 403) {
     return {
       kind: 'not-allowed',

@@ -6,7 +6,7 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from './Fact';
-import { stateLook } from './stateLook';
+import { stateAppearance } from './stateLook';
 import { summarySentence } from './summarySentence';
 import { survivalText } from './survivalText';
 import { Translate } from '../Translate';
@@ -42,7 +42,7 @@ export interface FleetRow {
 export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
   const { id, kind, state, canLose, entityRefs = [] } = summary;
   const ref = parseAppId(id);
-  const look = stateLook(state, t);
+  const look = stateAppearance(state, t);
   let loss: string = t('fleet.canLoseNone');
   if (canLose !== undefined) loss = String(canLose);
   else if (kind === 'consul') loss = t('fleet.canLoseUnknown');

@@ -1,6 +1,6 @@
 import { Forecast, ForecastStep } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from './Fact';
-import { outcomeLook } from './outcomeLook';
+import { outcomeAppearance } from './outcomeLook';
 import { Translate } from '../Translate';
 import { visibleSentence } from './visibleSentence';
 
@@ -40,7 +40,7 @@ export function forecastModel(forecast: Forecast, t: Translate): ForecastModel {
   const { outcome, sentence, steps, notKnown } = forecast;
   const hasQuorum = steps.some(({ writes }) => writes !== undefined);
   return {
-    ...outcomeLook(outcome, t),
+    ...outcomeAppearance(outcome, t),
     sentence: visibleSentence(sentence),
     columns: [
       t('whatIf.step'),

@@ -3,7 +3,7 @@ import { evidenceRows } from './evidenceRows';
 import { Tone } from './Fact';
 import { sentenceAfter } from './sentenceAfter';
 import { StepModel, stepModel } from './stepModel';
-import { stateLook } from './stateLook';
+import { stateAppearance } from './stateLook';
 import { Translate } from '../Translate';
 import { visibleSentence } from './visibleSentence';
 
@@ -34,7 +34,7 @@ export function headlineModel(
   repairLink?: string,
 ): HeadlineModel {
   const { verdict, quorum } = view;
-  const look = stateLook(verdict.state, t);
+  const look = stateAppearance(verdict.state, t);
   const sentence = sentenceAfter(look.word, verdict.sentence);
   const allowed = quorum && visibleSentence(quorum.sentence);
   return {

@@ -4,6 +4,6 @@ import { LiveState } from '../hooks/live/LiveState';
 const OLD_MS = 20_000;
 
 /** Whether the connection lives and what comes through it is old all the same. */
-export function isOld(state: LiveState<unknown>, now: number): boolean {
+export function isStale(state: LiveState<unknown>, now: number): boolean {
   return state.status === 'live' && now - state.provenAt > OLD_MS;
 }

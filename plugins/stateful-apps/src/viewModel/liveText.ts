@@ -1,7 +1,7 @@
-import { saidBy } from '../api/saidBy';
+import { errorMessage } from '../api/saidBy';
 import { LiveState } from '../hooks/live/LiveState';
 import { formatAge } from './formatAge';
-import { isOld } from './isOld';
+import { isStale } from './isOld';
 import { Translate } from '../Translate';
 
 /** How current the data are, in words; empty before there are any. */
@@ -12,7 +12,7 @@ export function liveText(
 ): string {
   switch (state.status) {
     case 'live':
-      return t(isOld(state, now) ? 'live.old' : 'live.asOf', {
+      return t(isStale(state, now) ? 'live.old' : 'live.asOf', {
         age: formatAge(now - state.provenAt, t),
       });
     case 'stale':
@@ -20,7 +20,7 @@ export function liveText(
     case 'reconnecting':
       return t('live.reconnecting', {
         age: formatAge(now - state.provenAt, t),
-        message: saidBy(state.error),
+        message: errorMessage(state.error),
       });
     case 'paused':
       return t('live.paused');

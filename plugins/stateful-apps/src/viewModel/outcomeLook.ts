@@ -15,7 +15,7 @@ const TONES: Record<ForecastOutcome, Tone> = {
 };
 
 /** The word and the tone by which an outcome is shown. */
-export function outcomeLook(
+export function outcomeAppearance(
   outcome: ForecastOutcome,
   t: Translate,
 ): { word: string; tone: Tone } {

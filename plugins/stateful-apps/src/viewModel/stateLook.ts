@@ -10,7 +10,7 @@ const TONES: Record<HealthState, Tone> = {
 };
 
 /** The word and the tone by which a state of health is shown. */
-export function stateLook(
+export function stateAppearance(
   state: HealthState,
   t: Translate,
 ): { word: string; tone: Tone } {

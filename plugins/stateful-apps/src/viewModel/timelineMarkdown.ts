@@ -4,8 +4,8 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import { Translate } from '../Translate';
-import { stateLook } from './stateLook';
-import { aboutOf, sentenceOf } from './timelineModel';
+import { stateAppearance } from './stateLook';
+import { entrySubject, entrySentence } from './timelineModel';
 import { visibleText } from './visibleText';
 
 /** A timeline as a document, the oldest first, as a post-mortem tells it. */
@@ -16,19 +16,19 @@ export function timelineMarkdown(
 ): string {
   const rows = entries.map(entry => {
     const { at, state, was, evidence } = entry;
-    const about = aboutOf(app.name, entry, t);
-    const word = state && stateLook(state, t).word;
+    const about = entrySubject(app.name, entry, t);
+    const word = state && stateAppearance(state, t).word;
     const change =
       word && was && was !== state
         ? t('timeline.markdown.change', {
-            was: stateLook(was, t).word,
+            was: stateAppearance(was, t).word,
             state: word,
           })
         : word;
     return [
       utc(at),
       about,
-      [change && `**${change}.** `, literal(sentenceOf(entry, t))].join(''),
+      [change && `**${change}.** `, literal(entrySentence(entry, t))].join(''),
       evidence
         .map(({ object, field, value }) =>
           literal(`${object} ${field}: ${value}`),

@@ -8,7 +8,7 @@ import { Translate } from '../Translate';
 import { createFact } from './createFact';
 import { Fact, Tone } from './Fact';
 import { formatTime } from './formatTime';
-import { stateLook } from './stateLook';
+import { stateAppearance } from './stateLook';
 import { visibleText } from './visibleText';
 
 /** With more identities than this they share a lane: single ones could not be told apart. */
@@ -56,18 +56,21 @@ export function timelineModel(
         at,
         time: formatTime(at),
         ...(state && {
-          state: { ...stateLook(state, t), isNew: entry.state !== undefined },
+          state: {
+            ...stateAppearance(state, t),
+            isNew: entry.state !== undefined,
+          },
         }),
         ...(position !== undefined && { lane: position }),
-        about: aboutOf(ref.name, entry, t),
-        what: createFact('what', sentenceOf(entry, t), evidence),
+        about: entrySubject(ref.name, entry, t),
+        what: createFact('what', entrySentence(entry, t), evidence),
       };
     }),
   };
 }
 
 /** What an entry says, with who did it. */
-export function sentenceOf(
+export function entrySentence(
   { sentence, initiator }: TimelineEntry,
   t: Translate,
 ): string {
@@ -75,7 +78,7 @@ export function sentenceOf(
 }
 
 /** The identity that it is about, or else the word for its lane. */
-export function aboutOf(
+export function entrySubject(
   setName: string,
   { lane, ordinal }: TimelineEntry,
   t: Translate,

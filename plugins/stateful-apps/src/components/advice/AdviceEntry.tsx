@@ -4,9 +4,9 @@ import classNames from 'classnames';
 import { useText } from '../../hooks/useText';
 import { AdviceEntryModel } from '../../viewModel/adviceModel';
 import { ToneIcon } from '../ToneIcon';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 import { toneColor, useToneStyles } from '../useToneStyles';
-import { WhyTable } from '../WhyTable';
+import { EvidenceTable } from '../WhyTable';
 import { CopyBlock } from './CopyBlock';
 import { GuideLinks } from '../../features/manual/GuideLinks';
 
@@ -70,15 +70,15 @@ export function AdviceEntry(props: { entry: AdviceEntryModel }) {
         <dd>{where}</dd>
       </dl>
       <div>
-        <Unfold
+        <Collapsible
           show={t('board.whyShow', { count: evidence.length })}
           hide={t('board.whyHide')}
         >
-          <WhyTable evidence={evidence} />
-        </Unfold>
+          <EvidenceTable evidence={evidence} />
+        </Collapsible>
       </div>
       {(patch || commands) && (
-        <Unfold
+        <Collapsible
           show={t(patch ? 'advice.showPatch' : 'advice.showCommands')}
           hide={t(patch ? 'advice.hidePatch' : 'advice.hideCommands')}
         >
@@ -103,7 +103,7 @@ export function AdviceEntry(props: { entry: AdviceEntryModel }) {
               copyLabel={t('advice.copyCommands', { sentence })}
             />
           )}
-        </Unfold>
+        </Collapsible>
       )}
     </li>
   );

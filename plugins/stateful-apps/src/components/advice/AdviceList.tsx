@@ -8,7 +8,7 @@ import { adviceModel } from '../../viewModel/adviceModel';
 import { formatTime } from '../../viewModel/formatTime';
 import { visibleSentence } from '../../viewModel/visibleSentence';
 import { visibleText } from '../../viewModel/visibleText';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { AdviceEntry } from './AdviceEntry';
 
 const useStyles = makeStyles(
@@ -31,9 +31,9 @@ export function AdviceList(props: { view: AppView }) {
     notLive.map(({ resource, state }) => [resource, state]),
   ]);
   return (
-    <Answered answer={useAdvice(app, mark)} of="advice">
+    <AsyncContent answer={useAdvice(app, mark)} of="advice">
       {found => <Found advice={found} />}
-    </Answered>
+    </AsyncContent>
   );
 }
 

@@ -5,7 +5,7 @@ import { useText } from '../../hooks/useText';
 import { useFleet } from '../../hooks/useFleet';
 import { useFleetFilters } from '../../hooks/useFleetFilters';
 import { LiveAge } from '../LiveAge';
-import { Failed } from '../states/Failed';
+import { LoadError } from '../states/Failed';
 import { ClusterProblems } from './ClusterProblems';
 import { FleetFilterBar } from './FleetFilterBar';
 import { FleetSkeleton } from './FleetSkeleton';
@@ -64,7 +64,7 @@ export function Fleet() {
       {state.status === 'connecting' && !shown && (
         <FleetSkeleton label={t('fleet.loading')} />
       )}
-      {state.status === 'failed' && <Failed error={state.error} />}
+      {state.status === 'failed' && <LoadError error={state.error} />}
       {shown && (
         <ServerClock.Provider value={known?.ahead ?? 0}>
           <ClusterProblems

@@ -18,8 +18,8 @@ import {
 import useDebounce from 'react-use/esm/useDebounce';
 import { APP_KINDS, FleetFilters } from '../../hooks/useFleetFilters';
 import { useText } from '../../hooks/useText';
-import { useTyped } from '../../hooks/useTyped';
-import { stateLook } from '../../viewModel/stateLook';
+import { useDebounced } from '../../hooks/useTyped';
+import { stateAppearance } from '../../viewModel/stateLook';
 import { toneColor } from '../useToneStyles';
 import { FilterSelect } from './FilterSelect';
 import { NamespaceFilter } from './NamespaceFilter';
@@ -56,7 +56,7 @@ export function FleetFilterBar(props: {
   const { filters, clusters, items, onChange } = props;
   const classes = useStyles();
   const t = useText();
-  const [typed, setTyped] = useTyped(filters.search);
+  const [typed, setTyped] = useDebounced(filters.search);
   useDebounce(
     () => {
       if (typed !== (filters.search ?? '')) {
@@ -129,7 +129,7 @@ export function FleetFilterBar(props: {
         value={filters.state}
         options={HEALTH_STATES.map(state => ({
           value: state,
-          label: stateLook(state, t).word,
+          label: stateAppearance(state, t).word,
         }))}
         onChange={state =>
           onChange({ state: state as HealthState | undefined })

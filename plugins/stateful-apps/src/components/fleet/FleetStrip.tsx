@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
 import { useText } from '../../hooks/useText';
-import { stateLook } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../viewModel/stateLook';
 import { ToneIcon } from '../ToneIcon';
 import { toneColor, useToneStyles } from '../useToneStyles';
 
@@ -51,7 +51,7 @@ export function FleetStrip(props: {
   return (
     <div className={classes.root} role="group" aria-label={t('fleet.counts')}>
       {[...HEALTH_STATES].reverse().map(state => {
-        const { word, tone } = stateLook(state, t);
+        const { word, tone } = stateAppearance(state, t);
         const isChosen = state === chosen;
         return (
           <ButtonBase

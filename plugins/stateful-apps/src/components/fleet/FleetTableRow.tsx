@@ -9,7 +9,7 @@ import { FleetRow } from '../../viewModel/fleetRows';
 import { Age } from '../Age';
 import { CopyButton } from '../CopyButton';
 import { ChangingText } from '../ChangingText';
-import { Squares } from '../Squares';
+import { ReplicaSquares } from '../Squares';
 import { ToneIcon } from '../ToneIcon';
 import { useEntityLink } from '../useEntityLink';
 import { toneColor, useToneStyles } from '../useToneStyles';
@@ -69,7 +69,7 @@ export function FleetTableRow(props: { row: FleetRow }) {
         </div>
       </td>
       <td>
-        <Squares identities={row.identities} />
+        <ReplicaSquares identities={row.identities} />
       </td>
       <td>
         <ChangingText text={row.canLose} />

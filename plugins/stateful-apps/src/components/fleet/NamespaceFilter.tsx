@@ -1,7 +1,7 @@
 import TextField from '@material-ui/core/TextField';
 import { useState } from 'react';
 import { useText } from '../../hooks/useText';
-import { useTyped } from '../../hooks/useTyped';
+import { useDebounced } from '../../hooks/useTyped';
 import { useFilterStyles } from './useFilterStyles';
 
 const ID = 'stateful-apps-namespace';
@@ -19,7 +19,7 @@ export function NamespaceFilter(props: {
   const { value, listed, onChange } = props;
   const classes = useFilterStyles();
   const t = useText();
-  const [typed, setTyped] = useTyped(value);
+  const [typed, setTyped] = useDebounced(value);
   // Rows that are filtered have one namespace only.
   const [known, setKnown] = useState(listed);
   if (!value && listed.join() !== known.join()) setKnown(listed);

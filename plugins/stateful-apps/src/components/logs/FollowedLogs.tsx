@@ -13,7 +13,7 @@ import {
 } from '../../viewModel/selectLogEntries';
 import { saveFile } from '../saveFile';
 import { LogList } from './LogList';
-import { useHeldLogs } from './useHeldLogs';
+import { usePausedLogs } from './useHeldLogs';
 
 const useStyles = makeStyles(
   theme => ({
@@ -44,7 +44,7 @@ export function FollowedLogs(props: {
   const { app, data, selection, colors, isPrevious, isWrapped } = props;
   const classes = useStyles();
   const t = useText();
-  const held = useHeldLogs(data.entries);
+  const held = usePausedLogs(data.entries);
   const { search, pods, topics } = selection;
   const shown = useMemo(
     () => selectLogEntries(held.entries, { search, pods, topics }),

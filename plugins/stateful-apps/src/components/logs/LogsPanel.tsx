@@ -2,7 +2,7 @@ import { Progress } from '@backstage/core-components';
 import Alert from '@material-ui/lab/Alert';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { useLogs } from '../../hooks/logs/useLogs';
 import { useText } from '../../hooks/useText';
 import { LogTopic } from '../../viewModel/logTopicOf';
@@ -53,7 +53,9 @@ export function LogsPanel(props: {
       )}
       {state.status === 'failed' && (
         <Alert severity="error">
-          {t('logs.failed', { message: visibleText(saidBy(state.error)) })}
+          {t('logs.failed', {
+            message: visibleText(errorMessage(state.error)),
+          })}
         </Alert>
       )}
       {data && (

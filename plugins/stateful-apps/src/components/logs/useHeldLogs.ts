@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { ShownLogEntry } from '../../hooks/logs/LogData';
 
 /** What is shown of lines that go on coming. */
-export interface HeldLogs {
+export interface PausedLogs {
   entries: readonly ShownLogEntry[];
   isHeld: boolean;
   /** Lines that came since they are held. */
@@ -14,7 +14,7 @@ export interface HeldLogs {
 }
 
 /** Lets the reader stop the lines while they go on coming. */
-export function useHeldLogs(live: readonly ShownLogEntry[]): HeldLogs {
+export function usePausedLogs(live: readonly ShownLogEntry[]): PausedLogs {
   const [held, setHeld] = useState<{
     entries: readonly ShownLogEntry[];
     isByScrolling: boolean;

@@ -3,13 +3,13 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { screen, within } from '@testing-library/react';
 import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
-import { Places } from './Places';
+import { Placement } from './Places';
 
-describe('Places', () => {
+describe('Placement', () => {
   async function show(change: (view: AppView) => void = () => {}) {
     const view = consulView(3);
     change(view);
-    const { container } = renderInTestApp(<Places view={view} />);
+    const { container } = renderInTestApp(<Placement view={view} />);
     const table = await screen.findByRole('table', { name: 'Placement' });
     const rows = within(table)
       .getAllByRole('row')

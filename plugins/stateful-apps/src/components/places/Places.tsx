@@ -26,7 +26,7 @@ const useStyles = makeStyles(
 );
 
 /** Nodes and zones against identities, and whether one node may take several of them. */
-export function Places({ view }: { view: AppView }) {
+export function Placement({ view }: { view: AppView }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();

@@ -8,7 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../viewModel/visibleText';
 
@@ -51,7 +51,7 @@ export function CancelButton({ run }: { run: RepairRun }) {
       {error && (
         <Alert severity="error">
           {t('repair.run.cancelFailed', {
-            message: visibleText(saidBy(error)),
+            message: visibleText(errorMessage(error)),
           })}
         </Alert>
       )}

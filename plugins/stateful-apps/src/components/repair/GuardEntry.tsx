@@ -4,9 +4,9 @@ import { useText } from '../../hooks/useText';
 import { RepairModel } from '../../viewModel/repairModel';
 import { CopyBlock } from '../advice/CopyBlock';
 import { ToneIcon } from '../ToneIcon';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 import { useToneStyles } from '../useToneStyles';
-import { WhyTable } from '../WhyTable';
+import { EvidenceTable } from '../WhyTable';
 import { GuideLinks } from '../../features/manual/GuideLinks';
 
 const useStyles = makeStyles(
@@ -41,7 +41,7 @@ export function GuardEntry(props: {
           <GuideLinks text={sentence} />
         </Typography>
         {(evidence.length > 0 || command) && (
-          <Unfold
+          <Collapsible
             show={
               evidence.length > 0
                 ? t('board.whyShow', { count: evidence.length })
@@ -49,7 +49,7 @@ export function GuardEntry(props: {
             }
             hide={t('board.whyHide')}
           >
-            {evidence.length > 0 && <WhyTable evidence={evidence} />}
+            {evidence.length > 0 && <EvidenceTable evidence={evidence} />}
             {command && (
               <CopyBlock
                 title={t('repair.see')}
@@ -57,7 +57,7 @@ export function GuardEntry(props: {
                 copyLabel={t('repair.see')}
               />
             )}
-          </Unfold>
+          </Collapsible>
         )}
       </div>
     </li>

@@ -1,7 +1,7 @@
 import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense } from 'react';
 import { runningRepair } from '../../hooks/runningRepair';
-import { Answer } from '../../hooks/useAnswer';
+import { QueryResult } from '../../hooks/useAnswer';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
 import { RunningRepair } from './RunningRepair';
 
@@ -15,7 +15,7 @@ const RunPanel = lazy(() =>
 /** The plan or the repair that the address asks for; else that one runs, where one does. */
 export function OpenRepair(props: {
   view: AppView;
-  repairs: Answer<RepairsView>;
+  repairs: QueryResult<RepairsView>;
 }) {
   const { view, repairs } = props;
   const { open, show } = useOpenRepair(view.ref);

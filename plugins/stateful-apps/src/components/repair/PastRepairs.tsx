@@ -2,8 +2,8 @@ import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
 import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
-import { saidBy } from '../../api/saidBy';
-import { Answer } from '../../hooks/useAnswer';
+import { errorMessage } from '../../api/saidBy';
+import { QueryResult } from '../../hooks/useAnswer';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
@@ -17,7 +17,7 @@ const MOST = 5;
 /** The last repairs of an app, with the way to the report of each. */
 export function PastRepairs(props: {
   view: AppView;
-  repairs: Answer<RepairsView>;
+  repairs: QueryResult<RepairsView>;
 }) {
   const { value, error, retry } = props.repairs;
   const t = useText();
@@ -36,7 +36,9 @@ export function PastRepairs(props: {
             </Button>
           }
         >
-          {t('repair.past.failed', { message: visibleText(saidBy(error)) })}
+          {t('repair.past.failed', {
+            message: visibleText(errorMessage(error)),
+          })}
         </Alert>
       </Section>
     );

@@ -11,17 +11,17 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { useId, useState } from 'react';
-import { repairInTheWay } from '../../api/repairInTheWay';
-import { saidBy } from '../../api/saidBy';
+import { conflictingRepairId } from '../../api/repairInTheWay';
+import { errorMessage } from '../../api/saidBy';
 import { RestorePreview } from '../../features/backups/RestorePreview';
 import { useBackups } from '../../features/backups/useBackups';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
-import { useReadPlan } from '../../hooks/useReadPlan';
+import { useDisplayedPlan } from '../../hooks/useReadPlan';
 import { useRepairPlan } from '../../hooks/useRepairPlan';
 import { useText } from '../../hooks/useText';
 import { repairName } from '../../viewModel/repairName';
 import { visibleSentence } from '../../viewModel/visibleSentence';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { toneColor } from '../useToneStyles';
 import { Consent } from './Consent';
 import { Expiry } from './Expiry';
@@ -66,10 +66,10 @@ export function PlanDialog(props: {
   const { value: backups } = useBackups(view, request.repair === 'restore');
   const off = props.off ?? backups?.denied.restore;
   const answer = useRepairPlan(view, request);
-  const read = useReadPlan(request, answer.value);
+  const read = useDisplayedPlan(request, answer.value);
   const approval = useApproval(view, request, read, props.onApproved);
   const { linkTo } = useOpenRepair(ref);
-  const running = approval.error && repairInTheWay(approval.error);
+  const running = approval.error && conflictingRepairId(approval.error);
   const { plan } = read;
   const [isAsked, setIsAsked] = useState(true);
   const canBegin = plan && !plan.refusedBy && off === undefined && isAsked;
@@ -107,7 +107,7 @@ export function PlanDialog(props: {
         {request.repair === 'restore' && (
           <RestorePreview view={view} request={request} backup={plan?.backup} />
         )}
-        <Answered answer={{ ...answer, value: plan }} of="repair">
+        <AsyncContent answer={{ ...answer, value: plan }} of="repair">
           {shown => (
             <PlanDetails plan={shown} off={off} isAnother={read.isAnother}>
               {canBegin && (
@@ -122,11 +122,11 @@ export function PlanDialog(props: {
               )}
             </PlanDetails>
           )}
-        </Answered>
+        </AsyncContent>
         {approval.error && (
           <Alert severity="error">
             {t('repair.consent.refused', {
-              message: visibleSentence(saidBy(approval.error)),
+              message: visibleSentence(errorMessage(approval.error)),
             })}{' '}
             {running && (
               <Link to={linkTo({ id: running })}>{t('repair.run.watch')}</Link>

@@ -2,7 +2,7 @@ import TextField from '@material-ui/core/TextField';
 import { makeStyles } from '@material-ui/core/styles';
 import { useId, useState } from 'react';
 import { useText } from '../../hooks/useText';
-import { MOST_REPLICAS } from '../../viewModel/draftQuestion';
+import { MAX_REPLICAS } from '../../viewModel/draftQuestion';
 
 const useStyles = makeStyles(
   theme => ({ root: { marginBottom: theme.spacing(2) } }),
@@ -19,7 +19,7 @@ export function ReplicasField(props: {
   const id = useId();
   const [text, setText] = useState(String(props.replicas));
   const isSize = (value: string) =>
-    /^\d+$/.test(value) && Number(value) <= MOST_REPLICAS;
+    /^\d+$/.test(value) && Number(value) <= MAX_REPLICAS;
   return (
     <TextField
       id={id}
@@ -30,8 +30,8 @@ export function ReplicasField(props: {
       label={t('repair.replicas')}
       value={text}
       error={!isSize(text)}
-      helperText={t('repair.replicasHelp', { most: String(MOST_REPLICAS) })}
-      inputProps={{ min: 0, max: MOST_REPLICAS }}
+      helperText={t('repair.replicasHelp', { most: String(MAX_REPLICAS) })}
+      inputProps={{ min: 0, max: MAX_REPLICAS }}
       onChange={({ target: { value } }) => {
         setText(value);
         props.onChange(isSize(value) ? Number(value) : undefined);

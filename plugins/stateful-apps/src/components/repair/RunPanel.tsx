@@ -4,7 +4,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useId, useRef } from 'react';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { useRepairRun } from '../../hooks/useRepairRun';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../viewModel/visibleText';
@@ -55,7 +55,7 @@ export function RunPanel(props: {
   }, []);
   const run = 'data' in state ? state.data : undefined;
   const error = 'error' in state ? state.error : undefined;
-  const message = error ? visibleText(saidBy(error)) : '';
+  const message = error ? visibleText(errorMessage(error)) : '';
   return (
     <section className={classes.root} aria-labelledby={titleId}>
       <div className={classes.head}>

@@ -5,7 +5,7 @@ import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
 import { useText } from '../../hooks/useText';
 import { saveFile } from '../saveFile';
 import { TextButton } from '../TextButton';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 
 const useStyles = makeStyles(
   theme => ({
@@ -43,7 +43,7 @@ export function RunReport({ run }: { run: RepairRun }) {
         {error && t('repair.run.copyFailed')}
         {!error && value === report && t('copy.done')}
       </div>
-      <Unfold
+      <Collapsible
         show={t('repair.run.showReport')}
         hide={t('repair.run.hideReport')}
       >
@@ -52,7 +52,7 @@ export function RunReport({ run }: { run: RepairRun }) {
           // Its headings stand below that of the repair.
           content={report.replace(/^(?=#)/gm, '##')}
         />
-      </Unfold>
+      </Collapsible>
     </div>
   );
 }

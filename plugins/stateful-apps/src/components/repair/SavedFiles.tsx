@@ -5,8 +5,8 @@ import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { saidBy } from '../../api/saidBy';
-import { useAnswer } from '../../hooks/useAnswer';
+import { errorMessage } from '../../api/saidBy';
+import { useAppQuery } from '../../hooks/useAnswer';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../viewModel/formatBytes';
 import { visibleText } from '../../viewModel/visibleText';
@@ -40,7 +40,7 @@ export function SavedFiles({ run }: { run: RepairRun }) {
     (from: StatefulAppsApi, app: AppRef) => from.getRepairBackups(app, id),
     [id],
   );
-  const answer = useAnswer(ref, id, ask);
+  const answer = useAppQuery(ref, id, ask);
   const [{ error = answer.error, loading }, download] = useAsyncFn(
     async (name: string) =>
       saveFile(name, await api.readRepairBackup(ref, id, name)),
@@ -77,7 +77,9 @@ export function SavedFiles({ run }: { run: RepairRun }) {
       )}
       {error && (
         <Alert severity="error">
-          {t('repair.run.savedFailed', { message: visibleText(saidBy(error)) })}
+          {t('repair.run.savedFailed', {
+            message: visibleText(errorMessage(error)),
+          })}
         </Alert>
       )}
     </>

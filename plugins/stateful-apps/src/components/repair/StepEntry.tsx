@@ -5,7 +5,7 @@ import { useText } from '../../hooks/useText';
 import { RepairModel } from '../../viewModel/repairModel';
 import { CopyBlock } from '../advice/CopyBlock';
 import { ToneIcon } from '../ToneIcon';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 import { toneColor, useToneStyles } from '../useToneStyles';
 
 const useStyles = makeStyles(
@@ -43,7 +43,7 @@ export function StepEntry(props: {
           {t('repair.noReturn')}
         </div>
       )}
-      <Unfold
+      <Collapsible
         show={t('repair.commands', { step: number })}
         hide={t('repair.hideCommands', { step: number })}
         isOpen={isOpen}
@@ -55,7 +55,7 @@ export function StepEntry(props: {
           copyLabel={t('repair.copy', { step: number })}
         />
         <Typography className={classes.expects}>{expects}</Typography>
-      </Unfold>
+      </Collapsible>
     </li>
   );
 }

@@ -3,7 +3,7 @@ import classNames from 'classnames';
 import { useText } from '../../hooks/useText';
 import { StepRunModel } from '../../viewModel/runModel';
 import { ToneIcon } from '../ToneIcon';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 import { toneColor, useToneStyles } from '../useToneStyles';
 import { Elapsed } from './Elapsed';
 
@@ -134,12 +134,12 @@ export function StepProgress(props: {
           <div>{t('repair.run.waits', { why: waits })}</div>
         )}
         {notes.length > 0 && !areNotesOpen && (
-          <Unfold
+          <Collapsible
             show={t('repair.run.showNotes', { step: number })}
             hide={t('repair.run.hideNotes', { step: number })}
           >
             {list}
-          </Unfold>
+          </Collapsible>
         )}
       </div>
     </li>

@@ -10,7 +10,7 @@ import { statefulAppsApiRef } from '../../api';
 import { randomUuid } from '../../api/randomUuid';
 import { ServerClock } from '../../hooks/ServerClock';
 import { useNow } from '../../hooks/useNow';
-import { ReadPlan } from '../../hooks/useReadPlan';
+import { DisplayedPlan } from '../../hooks/useReadPlan';
 import { useText } from '../../hooks/useText';
 import { missingConsent } from '../../viewModel/missingConsent';
 import { ConsentDraft } from './Consent';
@@ -32,7 +32,7 @@ export interface Approval {
 export function useApproval(
   { ref }: AppView,
   request: RepairRequest,
-  { plan }: ReadPlan,
+  { plan }: DisplayedPlan,
   onApproved: (run: RepairRun) => void,
 ): Approval {
   const t = useText();

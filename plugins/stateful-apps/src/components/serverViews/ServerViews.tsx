@@ -1,9 +1,9 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useServerViews } from '../../hooks/useServerViews';
 import { useText } from '../../hooks/useText';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { Section } from '../Section';
-import { SideBySide } from './SideBySide';
+import { ServerComparison } from './SideBySide';
 
 /** What each Consul server says for itself. */
 export function ServerViews({ view }: { view: AppView }) {
@@ -21,8 +21,11 @@ export function ServerViews({ view }: { view: AppView }) {
 
 function LoadedViews({ view }: { view: AppView }) {
   return (
-    <Answered answer={useServerViews(view.ref, view.revision)} of="serverViews">
-      {views => <SideBySide views={views} />}
-    </Answered>
+    <AsyncContent
+      answer={useServerViews(view.ref, view.revision)}
+      of="serverViews"
+    >
+      {views => <ServerComparison views={views} />}
+    </AsyncContent>
   );
 }

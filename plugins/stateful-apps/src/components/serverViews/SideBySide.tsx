@@ -32,7 +32,7 @@ const useStyles = makeStyles(
 );
 
 /** The differences first, then everything that was said. */
-export function SideBySide({ views }: { views: ServerViewsView }) {
+export function ServerComparison({ views }: { views: ServerViewsView }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();

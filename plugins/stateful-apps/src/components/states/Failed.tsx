@@ -6,7 +6,7 @@ import { visibleText } from '../../viewModel/visibleText';
 import { StateMessage } from './StateMessage';
 
 /** What could not be loaded, why, and what to do next. */
-export function Failed(props: { error: Error; onRetry?: () => void }) {
+export function LoadError(props: { error: Error; onRetry?: () => void }) {
   const t = useText();
   const failure = failureModel(props.error, t);
   return (

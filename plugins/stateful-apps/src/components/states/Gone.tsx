@@ -6,7 +6,7 @@ import { useText } from '../../hooks/useText';
 import { visibleText } from '../../viewModel/visibleText';
 
 /** The app is not there, be it that it is no more or that nobody saw it. */
-export function Gone(props: {
+export function AppGone(props: {
   app: AppRef;
   reason: string;
   isLastSeenBelow: boolean;

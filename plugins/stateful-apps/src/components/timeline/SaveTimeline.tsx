@@ -4,7 +4,7 @@ import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { loadTimeline } from '../../hooks/loadTimeline';
 import { useText } from '../../hooks/useText';
 import { timelineMarkdown } from '../../viewModel/timelineMarkdown';
@@ -36,7 +36,9 @@ export function SaveTimeline({ app }: { app: AppRef }) {
       </span>
       {error && (
         <Alert severity="error">
-          {t('timeline.exportFailed', { message: visibleText(saidBy(error)) })}
+          {t('timeline.exportFailed', {
+            message: visibleText(errorMessage(error)),
+          })}
         </Alert>
       )}
     </>

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useText } from '../../hooks/useText';
 import { useTimeline } from '../../hooks/useTimeline';
 import { timelineModel } from '../../viewModel/timelineModel';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { TextButton } from '../TextButton';
 import { SaveTimeline } from './SaveTimeline';
 import { TimelineTable } from './TimelineTable';
@@ -15,7 +15,7 @@ export function TimelineList({ view }: { view: AppView }) {
   const { ref, notLive, timeline } = view;
   const { showOlder, ...answer } = useTimeline(ref, timeline);
   return (
-    <Answered answer={answer} of="timeline">
+    <AsyncContent answer={answer} of="timeline">
       {found => (
         <>
           {notLive.length > 0 && (
@@ -33,7 +33,7 @@ export function TimelineList({ view }: { view: AppView }) {
           )}
         </>
       )}
-    </Answered>
+    </AsyncContent>
   );
 }
 

@@ -5,14 +5,14 @@ import { useText } from '../../hooks/useText';
 import { drainRows } from '../../viewModel/drainRows';
 import { formatTime } from '../../viewModel/formatTime';
 import { visibleSentence } from '../../viewModel/visibleSentence';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { SmallTable } from '../SmallTable';
 
 /** In which order to drain all nodes, for an upgrade of theirs. */
 export function DrainOrder({ view }: { view: AppView }) {
   const t = useText();
   return (
-    <Answered answer={useDrainOrder(view)} of="whatIf">
+    <AsyncContent answer={useDrainOrder(view)} of="whatIf">
       {order => (
         <>
           <Typography variant="body2">
@@ -40,6 +40,6 @@ export function DrainOrder({ view }: { view: AppView }) {
           ) : null}
         </>
       )}
-    </Answered>
+    </AsyncContent>
   );
 }

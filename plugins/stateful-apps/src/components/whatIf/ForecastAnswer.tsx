@@ -9,7 +9,7 @@ import { useForecast } from '../../hooks/useForecast';
 import { useText } from '../../hooks/useText';
 import { forecastModel } from '../../viewModel/forecastModel';
 import { formatTime } from '../../viewModel/formatTime';
-import { Answered } from '../Answered';
+import { AsyncContent } from '../Answered';
 import { SmallTable } from '../SmallTable';
 import { ToneIcon } from '../ToneIcon';
 import { toneColor, useToneStyles } from '../useToneStyles';
@@ -39,13 +39,13 @@ export function ForecastAnswer(props: {
 }) {
   const answer = useForecast(props.view, props.question);
   return (
-    <Answered answer={answer} of="whatIf">
-      {forecast => <Told forecast={forecast} />}
-    </Answered>
+    <AsyncContent answer={answer} of="whatIf">
+      {forecast => <ForecastResult forecast={forecast} />}
+    </AsyncContent>
   );
 }
 
-function Told({ forecast }: { forecast: ForecastView }) {
+function ForecastResult({ forecast }: { forecast: ForecastView }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();

@@ -10,7 +10,7 @@ import { useText } from '../../hooks/useText';
 import { ChoiceSelect } from '../../scaffolder/ChoiceSelect';
 import {
   draftQuestion,
-  MOST_REPLICAS,
+  MAX_REPLICAS,
   QuestionDraft,
 } from '../../viewModel/draftQuestion';
 
@@ -21,7 +21,7 @@ interface DetailsProps {
 }
 
 /** Which pods, which node or which size the question is about. */
-export function QuestionDetails(props: DetailsProps) {
+export function ScenarioFields(props: DetailsProps) {
   switch (props.draft.type) {
     case 'lose-pods':
     case 'delete-pods':
@@ -99,10 +99,10 @@ function Replicas({ view, draft, onChange }: DetailsProps) {
       value={draft.replicas}
       error={!draftQuestion(draft)}
       helperText={t('whatIf.replicasHelp', {
-        most: String(MOST_REPLICAS),
+        most: String(MAX_REPLICAS),
         now: String(view.set.replicas),
       })}
-      inputProps={{ min: 0, max: MOST_REPLICAS }}
+      inputProps={{ min: 0, max: MAX_REPLICAS }}
       onChange={event => onChange({ ...draft, replicas: event.target.value })}
     />
   );

@@ -9,7 +9,7 @@ import { useText } from '../../hooks/useText';
 import { ChoiceSelect } from '../../scaffolder/ChoiceSelect';
 import { draftQuestion, firstDraft } from '../../viewModel/draftQuestion';
 import { ForecastAnswer } from './ForecastAnswer';
-import { QuestionDetails } from './QuestionDetails';
+import { ScenarioFields } from './QuestionDetails';
 
 const TYPES: ReadonlyArray<ForecastQuestion['type']> = [
   'lose-pods',
@@ -37,7 +37,7 @@ const useStyles = makeStyles(
 );
 
 /** The question, and below it what would happen. */
-export function Questions({ view }: { view: AppView }) {
+export function ScenarioForm({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();
   const id = useId();
@@ -68,7 +68,7 @@ export function Questions({ view }: { view: AppView }) {
             />
           </div>
           <div className={classes.details}>
-            <QuestionDetails view={view} draft={draft} onChange={setDraft} />
+            <ScenarioFields view={view} draft={draft} onChange={setDraft} />
           </div>
         </div>
         <Button

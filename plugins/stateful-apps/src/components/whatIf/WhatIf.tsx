@@ -2,9 +2,9 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
 import { Section } from '../Section';
-import { Unfold } from '../Unfold';
+import { Collapsible } from '../Unfold';
 import { DrainOrder } from './DrainOrder';
-import { Questions } from './Questions';
+import { ScenarioForm } from './Questions';
 
 const useStyles = makeStyles(
   theme => ({ order: { marginTop: theme.spacing(1) } }),
@@ -18,11 +18,14 @@ export function WhatIf({ view }: { view: AppView }) {
   if (view.identities.length === 0) return null;
   return (
     <Section title={t('whatIf.title')} description={t('whatIf.description')}>
-      <Questions view={view} />
+      <ScenarioForm view={view} />
       <div className={classes.order}>
-        <Unfold show={t('whatIf.drain.show')} hide={t('whatIf.drain.hide')}>
+        <Collapsible
+          show={t('whatIf.drain.show')}
+          hide={t('whatIf.drain.hide')}
+        >
           <DrainOrder view={view} />
-        </Unfold>
+        </Collapsible>
       </div>
     </Section>
   );

@@ -6,15 +6,15 @@ import { Advice } from '../../components/advice/Advice';
 import { Board } from '../../components/Board';
 import { Logs } from '../../components/logs/Logs';
 import { OtherMembers } from '../../components/OtherMembers';
-import { OwnersNotTold } from '../../components/OwnersNotTold';
-import { Places } from '../../components/places/Places';
+import { MissingEntityLinkNotice } from '../../components/OwnersNotTold';
+import { Placement } from '../../components/places/Places';
 import { PastRepairs } from '../../components/repair/PastRepairs';
 import { ServerViews } from '../../components/serverViews/ServerViews';
 import { SetSection } from '../../components/SetSection';
 import { Settings } from '../../components/Settings';
 import { Timeline } from '../../components/timeline/Timeline';
 import { WhatIf } from '../../components/whatIf/WhatIf';
-import { Answer } from '../../hooks/useAnswer';
+import { QueryResult } from '../../hooks/useAnswer';
 import { useText } from '../../hooks/useText';
 import { boardModel } from '../../viewModel/boardModel';
 import { setFacts } from '../../viewModel/setFacts';
@@ -38,7 +38,7 @@ const BackupTrends = lazy(() =>
 interface PanelProps {
   view: AppView;
   tabs: SubTabs;
-  repairs: Answer<RepairsView>;
+  repairs: QueryResult<RepairsView>;
   /** The entity whose page shows the app. */
   entityRef?: string;
 }
@@ -106,7 +106,7 @@ export function SubTabPanel(props: PanelProps) {
       return (
         <>
           <SetSection rows={setFacts(view, t)} asOf={view.asOf} />
-          <Places view={view} />
+          <Placement view={view} />
           <Settings settings={view.settings} />
         </>
       );
@@ -135,7 +135,9 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
       <Suspense fallback={null}>
         <HistoryLanes view={view} compact />
       </Suspense>
-      {entityRef && <OwnersNotTold view={view} entityRef={entityRef} />}
+      {entityRef && (
+        <MissingEntityLinkNotice view={view} entityRef={entityRef} />
+      )}
     </>
   );
 }

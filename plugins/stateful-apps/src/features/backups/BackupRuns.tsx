@@ -2,7 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { BackupRun } from '@stateful-apps/backstage-plugin-common';
 import { useContext } from 'react';
 import { SmallTable } from '../../components/SmallTable';
-import { Unfold } from '../../components/Unfold';
+import { Collapsible } from '../../components/Unfold';
 import { toneColor } from '../../components/useToneStyles';
 import { ServerClock } from '../../hooks/ServerClock';
 import { useNow } from '../../hooks/useNow';
@@ -92,7 +92,7 @@ export function BackupRuns({ runs }: { runs: BackupRun[] }) {
       <p className={shared.note}>
         {summary} {t('backups.runs.legend')}
       </p>
-      <Unfold show={t('backups.runs.show')} hide={t('backups.runs.hide')}>
+      <Collapsible show={t('backups.runs.show')} hide={t('backups.runs.hide')}>
         <SmallTable
           label={t('backups.runs.title')}
           columns={[
@@ -103,7 +103,7 @@ export function BackupRuns({ runs }: { runs: BackupRun[] }) {
           ]}
           rows={runs.map(run => ({ key: run.id, cells: cellsOf(run) }))}
         />
-      </Unfold>
+      </Collapsible>
     </div>
   );
 }

@@ -9,7 +9,7 @@ import {
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
 import { useContext, useRef, useState } from 'react';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { ServerClock } from '../../hooks/ServerClock';
 import { useNow } from '../../hooks/useNow';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
@@ -57,7 +57,7 @@ export function BackupsPanel({ view }: { view: AppView }) {
           }
         >
           {t(value ? 'backups.stale' : 'backups.failed', {
-            message: visibleText(saidBy(error)),
+            message: visibleText(errorMessage(error)),
           })}
         </Alert>
       )}

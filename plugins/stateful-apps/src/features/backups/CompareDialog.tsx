@@ -16,7 +16,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
-import { Answered } from '../../components/Answered';
+import { AsyncContent } from '../../components/Answered';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
 import { repairName } from '../../viewModel/repairName';
@@ -122,7 +122,7 @@ export function CompareDialog(props: {
             />
           )}
         </div>
-        <Answered answer={answer} of="backups.diff">
+        <AsyncContent answer={answer} of="backups.diff">
           {diff => (
             <KeyChanges
               diff={diff}
@@ -132,7 +132,7 @@ export function CompareDialog(props: {
               selection={canRestore ? { keys, onChange: setKeys } : undefined}
             />
           )}
-        </Answered>
+        </AsyncContent>
       </DialogContent>
       <DialogActions className={classes.actions}>
         <span role="status" className={`${classes.problem} ${shared.note}`}>

@@ -6,7 +6,7 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useId } from 'react';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
@@ -36,7 +36,7 @@ export function RecoveryOffer(props: {
         {error && (
           <p role="alert" className={shared.text}>
             {t('backups.restore.recoveryFailed', {
-              message: visibleSentence(saidBy(error)),
+              message: visibleSentence(errorMessage(error)),
             })}
           </p>
         )}
@@ -100,7 +100,7 @@ export function RestoreFollowUp(props: {
       {error && !value && (
         <p role="alert" className={shared.text}>
           {t('backups.restore.recoveryFailed', {
-            message: visibleSentence(saidBy(error)),
+            message: visibleSentence(errorMessage(error)),
           })}
         </p>
       )}

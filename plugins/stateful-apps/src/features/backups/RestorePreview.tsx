@@ -8,7 +8,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useId } from 'react';
-import { Answered } from '../../components/Answered';
+import { AsyncContent } from '../../components/Answered';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
 import { visibleText } from '../../viewModel/visibleText';
@@ -67,7 +67,7 @@ export function RestorePreview(props: {
           })}
         </p>
       )}
-      <Answered answer={answer} of="backups.diff">
+      <AsyncContent answer={answer} of="backups.diff">
         {all => {
           const diff = keys ? narrowDiff(all, keys) : all;
           return diff ? (
@@ -81,7 +81,7 @@ export function RestorePreview(props: {
             <p className={shared.text}>{t('backups.diff.incomplete')}</p>
           );
         }}
-      </Answered>
+      </AsyncContent>
     </section>
   );
 }

@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { BackupsApi, statefulAppsApiRef } from '../../api';
-import { saidBy } from '../../api/saidBy';
+import { errorMessage } from '../../api/saidBy';
 import { saveFile } from '../../components/saveFile';
 import { useText } from '../../hooks/useText';
 import { Translate } from '../../Translate';
@@ -52,7 +52,7 @@ export function useBackupActions(
       const started = await send(api);
       setAttempt({ operation, ...(started && { startedId: started.id }) });
     } catch (error) {
-      setAttempt({ operation, error: saidBy(error as Error) });
+      setAttempt({ operation, error: errorMessage(error as Error) });
     }
     onChanged();
   }

@@ -8,7 +8,7 @@ import {
 import { useCallback, useReducer } from 'react';
 import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { Answer, useAnswer } from '../../hooks/useAnswer';
+import { QueryResult, useAppQuery } from '../../hooks/useAnswer';
 
 const BUSY_POLL_MS = 1_000;
 /** Other users' rehearsals and the next scheduled run do not show in the app's stream. */
@@ -27,7 +27,7 @@ export function useSupportsBackups({ kind }: AppView): boolean {
 export function useBackups(
   app: Pick<AppView, 'ref'> & Partial<Pick<AppView, 'backup' | 'verdict'>>,
   isNeeded = true,
-): Answer<BackupsView | undefined> {
+): QueryResult<BackupsView | undefined> {
   const { ref, backup, verdict } = app;
   const list = useCallback(
     async (api: StatefulAppsApi, of: AppRef) =>
@@ -37,7 +37,7 @@ export function useBackups(
   // The answer's own `retry` does nothing during a load, which may predate a change.
   const [reloads, retry] = useReducer((count: number) => count + 1, 0);
   const mark = [backup?.state, backup?.lastAt, verdict?.reason, reloads].join();
-  const answer = useAnswer(ref, isNeeded ? mark : '', list);
+  const answer = useAppQuery(ref, isNeeded ? mark : '', list);
   const { value, error, isLoading } = answer;
   const isBusy =
     value?.runs.some(({ state }) => state === 'running') ||
@@ -55,7 +55,7 @@ export function useBackupDiff(
   { ref, quorum }: AppView,
   id: string,
   { prefix = '', values = false }: { prefix?: string; values?: boolean },
-): Answer<BackupDiff> {
+): QueryResult<BackupDiff> {
   const query = JSON.stringify([id, prefix, values]);
   const compare = useCallback(
     async (api: StatefulAppsApi, app: AppRef) => ({
@@ -66,6 +66,6 @@ export function useBackupDiff(
   );
   // A comparison fails without a leader, so repeat it once there is a leader.
   const mark = String(quorum?.leader !== undefined);
-  const { value, ...answer } = useAnswer(ref, mark, compare);
+  const { value, ...answer } = useAppQuery(ref, mark, compare);
   return value?.query === query ? { ...answer, value: value.diff } : answer;
 }

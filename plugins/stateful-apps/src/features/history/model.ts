@@ -8,7 +8,7 @@ import {
 import { Translate } from '../../Translate';
 import { formatAge } from '../../viewModel/formatAge';
 import { formatTime } from '../../viewModel/formatTime';
-import { stateLook } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../viewModel/stateLook';
 import { visibleText } from '../../viewModel/visibleText';
 
 /** A period or an event that the cursor can stop at. A period without a state was not observed. */
@@ -106,7 +106,9 @@ function periods(
     const { state, isLeader } = span;
     const [from, to] = [Date.parse(span.from), Date.parse(span.to)];
     if (!state && to <= from) return;
-    const word = state ? stateLook(state, t).word : t('history.notObserved');
+    const word = state
+      ? stateAppearance(state, t).word
+      : t('history.notObserved');
     const text = t('history.span', {
       state: isLeader ? t('history.asLeader', { state: word }) : word,
       from: formatTime(span.from),

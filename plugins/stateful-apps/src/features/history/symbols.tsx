@@ -7,7 +7,7 @@ import {
 import { ReactNode } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { stateLook } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../viewModel/stateLook';
 
 /** Each state has its own texture, so that colour is not needed to tell them apart. */
 const TEXTURES = {
@@ -161,7 +161,7 @@ export function Legend(props: {
   return (
     <ul className={classes.legend} aria-label={t('history.legend')}>
       {HEALTH_STATES.map(state =>
-        entry(stateLook(state, t).word, <Band {...band} state={state} />),
+        entry(stateAppearance(state, t).word, <Band {...band} state={state} />),
       )}
       {entry(t('history.notObserved'), <Band {...band} />)}
       {props.hasLeader &&

@@ -12,9 +12,9 @@ import { ReactNode, useCallback } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { Answered } from '../../components/Answered';
+import { AsyncContent } from '../../components/Answered';
 import { Section } from '../../components/Section';
-import { useAnswer } from '../../hooks/useAnswer';
+import { useAppQuery } from '../../hooks/useAnswer';
 import { useText } from '../../hooks/useText';
 
 const RANGES: readonly TrendRange[] = ['1h', '24h', '7d'];
@@ -76,7 +76,7 @@ function SupportedSection({ view, title, description, children }: Props) {
   );
   // The 1 h range is fine enough to show a change at once.
   const mark = range === '1h' ? `${view.timeline} ${view.backup?.lastAt}` : '';
-  const answer = useAnswer(view.ref, mark, load);
+  const answer = useAppQuery(view.ref, mark, load);
   useInterval(() => {
     if (!document.hidden) answer.retry();
   }, POLL_MS[range]);
@@ -105,9 +105,9 @@ function SupportedSection({ view, title, description, children }: Props) {
             </ToggleButton>
           ))}
         </ToggleButtonGroup>
-        <Answered answer={answer} of="trends">
+        <AsyncContent answer={answer} of="trends">
           {children}
-        </Answered>
+        </AsyncContent>
       </Section>
     </div>
   );

@@ -1,10 +1,10 @@
 import { toError } from '@backstage/errors';
 import { childController } from './childController';
 import { Clock } from './Clock';
-import { LiveSource, Loaded, Sent } from './LiveSource';
-import { LiveEvent, Proof, Transport } from './LiveState';
+import { LiveSource, Loaded, SendTime } from './LiveSource';
+import { LiveEvent, Freshness, Transport } from './LiveState';
 import { StreamSlots } from './StreamSlots';
-import { untilSilent } from './untilSilent';
+import { withIdleTimeout } from './untilSilent';
 import { Visibility, whenVisible } from './Visibility';
 
 /** The backend sends a heartbeat well within this time. */
@@ -80,7 +80,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
       const loaded = await source.load(signal);
       // It is no longer among them where something newer was loaded meanwhile.
       if (signal.aborted || !this.#reloads.has(news)) return;
-      this.#receive(this.#withNews(loaded, news), 'stream');
+      this.#receive(this.#withUpdates(loaded, news), 'stream');
     } catch (error) {
       if (!signal.aborted) this.#report(toError(error), clock.now());
     } finally {
@@ -89,7 +89,10 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
   }
 
   /** An answer may be older than what the stream brought before it, and the stream tells nothing twice. */
-  #withNews(loaded: Loaded<TData>, news: readonly TMessage[]): Loaded<TData> {
+  #withUpdates(
+    loaded: Loaded<TData>,
+    news: readonly TMessage[],
+  ): Loaded<TData> {
     const { changes } = this.#options.source;
     return news.reduce<Loaded<TData>>((so, message) => {
       const step = changes?.apply(so.data, message);
@@ -173,7 +176,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
       const after = this.#known?.revision ?? 0;
       const messages = changes.stream(after, controller.signal);
       const limits = { clock, limitMs: SILENCE_LIMIT_MS, onSilent };
-      for await (const message of untilSilent(messages, limits)) {
+      for await (const message of withIdleTimeout(messages, limits)) {
         heard = true;
         this.#refusal = undefined;
         this.#accept(changes, message);
@@ -227,7 +230,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     });
   }
 
-  #proofOf({ lagMs, sentAt }: Sent): Proof {
+  #proofOf({ lagMs, sentAt }: SendTime): Freshness {
     const now = this.#options.clock.now();
     return { provenAt: now - lagMs, ahead: (sentAt ?? now) - now };
   }

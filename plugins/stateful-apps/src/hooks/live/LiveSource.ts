@@ -1,20 +1,20 @@
 /** When something was sent, and how old it was then. */
-export interface Sent {
+export interface SendTime {
   lagMs: number;
   /** By the backend's clock, in milliseconds; left out where it does not tell. */
   sentAt?: number;
 }
 
 /** Data as they came. */
-export interface Loaded<TData> extends Sent {
+export interface Loaded<TData> extends SendTime {
   data: TData;
   revision: number;
 }
 
 /** What a message of a stream does to the data. */
 export type LiveStep<TData> =
-  | ({ type: 'data'; data: TData } & Sent)
-  | ({ type: 'heartbeat' } & Sent)
+  | ({ type: 'data'; data: TData } & SendTime)
+  | ({ type: 'heartbeat' } & SendTime)
   | { type: 'reload' }
   | { type: 'gone'; reason: string }
   | { type: 'problem'; message: string }

@@ -9,7 +9,7 @@ export type Transport = 'stream' | 'polling' | 'queued';
  * they came, less how old they were then. `ahead` is what is added to that
  * clock to get the backend's.
  */
-export interface Proof {
+export interface Freshness {
   provenAt: number;
   ahead: number;
 }
@@ -27,16 +27,16 @@ export type LiveState<TData> =
       transport: Transport;
       /** Why the backend refuses a stream, where it does. */
       refusal?: string;
-    } & Proof)
-  | ({ status: 'stale'; data: TData } & Proof)
+    } & Freshness)
+  | ({ status: 'stale'; data: TData } & Freshness)
   | ({
       status: 'reconnecting';
       data: TData;
       error: Error;
       retryAt: number;
-    } & Proof)
-  | ({ status: 'paused'; data: TData } & Proof)
-  | ({ status: 'gone'; reason: string; data?: TData } & Partial<Proof>);
+    } & Freshness)
+  | ({ status: 'paused'; data: TData } & Freshness)
+  | ({ status: 'gone'; reason: string; data?: TData } & Partial<Freshness>);
 
 /** What happens to a {@link LiveState}. */
 export type LiveEvent<TData> =
@@ -45,8 +45,8 @@ export type LiveEvent<TData> =
       data: TData;
       transport: Transport;
       refusal?: string;
-    } & Proof)
-  | ({ type: 'heartbeat' } & Proof)
+    } & Freshness)
+  | ({ type: 'heartbeat' } & Freshness)
   | { type: 'silent' }
   | { type: 'lost'; error: Error; retryAt: number }
   | { type: 'paused' }

@@ -98,7 +98,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
     const next = liveReducer(this.#state, event);
     if (next === this.#state) return;
     this.#state = next;
-    if (!this.#isTelling) this.#tell();
+    if (!this.#isTelling) this.#emit();
   }
 
   /**
@@ -106,7 +106,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
    * all that come faster than it draws, the page would fall ever further behind
    * and answer to nothing; so of those it gets the last.
    */
-  async #tell(): Promise<void> {
+  async #emit(): Promise<void> {
     const { clock = systemClock } = this.#options;
     const { signal } = new AbortController();
     this.#isTelling = true;

@@ -1,4 +1,4 @@
-import { LiveEvent, LiveState, Proof } from './LiveState';
+import { LiveEvent, LiveState, Freshness } from './LiveState';
 
 /** The state after an event. */
 export function liveReducer<TData>(
@@ -55,7 +55,7 @@ export function liveReducer<TData>(
 
 function keptData<TData>(
   state: LiveState<TData>,
-): ({ data: TData } & Proof) | undefined {
+): ({ data: TData } & Freshness) | undefined {
   if (!('data' in state) || state.data === undefined) return undefined;
   const { provenAt = 0, ahead = 0 } = state;
   return { data: state.data, provenAt, ahead };

@@ -4,7 +4,7 @@ import { Clock } from './Clock';
  * Passes messages on until none has come for a while; then calls `onSilent`,
  * which is to abort the stream behind them, and ends.
  */
-export async function* untilSilent<TMessage>(
+export async function* withIdleTimeout<TMessage>(
   messages: AsyncIterable<TMessage>,
   options: { clock: Clock; limitMs: number; onSilent: () => void },
 ): AsyncGenerator<TMessage> {

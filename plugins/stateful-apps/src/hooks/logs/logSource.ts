@@ -3,7 +3,7 @@ import {
   LogStreamMessage,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../../api';
-import { refusalOf } from '../../api/refusalOf';
+import { streamLimitMessage } from '../../api/refusalOf';
 import { LiveSource, LiveStep } from '../live/LiveSource';
 import { addLogEntries } from './addLogEntries';
 import { LogData } from './LogData';
@@ -23,7 +23,7 @@ export function logSource(
       const none = { entries: [], sources, nextKey: 0 };
       return { data: addLogEntries(none, entries), revision, lagMs: 0 };
     },
-    refusal: refusalOf,
+    refusal: streamLimitMessage,
     changes: {
       stream: (after, signal) =>
         api.streamLogs(ref, { previous, after, signal }),
