@@ -56,7 +56,14 @@ const LAYERS = {
     ['read', 'create', 'repair', 'backup'],
   ],
   scaffolder: [['lib'], ['actions']],
-  frontend: [['api'], ['hooks'], ['viewModel'], ['components']],
+  frontend: [
+    ['api'],
+    ['live'],
+    ['hooks'],
+    ['model'],
+    ['components'],
+    ['features'],
+  ],
 };
 
 /** Files that a layer may import from a higher one. */
@@ -98,7 +105,23 @@ function layerZones([name, layers]) {
   );
 }
 
-const layers = Object.entries(LAYERS).flatMap(layerZones);
+/** A feature's model is plain data, so that it can be tested without rendering. */
+const featureModelZone = {
+  target: [
+    `./${PACKAGES.frontend}/src/features/*/{model,*Model}.ts`,
+    `./${PACKAGES.frontend}/src/features/*/model/!(*.test).ts`,
+  ],
+  from: [
+    `./${PACKAGES.frontend}/src/components/**`,
+    `./${PACKAGES.frontend}/src/features/**/*.tsx`,
+  ],
+  message: "A feature's model may not import components.",
+};
+
+const layers = [
+  ...Object.entries(LAYERS).flatMap(layerZones),
+  featureModelZone,
+];
 
 const restrictedPaths = zones => ['error', { basePath: __dirname, zones }];
 

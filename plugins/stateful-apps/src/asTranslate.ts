@@ -1,6 +1,6 @@
 import { TranslationFunction } from '@backstage/frontend-plugin-api';
-import { Translate } from './Translate';
-import { statefulAppsTranslationRef } from './translation';
+import { Translate } from './translations/Translate';
+import { statefulAppsTranslationRef } from './translations/translationRef';
 
 /** Backstage's function for our texts, by the type that is quick to check. */
 export function asTranslate(

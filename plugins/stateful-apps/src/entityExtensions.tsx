@@ -8,7 +8,7 @@ import {
   KUBERNETES_ID_ANNOTATION,
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
-import { messages } from './messages';
+import { messages } from './translations/messages';
 import { ENTITY_TAB_PATH, entityContentRouteRef } from './routes';
 
 // The blueprints of entity pages are still alpha; they are used in this file only.
@@ -47,7 +47,7 @@ export const statefulAppsEntityContent = EntityContentBlueprint.make({
     routeRef: entityContentRouteRef,
     filter: mayHaveApps,
     loader: () =>
-      import('./components/EntityStateful').then(module => (
+      import('./features/entity/EntityStateful').then(module => (
         <module.EntityStateful />
       )),
   },
@@ -59,7 +59,7 @@ export const statefulAppsEntityCard = EntityCardBlueprint.make({
     type: 'content',
     filter: annotated,
     loader: () =>
-      import('./components/StatefulCard').then(module => (
+      import('./features/entity/StatefulCard').then(module => (
         <module.StatefulCard />
       )),
   },

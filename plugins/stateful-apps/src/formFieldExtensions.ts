@@ -8,7 +8,7 @@ export const formFieldExtensions = [
     name: 'cluster-namespace-picker',
     params: {
       field: () =>
-        import('./scaffolder/clusterNamespaceField').then(
+        import('./features/scaffolder/clusterNamespaceField').then(
           module => module.clusterNamespaceField,
         ),
     },
@@ -17,7 +17,9 @@ export const formFieldExtensions = [
     name: 'stateful-app-picker',
     params: {
       field: () =>
-        import('./scaffolder/appField').then(module => module.appField),
+        import('./features/scaffolder/appField').then(
+          module => module.appField,
+        ),
     },
   }),
   FormFieldBlueprint.make({
@@ -31,7 +33,7 @@ export const formFieldExtensions = [
     name: 'storage-class-picker',
     params: {
       field: () =>
-        import('./scaffolder/storageClassField').then(
+        import('./features/scaffolder/storageClassField').then(
           module => module.storageClassField,
         ),
     },
@@ -40,14 +42,16 @@ export const formFieldExtensions = [
     name: 'identity-pages-picker',
     params: {
       field: () =>
-        import('./scaffolder/pagesField').then(module => module.pagesField),
+        import('./features/scaffolder/pagesField').then(
+          module => module.pagesField,
+        ),
     },
   }),
   FormFieldBlueprint.make({
     name: 'preflight-review',
     params: {
       field: () =>
-        import('./scaffolder/preflightField').then(
+        import('./features/scaffolder/preflightField').then(
           module => module.preflightField,
         ),
     },

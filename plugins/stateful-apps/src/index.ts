@@ -1,4 +1,4 @@
 export { statefulAppsPlugin as default } from './plugin';
 export * from './api';
 export { isStatefulAppsAvailable } from './isStatefulAppsAvailable';
-export { statefulAppsTranslationRef } from './translation';
+export { statefulAppsTranslationRef } from './translations/translationRef';

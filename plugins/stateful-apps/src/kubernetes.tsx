@@ -6,7 +6,7 @@ import kubernetesPlugin from '@backstage/plugin-kubernetes/alpha';
 import { lazy, Suspense } from 'react';
 
 const StatefulTabLink = lazy(() =>
-  import('./components/StatefulTabLink').then(module => ({
+  import('./features/entity/StatefulTabLink').then(module => ({
     default: module.StatefulTabLink,
   })),
 );

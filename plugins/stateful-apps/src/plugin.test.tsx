@@ -23,7 +23,7 @@ import { consulEntity, entity } from './__testUtils__/entity';
 import { FakeBackend } from './__testUtils__/FakeBackend';
 import { allScenes } from './__testUtils__/scenes';
 import { catalogApiRef, entityRouteRef } from '@backstage/plugin-catalog-react';
-import { NotFound } from './components/states/NotFound';
+import { NotFound } from './features/entity/NotFound';
 import plugin from './index';
 
 describe('the plugin', () => {

@@ -11,7 +11,7 @@ import {
   statefulAppsEntityContent,
 } from './entityExtensions';
 import { formFieldExtensions } from './formFieldExtensions';
-import { messages } from './messages';
+import { messages } from './translations/messages';
 import {
   createAppRouteRef,
   entityContentRouteRef,
@@ -35,9 +35,7 @@ const fleetPage = PageBlueprint.make({
     title: messages.title,
     icon: <StorageIcon fontSize="inherit" />,
     loader: () =>
-      import('./components/fleet/FleetPage').then(module => (
-        <module.FleetPage />
-      )),
+      import('./features/fleet/FleetPage').then(module => <module.FleetPage />),
   },
 });
 

@@ -1,6 +1,6 @@
 import { mockApis } from '@backstage/frontend-test-utils';
 import { asTranslate } from '../asTranslate';
-import { statefulAppsTranslationRef } from '../translation';
+import { statefulAppsTranslationRef } from '../translations/translationRef';
 
 const snapshot = mockApis
   .translation()

@@ -35,7 +35,7 @@ import {
 import { AppListQuery } from './AppListQuery';
 import { BackupsApi } from './BackupsApi';
 import { isStreamMessage } from './isStreamMessage';
-import { readEventStream } from './readEventStream';
+import { readEventStream } from './eventStream';
 import {
   LogsOptions,
   RequestOptions,

@@ -6,8 +6,8 @@ import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { AppBoard } from './AppBoard';
-import { AppLine } from './AppLine';
+import { AppBoard } from '../features/app/AppBoard';
+import { AppLine } from '../features/entity/AppLine';
 
 const useStyles = makeStyles(
   { details: { display: 'block', padding: 0 } },

@@ -2,7 +2,7 @@ import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { act, screen } from '@testing-library/react';
 import { useState } from 'react';
 import { NOW } from '../__testUtils__/now';
-import { Fact } from '../viewModel/Fact';
+import { Fact } from '../model/Fact';
 import { FactLine } from './FactLine';
 
 describe('FactLine', () => {

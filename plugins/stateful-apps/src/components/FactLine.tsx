@@ -1,7 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { memo } from 'react';
-import { Fact } from '../viewModel/Fact';
+import { Fact } from '../model/Fact';
 import { Age } from './Age';
 import { ChangingText } from './ChangingText';
 import { Gauge } from './Gauge';

@@ -1,4 +1,4 @@
-import { Fact } from '../viewModel/Fact';
+import { Fact } from '../model/Fact';
 import { FactLine } from './FactLine';
 
 /** The values of one cell. */

@@ -1,6 +1,6 @@
 import Alert from '@material-ui/lab/Alert';
 import { makeStyles } from '@material-ui/core/styles';
-import { visibleText } from '../viewModel/visibleText';
+import { visibleText } from '../model/text';
 
 const useStyles = makeStyles(
   theme => ({

@@ -4,8 +4,8 @@ import { LiveState } from '../hooks/live/LiveState';
 import { useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
 import { isStale } from '../viewModel/isOld';
-import { liveText } from '../viewModel/liveText';
-import { visibleText } from '../viewModel/visibleText';
+import { liveText } from '../model/liveText';
+import { visibleText } from '../model/text';
 import { toneColor } from './useToneStyles';
 
 const useStyles = makeStyles(

@@ -4,8 +4,8 @@ import {
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
 import { ServerClock } from '../hooks/ServerClock';
-import { useStatefulApp } from '../hooks/useStatefulApp';
-import { AppLine } from './AppLine';
+import { useStatefulApp } from '../hooks/useStatefulApp.part';
+import { AppLine } from '../features/entity/AppLine';
 import { LiveAge } from './LiveAge';
 
 /** One app in a few words, live; shares its stream with the board. */

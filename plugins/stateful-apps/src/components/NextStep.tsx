@@ -1,7 +1,7 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { useText } from '../hooks/useText';
-import { StepModel } from '../viewModel/stepModel';
+import { StepModel } from '../model/step';
 import { CopyButton } from './CopyButton';
 import { StepTime } from './StepTime';
 import { toneColor } from './useToneStyles';

@@ -4,7 +4,7 @@ import {
   pointBackCommand,
 } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../hooks/useText';
-import { visibleText } from '../viewModel/visibleText';
+import { visibleText } from '../model/text';
 import { CopyButton } from './CopyButton';
 import { toneColor } from './useToneStyles';
 

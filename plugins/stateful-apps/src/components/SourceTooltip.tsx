@@ -2,7 +2,7 @@ import Tooltip from '@material-ui/core/Tooltip';
 import { makeStyles } from '@material-ui/core/styles';
 import { ReactElement } from 'react';
 import { useText } from '../hooks/useText';
-import { Fact } from '../viewModel/Fact';
+import { Fact } from '../model/Fact';
 import { formatTime } from '../viewModel/formatTime';
 
 const useStyles = makeStyles(

@@ -3,7 +3,7 @@ import { useContext } from 'react';
 import { useNow } from '../hooks/useNow';
 import { ServerClock } from '../hooks/ServerClock';
 import { useText } from '../hooks/useText';
-import { StepModel } from '../viewModel/stepModel';
+import { StepModel } from '../model/step';
 import { stepTime } from '../viewModel/stepTime';
 import { Gauge } from './Gauge';
 

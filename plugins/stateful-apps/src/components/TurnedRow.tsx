@@ -2,10 +2,10 @@ import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { forwardRef } from 'react';
 import { InlineFacts } from '../features/board/InlineFacts';
-import { BoardModel, IdentityModel } from '../viewModel/boardModel';
+import { BoardModel, IdentityModel } from '../features/board/model/board';
 
-import { IdentityHead } from './IdentityHead';
-import { Inspection, InspectButtons } from './InspectButtons';
+import { IdentityHead } from '../features/board/IdentityHead';
+import { Inspection, InspectButtons } from '../features/board/InspectButtons';
 
 const useStyles = makeStyles(
   theme => ({

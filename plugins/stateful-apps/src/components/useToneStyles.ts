@@ -1,5 +1,5 @@
 import { makeStyles, Theme } from '@material-ui/core/styles';
-import { Tone } from '../viewModel/Fact';
+import { Tone } from '../model/Fact';
 
 // Each at least 4.5 to 1 on the paper and on the page of its theme. The
 // palette's own status colours are for dots and fills and do not reach that as text.

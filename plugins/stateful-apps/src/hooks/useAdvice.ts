@@ -1,6 +1,6 @@
 import { AdviceView, AppRef } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAppQuery';
 
 const ask = (api: StatefulAppsApi, app: AppRef) => api.getAdvice(app);
 

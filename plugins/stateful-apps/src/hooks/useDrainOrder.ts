@@ -3,8 +3,8 @@ import {
   DrainOrderView,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { forecastCacheKey } from './standOf';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { forecastCacheKey } from '../features/forecast/useForecast';
+import { QueryResult, useAppQuery } from './useAppQuery';
 
 const fetchDrainOrder = (api: StatefulAppsApi, app: AppView['ref']) =>
   api.getDrainOrder(app);

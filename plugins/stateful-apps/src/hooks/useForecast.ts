@@ -5,8 +5,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import { StatefulAppsApi } from '../api';
-import { forecastCacheKey } from './standOf';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { forecastCacheKey } from '../features/forecast/useForecast';
+import { QueryResult, useAppQuery } from './useAppQuery';
 
 /** What would happen to an app, asked again whenever it stands differently. */
 export function useForecast(

@@ -1,7 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { OpenRepair, readOpenRepair, writeOpenRepair } from './openRepair';
+import { OpenRepair, readOpenRepair, writeOpenRepair } from '../features/repair/useOpenRepair';
 
 /** What is open of an app's repairs. It stands in the address, so that it can be sent to somebody else. */
 export function useOpenRepair(app: AppRef): {

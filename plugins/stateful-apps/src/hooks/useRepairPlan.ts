@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import { StatefulAppsApi } from '../api';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAppQuery';
 import { useNow } from './useNow';
 
 const AGAIN_MS = 10_000;

@@ -8,7 +8,7 @@ import { useSyncExternalStore } from 'react';
 import { statefulAppsApiRef } from '../api';
 import { LiveState } from './live/LiveState';
 import { sharedStore } from './live/sharedStore';
-import { repairSource } from './repairSource';
+import { repairSource } from '../features/repair/useRepairRun';
 
 /** One repair, followed for as long as it runs. */
 export function useRepairRun(ref: AppRef, id: string): LiveState<RepairRun> {

@@ -3,7 +3,7 @@ import {
   ServerViewsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsApi } from '../api';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { QueryResult, useAppQuery } from './useAppQuery';
 
 const ask = (api: StatefulAppsApi, app: AppRef) => api.getServerViews(app);
 

@@ -1,8 +1,8 @@
 import { AppRef, TimelineView } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useState } from 'react';
 import { StatefulAppsApi } from '../api';
-import { loadTimeline } from './loadTimeline';
-import { QueryResult, useAppQuery } from './useAnswer';
+import { loadTimeline } from '../features/timeline/useTimeline';
+import { QueryResult, useAppQuery } from './useAppQuery';
 
 /** Entries that are shown at first, and added when older ones are asked for. */
 const STEP = 50;

@@ -1,5 +1,5 @@
 import { Header, Page } from '@backstage/core-components';
-import { FleetRoutes } from '../components/fleet/FleetRoutes';
+import { FleetRoutes } from '../features/fleet/FleetRoutes';
 import { useText } from '../hooks/useText';
 
 /** The fleet with the page and the header that the new frontend system brings by itself. */

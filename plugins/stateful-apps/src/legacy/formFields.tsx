@@ -9,9 +9,9 @@ import { pagesSchema } from '../scaffolder/pagesSchema';
 import { PagesValue } from '../scaffolder/PagesValue';
 import { Place } from '../scaffolder/Place';
 import { placeSchema } from '../scaffolder/placeSchema';
-import { PreflightValue } from '../scaffolder/PreflightOptions';
+import { PreflightValue } from '../features/scaffolder/values';
 import { preflightSchema } from '../scaffolder/preflightSchema';
-import { storageSchema } from '../scaffolder/storageSchema';
+import { storageSchema } from '../features/scaffolder/schemas';
 import { StorageValue } from '../scaffolder/StorageValue';
 import {
   validateApp,
@@ -19,7 +19,7 @@ import {
   validatePlace,
   validatePreflight,
   validateStorage,
-} from '../scaffolder/validate';
+} from '../features/scaffolder/validate';
 import { statefulAppsPlugin } from './plugin';
 
 const LazyClusterNamespacePicker = lazy(() =>
@@ -28,7 +28,7 @@ const LazyClusterNamespacePicker = lazy(() =>
   })),
 );
 const LazyStatefulAppPicker = lazy(() =>
-  import('../scaffolder/StatefulAppPicker').then(module => ({
+  import('../features/scaffolder/StatefulAppPicker').then(module => ({
     default: module.StatefulAppPicker,
   })),
 );
@@ -43,7 +43,7 @@ const LazyStorageClassPicker = lazy(() =>
   })),
 );
 const LazyIdentityPagesPicker = lazy(() =>
-  import('../scaffolder/IdentityPagesPicker').then(module => ({
+  import('../features/scaffolder/IdentityPagesPicker').then(module => ({
     default: module.IdentityPagesPicker,
   })),
 );

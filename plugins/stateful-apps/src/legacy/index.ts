@@ -15,7 +15,7 @@ export {
 } from './formFields';
 export type { PagesValue } from '../scaffolder/PagesValue';
 export type { Place } from '../scaffolder/Place';
-export type { PreflightValue } from '../scaffolder/PreflightOptions';
+export type { PreflightValue } from '../features/scaffolder/values';
 export type { StorageValue } from '../scaffolder/StorageValue';
 export { isStatefulAppsAvailable } from '../isStatefulAppsAvailable';
 export * from '../api';

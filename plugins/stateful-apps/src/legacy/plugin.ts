@@ -49,7 +49,7 @@ export const EntityStatefulContent = statefulAppsPlugin.provide(
   createRoutableExtension({
     name: 'EntityStatefulContent',
     component: () =>
-      import('../components/EntityStateful').then(
+      import('../features/entity/EntityStateful').then(
         module => module.EntityStateful,
       ),
     mountPoint: entityContentRouteRef,
@@ -66,7 +66,7 @@ export const EntityStatefulCard = statefulAppsPlugin.provide(
     name: 'EntityStatefulCard',
     component: {
       lazy: () =>
-        import('../components/StatefulCard').then(
+        import('../features/entity/StatefulCard').then(
           module => module.StatefulCard,
         ),
     },
@@ -83,7 +83,7 @@ export const StatefulTabLink = statefulAppsPlugin.provide(
     name: 'StatefulTabLink',
     component: {
       lazy: () =>
-        import('../components/StatefulTabLink').then(
+        import('../features/entity/StatefulTabLink').then(
           module => module.StatefulTabLink,
         ),
     },

@@ -4,7 +4,7 @@ import {
   normalizeQuantity,
 } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../hooks/useText';
-import { ChoiceSelect } from './ChoiceSelect';
+import { ChoiceSelect } from '../components/ChoiceSelect';
 import { StorageValue } from './StorageValue';
 
 /** How large each claim is, and who may use it at once. */

@@ -2,11 +2,11 @@ import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react
 import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
 import { useText } from '../hooks/useText';
-import { ChoiceSelect } from './ChoiceSelect';
-import { CreateOptionsGate } from './CreateOptionsGate';
-import { NamespaceInput } from './NamespaceInput';
+import { ChoiceSelect } from '../components/ChoiceSelect';
+import { CreateOptionsGate } from '../features/scaffolder/CreateOptionsGate';
+import { NamespaceInput } from '../features/scaffolder/NamespaceInput';
 import { Place } from './Place';
-import { placeFields } from './placeFields';
+import { placeFields } from '../features/scaffolder/ClusterNamespacePicker';
 
 /** The cluster and the namespace in which the reader may create an app. */
 export function ClusterNamespacePicker(

@@ -4,7 +4,7 @@ import { PreflightFinding } from '@stateful-apps/backstage-plugin-common';
 import { ToneIcon } from '../components/ToneIcon';
 import { useToneStyles } from '../components/useToneStyles';
 import { useText } from '../hooks/useText';
-import { Tone } from '../viewModel/Fact';
+import { Tone } from '../model/Fact';
 import { visibleSentence } from '../viewModel/visibleSentence';
 
 const TONES: Record<PreflightFinding['level'], Tone> = {

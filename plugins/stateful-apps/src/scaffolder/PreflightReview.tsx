@@ -3,9 +3,9 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import { useEffect } from 'react';
 import { useText } from '../hooks/useText';
-import { PreflightOptions, PreflightValue } from './PreflightOptions';
-import { PreflightResult } from './PreflightResult';
-import { PreflightState, usePreflight } from './usePreflight';
+import { PreflightOptions, PreflightValue } from '../features/scaffolder/values';
+import { PreflightResult } from '../features/scaffolder/PreflightReview';
+import { PreflightState, usePreflight } from '../features/scaffolder/usePreflight';
 
 const useStyles = makeStyles(
   theme => ({ again: { marginTop: theme.spacing(2), textTransform: 'none' } }),

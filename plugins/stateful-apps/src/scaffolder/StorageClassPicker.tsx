@@ -1,11 +1,11 @@
 import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import Typography from '@material-ui/core/Typography';
 import { useText } from '../hooks/useText';
-import { visibleText } from '../viewModel/visibleText';
-import { CreateOptionsGate } from './CreateOptionsGate';
-import { readPath } from './readPath';
+import { visibleText } from '../model/text';
+import { CreateOptionsGate } from '../features/scaffolder/CreateOptionsGate';
+import { readPath } from '../features/scaffolder/readPath';
 import { StorageOptions, StorageValue } from './StorageValue';
-import { StorageFields } from './StorageFields';
+import { StorageFields } from '../features/scaffolder/StorageClassPicker';
 
 /** Where the data of each identity shall lie, with what each way means for them. */
 export function StorageClassPicker(

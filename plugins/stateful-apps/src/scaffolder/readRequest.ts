@@ -3,8 +3,8 @@ import {
   parseConsulInput,
   parseNginxInput,
 } from '@stateful-apps/backstage-plugin-common';
-import { PreflightOptions } from './PreflightOptions';
-import { readInput } from './readInput';
+import { PreflightOptions } from '../features/scaffolder/values';
+import { readInput } from '../features/scaffolder/readRequest';
 
 /**
  * What the form asks for, read as the action will read it.

@@ -1,8 +1,8 @@
 import { ApiHolder } from '@backstage/core-plugin-api';
 import { translationApiRef } from '@backstage/core-plugin-api/alpha';
 import { asTranslate } from '../asTranslate';
-import { Translate } from '../Translate';
-import { statefulAppsTranslationRef } from '../translation';
+import { Translate } from '../translations/Translate';
+import { statefulAppsTranslationRef } from '../translations/translationRef';
 
 /**
  * The text of the plugin outside of components.

@@ -1,5 +1,5 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 
 /** How much is advised; what advice is, where it was not counted. */
 export function adviceCounts({ advice }: AppView, t: Translate): string {

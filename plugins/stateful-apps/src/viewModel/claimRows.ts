@@ -1,7 +1,7 @@
 import { ClaimView } from '@stateful-apps/backstage-plugin-common';
-import { claimSize } from './claimSize';
-import { Translate } from '../Translate';
-import { visibleText } from './visibleText';
+import { claimSize } from '../model/format';
+import { Translate } from '../translations/Translate';
+import { visibleText } from '../model/text';
 
 /** Claims as rows of text: name, phase, size, class, where. */
 export function claimRows(

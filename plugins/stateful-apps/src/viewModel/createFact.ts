@@ -1,4 +1,4 @@
-import { Fact, FactSource } from './Fact';
+import { Fact, FactSource } from '../model/Fact';
 import { visibleSentence } from './visibleSentence';
 
 /** A plain fact; `more` changes what is special about it. Instants in its words become those of the reader's clock. */

@@ -1,8 +1,8 @@
 import { DrainOrderView } from '@stateful-apps/backstage-plugin-common';
 import { outcomeAppearance } from './outcomeLook';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 import { visibleSentence } from './visibleSentence';
-import { visibleText } from './visibleText';
+import { visibleText } from '../model/text';
 
 /** The nodes to drain, the first one first. */
 export function drainRows(

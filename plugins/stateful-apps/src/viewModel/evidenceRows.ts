@@ -1,6 +1,6 @@
 import { Evidence } from '@stateful-apps/backstage-plugin-common';
 import { formatTime } from './formatTime';
-import { visibleText } from './visibleText';
+import { visibleText } from '../model/text';
 
 /** Facts as rows of text. */
 export function evidenceRows(

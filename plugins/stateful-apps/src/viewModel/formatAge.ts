@@ -1,4 +1,4 @@
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 
 /** A length of time in its largest unit: `40 s`, `3 h`. Less than nothing, as clocks that differ make it, is `0 s`. */
 export function formatAge(milliseconds: number, t: Translate): string {

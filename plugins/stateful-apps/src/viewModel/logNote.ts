@@ -1,6 +1,6 @@
 import { ShownLogEntry } from '../hooks/logs/LogData';
-import { Translate } from '../Translate';
-import { visibleText } from './visibleText';
+import { Translate } from '../translations/Translate';
+import { visibleText } from '../model/text';
 
 /** What an entry says that is no line of a log; nothing for one that is. */
 export function logNote(

@@ -1,6 +1,6 @@
 import { LogSourceView } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
-import { visibleText } from './visibleText';
+import { Translate } from '../translations/Translate';
+import { visibleText } from '../model/text';
 
 const MOST_NAMES = 5;
 

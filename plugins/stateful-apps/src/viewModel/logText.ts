@@ -1,5 +1,5 @@
 import { ShownLogEntry } from '../hooks/logs/LogData';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 import { logNote } from './logNote';
 
 /** Entries as plain text, a line each that begins with its instant in UTC. */

@@ -1,6 +1,6 @@
 import { MemberView } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
-import { visibleText } from './visibleText';
+import { Translate } from '../translations/Translate';
+import { visibleText } from '../model/text';
 
 /** Members as rows of text, in the order of the columns of `consul members`. */
 export function memberRows(

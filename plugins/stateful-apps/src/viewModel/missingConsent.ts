@@ -1,5 +1,5 @@
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 
 /** What somebody still has to give before a plan is carried out, in one sentence; empty once all is there. */
 export function missingConsent(

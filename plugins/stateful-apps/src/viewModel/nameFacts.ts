@@ -3,9 +3,9 @@ import {
   dnsNameOf,
   IdentityView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Fact } from './Fact';
+import { Fact } from '../model/Fact';
 import { createFact } from './createFact';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 
 /** Under which name an identity can be reached, and whether it can. */
 export function nameFacts(

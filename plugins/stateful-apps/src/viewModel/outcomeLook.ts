@@ -1,6 +1,6 @@
 import { ForecastOutcome } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from './Fact';
-import { Translate } from '../Translate';
+import { Tone } from '../model/Fact';
+import { Translate } from '../translations/Translate';
 
 const TONES: Record<ForecastOutcome, Tone> = {
   unaffected: 'good',

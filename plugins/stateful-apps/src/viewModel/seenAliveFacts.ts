@@ -1,7 +1,7 @@
 import { IdentityView } from '@stateful-apps/backstage-plugin-common';
-import { Fact } from './Fact';
+import { Fact } from '../model/Fact';
 import { createFact } from './createFact';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 
 /** Which servers see the member of an identity alive; servers that were not asked are left out. */
 export function seenAliveFacts(

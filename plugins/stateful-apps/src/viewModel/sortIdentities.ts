@@ -1,5 +1,5 @@
 import { isWorse } from '@stateful-apps/backstage-plugin-common';
-import { BoardAspect, IdentityModel } from './boardModel';
+import { BoardAspect, IdentityModel } from '../features/board/model/board';
 
 /** What a turned board can be sorted by. */
 export type IdentityOrder = 'identity' | 'state' | BoardAspect;

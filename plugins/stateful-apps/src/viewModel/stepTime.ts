@@ -1,6 +1,6 @@
 import { formatAge } from './formatAge';
-import { StepModel } from './stepModel';
-import { Translate } from '../Translate';
+import { StepModel } from '../model/step';
+import { Translate } from '../translations/Translate';
 
 /**
  * How long something still takes, or takes already, in words; empty where no

@@ -2,7 +2,7 @@ import {
   AppSummary,
   decodeIdentityStates,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 import { sentenceAfter } from './sentenceAfter';
 import { stateAppearance } from './stateLook';
 

@@ -3,10 +3,10 @@ import {
   escapeMarkdown,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../Translate';
+import { Translate } from '../translations/Translate';
 import { stateAppearance } from './stateLook';
-import { entrySubject, entrySentence } from './timelineModel';
-import { visibleText } from './visibleText';
+import { entrySubject, entrySentence } from '../features/timeline/model';
+import { visibleText } from '../model/text';
 
 /** A timeline as a document, the oldest first, as a post-mortem tells it. */
 export function timelineMarkdown(

@@ -1,5 +1,5 @@
 import { formatTime } from './formatTime';
-import { visibleText } from './visibleText';
+import { visibleText } from '../model/text';
 
 const INSTANT = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
 

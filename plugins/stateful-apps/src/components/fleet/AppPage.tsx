@@ -1,10 +1,10 @@
 import { Content, ContentHeader, Link } from '@backstage/core-components';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useParams } from 'react-router-dom';
-import { useStatefulApp } from '../../hooks/useStatefulApp';
+import { useStatefulApp } from '../../hooks/useStatefulApp.part';
 import { useText } from '../../hooks/useText';
-import { AppBoard } from '../AppBoard';
-import { AppOwner } from './AppOwner';
+import { AppBoard } from '../../features/app/AppBoard';
+import { AppOwner } from '../../features/fleet/AppPage';
 import { OpenManual } from '../../features/manual/ReasonLink';
 
 /** The board of one app by its address, whether or not an entity claims it. */

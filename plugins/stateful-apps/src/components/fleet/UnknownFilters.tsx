@@ -1,9 +1,9 @@
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
-import { UnknownFilter } from '../../hooks/useFleetFilters';
+import { UnknownFilter } from '../../features/fleet/useFleetFilters';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 
 const useStyles = makeStyles(
   theme => ({ root: { marginBottom: theme.spacing(1) } }),

@@ -5,10 +5,10 @@ import {
 } from '@backstage/plugin-kubernetes-react';
 import Typography from '@material-ui/core/Typography';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { useKubernetesRead } from '../../hooks/useKubernetesRead';
+import { useKubernetesRead } from '../../features/inspect/useKubernetesRead';
 import { useText } from '../../hooks/useText';
-import { IdentityModel } from '../../viewModel/boardModel';
-import { eventsModel } from '../../viewModel/eventsModel';
+import { IdentityModel } from '../../features/board/model/board';
+import { eventsModel } from '../../features/inspect/model';
 import { InspectFailed } from './InspectFailed';
 
 /** The events of an identity's pod, also of one that is gone. */

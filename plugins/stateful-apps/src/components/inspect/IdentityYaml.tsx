@@ -1,7 +1,7 @@
 import { Progress } from '@backstage/core-components';
 import { ManifestYaml } from '@backstage/plugin-kubernetes-react';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { useKubernetesRead } from '../../hooks/useKubernetesRead';
+import { useKubernetesRead } from '../../features/inspect/useKubernetesRead';
 import { useSnippetStyles } from '../useSnippetStyles';
 import { InspectFailed } from './InspectFailed';
 

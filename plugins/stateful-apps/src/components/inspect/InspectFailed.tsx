@@ -1,8 +1,8 @@
 import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../viewModel/visibleText';
-import { Inspected } from '../InspectButtons';
+import { visibleText } from '../../model/text';
+import { Inspected } from '../../features/board/InspectButtons';
 
 /** What of a pod could not be read, why, and what it needs. */
 export function InspectFailed(props: {

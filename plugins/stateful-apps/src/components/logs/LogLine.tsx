@@ -5,7 +5,7 @@ import { useText } from '../../hooks/useText';
 import { formatLogTime } from '../../viewModel/formatLogTime';
 import { logNote } from '../../viewModel/logNote';
 import { textAfterTime } from '../../viewModel/textAfterTime';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { toneColor } from '../useToneStyles';
 
 const useStyles = makeStyles(

@@ -1,5 +1,5 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { PlacedIdentity } from '../../viewModel/placesModel';
+import { PlacedIdentity } from '../../features/placement/model';
 import { toneColor } from '../useToneStyles';
 
 const useStyles = makeStyles(

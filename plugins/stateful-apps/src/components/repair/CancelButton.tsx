@@ -10,7 +10,7 @@ import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/saidBy';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 
 const useStyles = makeStyles(
   { root: { textTransform: 'none' }, note: { fontSize: '0.8125rem' } },

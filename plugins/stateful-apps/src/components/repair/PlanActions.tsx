@@ -3,7 +3,7 @@ import DialogActions from '@material-ui/core/DialogActions';
 import { makeStyles } from '@material-ui/core/styles';
 import { useText } from '../../hooks/useText';
 import { toneColor } from '../useToneStyles';
-import { Approval } from './useApproval';
+import { Approval } from '../../features/repair/useApproval';
 
 const useStyles = makeStyles(
   theme => ({

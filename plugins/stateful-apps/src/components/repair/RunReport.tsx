@@ -5,7 +5,7 @@ import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
 import { useText } from '../../hooks/useText';
 import { saveFile } from '../saveFile';
 import { TextButton } from '../TextButton';
-import { Collapsible } from '../Unfold';
+import { Collapsible } from '../Collapsible';
 
 const useStyles = makeStyles(
   theme => ({

@@ -4,8 +4,8 @@ import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { useOpenRepair } from '../../hooks/useOpenRepair';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
-import { repairName } from '../../viewModel/repairName';
-import { visibleText } from '../../viewModel/visibleText';
+import { repairName } from '../../features/repair/model/repairName';
+import { visibleText } from '../../model/text';
 import { ToneIcon } from '../ToneIcon';
 import { useToneStyles } from '../useToneStyles';
 

@@ -2,10 +2,10 @@ import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
 import { useState } from 'react';
 import { useText } from '../../hooks/useText';
-import { RepairModel } from '../../viewModel/repairModel';
-import { CopyBlock } from '../advice/CopyBlock';
+import { RepairModel } from '../../features/repair/model/plan';
+import { CopyBlock } from '../Copy';
 import { ToneIcon } from '../ToneIcon';
-import { Collapsible } from '../Unfold';
+import { Collapsible } from '../Collapsible';
 import { toneColor, useToneStyles } from '../useToneStyles';
 
 const useStyles = makeStyles(

@@ -1,9 +1,9 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useServerViews } from '../../hooks/useServerViews';
 import { useText } from '../../hooks/useText';
-import { AsyncContent } from '../Answered';
+import { AsyncContent } from '../AsyncContent';
 import { Section } from '../Section';
-import { ServerComparison } from './SideBySide';
+import { ServerComparison } from '../../features/serverViews/ServerViews';
 
 /** What each Consul server says for itself. */
 export function ServerViews({ view }: { view: AppView }) {

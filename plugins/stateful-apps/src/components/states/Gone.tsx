@@ -3,7 +3,7 @@ import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 
 /** The app is not there, be it that it is no more or that nobody saw it. */
 export function AppGone(props: {

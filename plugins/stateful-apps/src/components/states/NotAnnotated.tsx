@@ -8,7 +8,7 @@ import {
 import { InvalidAnnotation } from '../../features/entity/InvalidAnnotation';
 import { useText } from '../../hooks/useText';
 import { useSnippetStyles } from '../useSnippetStyles';
-import { StateMessage } from './StateMessage';
+import { StateMessage } from '../StateMessage';
 
 /** The entity names no StatefulSet: the line to add. */
 export function NotAnnotated(props: { entity: Entity }) {

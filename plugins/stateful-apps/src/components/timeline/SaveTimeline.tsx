@@ -5,10 +5,10 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/saidBy';
-import { loadTimeline } from '../../hooks/loadTimeline';
+import { loadTimeline } from '../../features/timeline/useTimeline';
 import { useText } from '../../hooks/useText';
 import { timelineMarkdown } from '../../viewModel/timelineMarkdown';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { saveFile } from '../saveFile';
 import { TextButton } from '../TextButton';
 

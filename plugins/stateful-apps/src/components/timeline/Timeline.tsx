@@ -1,7 +1,7 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
 import { Section } from '../Section';
-import { TimelineList } from './TimelineList';
+import { TimelineList } from '../../features/timeline/Timeline';
 
 /** What happened to the app. */
 export function Timeline({ view }: { view: AppView }) {

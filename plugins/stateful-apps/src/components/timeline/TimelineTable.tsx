@@ -1,9 +1,9 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { useText } from '../../hooks/useText';
-import { TimelineModel } from '../../viewModel/timelineModel';
+import { TimelineModel } from '../../features/timeline/model';
 import { toneColor } from '../useToneStyles';
 import { useFactNavigation } from '../useFactNavigation';
-import { TimelineRow } from './TimelineRow';
+import { TimelineRow } from '../../features/timeline/TimelineTable';
 
 const useStyles = makeStyles(
   theme => ({

@@ -6,10 +6,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { FormEvent, useId, useState } from 'react';
 import { useText } from '../../hooks/useText';
-import { ChoiceSelect } from '../../scaffolder/ChoiceSelect';
+import { ChoiceSelect } from '../ChoiceSelect';
 import { draftQuestion, firstDraft } from '../../viewModel/draftQuestion';
-import { ForecastAnswer } from './ForecastAnswer';
-import { ScenarioFields } from './QuestionDetails';
+import { ForecastAnswer } from '../../features/forecast/ForecastAnswer';
+import { ScenarioFields } from '../../features/forecast/ScenarioForm';
 
 const TYPES: ReadonlyArray<ForecastQuestion['type']> = [
   'lose-pods',

@@ -2,8 +2,8 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../../hooks/useText';
 import { Section } from '../Section';
-import { Collapsible } from '../Unfold';
-import { DrainOrder } from './DrainOrder';
+import { Collapsible } from '../Collapsible';
+import { DrainOrder } from '../../features/forecast/WhatIf';
 import { ScenarioForm } from './Questions';
 
 const useStyles = makeStyles(

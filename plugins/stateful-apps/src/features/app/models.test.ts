@@ -2,7 +2,7 @@ import { appView, consulView } from '../../__testUtils__/appView';
 import { t } from '../../__testUtils__/englishText';
 import { NOW } from '../../__testUtils__/now';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
-import { boardModel } from '../../viewModel/boardModel';
+import { boardModel } from '../board/model/board';
 import { overviewModel } from '../board/overviewModel';
 import { retentionFacts, volumeRows } from '../volumes/model';
 import { stripModel } from './stripModel';

@@ -3,11 +3,11 @@ import {
   BackupStatus,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../Translate';
-import { Tone } from '../../viewModel/Fact';
+import { Translate } from '../../translations/Translate';
+import { Tone } from '../../model/Fact';
 import { formatAge } from '../../viewModel/formatAge';
-import { survivalText } from '../../viewModel/survivalText';
-import { SURVIVAL_TONES } from '../../viewModel/volumeFacts';
+import { survivalText } from '../../model/appearance';
+import { SURVIVAL_TONES } from '../board/model/volumes';
 import { SubTab } from './subTabs';
 
 /** One entry of the summary strip. */

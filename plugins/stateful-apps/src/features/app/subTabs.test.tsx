@@ -8,9 +8,9 @@ import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
-import { EntityStateful } from '../../components/EntityStateful';
-import { Fleet } from '../../components/fleet/Fleet';
-import { writeOpenRepair } from '../../hooks/openRepair';
+import { EntityStateful } from '../entity/EntityStateful';
+import { Fleet } from '../fleet/Fleet';
+import { writeOpenRepair } from '../repair/useOpenRepair';
 
 const server = setupServer();
 registerMswTestHooks(server);

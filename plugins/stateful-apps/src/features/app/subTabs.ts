@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { writeOpenRepair } from '../../hooks/openRepair';
+import { writeOpenRepair } from '../repair/useOpenRepair';
 import { useSupportsBackups } from '../backups/useBackups';
 
 const SUB_TABS = [

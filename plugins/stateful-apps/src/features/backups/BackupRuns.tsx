@@ -2,7 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { BackupRun } from '@stateful-apps/backstage-plugin-common';
 import { useContext } from 'react';
 import { SmallTable } from '../../components/SmallTable';
-import { Collapsible } from '../../components/Unfold';
+import { Collapsible } from '../../components/Collapsible';
 import { toneColor } from '../../components/useToneStyles';
 import { ServerClock } from '../../hooks/ServerClock';
 import { useNow } from '../../hooks/useNow';

@@ -10,11 +10,11 @@ import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Tone } from '../../viewModel/Fact';
+import { Tone } from '../../model/Fact';
 import { formatBytes } from '../../viewModel/formatBytes';
 import { formatTime } from '../../viewModel/formatTime';
 import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { BackupActions } from './useBackupActions';
 import { useBackupStyles } from './useBackupStyles';
 

@@ -9,10 +9,10 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FakeBackups } from '../../__testUtils__/FakeBackups';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../../components/EntityStateful';
-import { Fleet } from '../../components/fleet/Fleet';
+import { EntityStateful } from '../entity/EntityStateful';
+import { Fleet } from '../fleet/Fleet';
 import { saveFile } from '../../components/saveFile';
-import { StatefulCard } from '../../components/StatefulCard';
+import { StatefulCard } from '../entity/StatefulCard';
 import { BackupsPanel } from './BackupsPanel';
 import { openTab } from '../../__testUtils__/subTabs';
 

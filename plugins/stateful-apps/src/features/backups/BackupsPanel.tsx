@@ -18,7 +18,7 @@ import { formatAge } from '../../viewModel/formatAge';
 import { formatBytes } from '../../viewModel/formatBytes';
 import { formatTime } from '../../viewModel/formatTime';
 import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
 import { CompareDialog } from './CompareDialog';

@@ -16,10 +16,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
-import { AsyncContent } from '../../components/Answered';
+import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
-import { repairName } from '../../viewModel/repairName';
+import { repairName } from '../repair/model/repairName';
 import { KeyChanges } from './KeyChanges';
 import { cleanPrefix, fitsOneRestore } from './model';
 import { useBackupDiff } from './useBackups';

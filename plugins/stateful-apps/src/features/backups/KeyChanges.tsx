@@ -7,7 +7,7 @@ import { TextButton } from '../../components/TextButton';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { decodeValue } from './model';
 import { useBackupStyles } from './useBackupStyles';
 

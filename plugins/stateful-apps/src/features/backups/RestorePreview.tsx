@@ -8,10 +8,10 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useId } from 'react';
-import { AsyncContent } from '../../components/Answered';
+import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../viewModel/formatTime';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 import { KeyChanges } from './KeyChanges';
 import { commonPrefix, narrowDiff } from './model';
 import { useBackupDiff } from './useBackups';

@@ -3,7 +3,7 @@ import {
   backupView,
   restorePlanView,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { readOpenRepair, writeOpenRepair } from '../../hooks/openRepair';
+import { readOpenRepair, writeOpenRepair } from '../repair/useOpenRepair';
 import {
   canUndo,
   commonPrefix,

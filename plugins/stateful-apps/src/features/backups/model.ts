@@ -7,8 +7,8 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { repairQuery } from '../../api/repairQuery';
-import { Translate } from '../../Translate';
-import { Tone } from '../../viewModel/Fact';
+import { Translate } from '../../translations/Translate';
+import { Tone } from '../../model/Fact';
 import { formatAge } from '../../viewModel/formatAge';
 
 /** The keys travel in the page's URL and the plan's, and proxies commonly refuse more than 8 KiB. */

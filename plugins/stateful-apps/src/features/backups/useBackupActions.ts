@@ -10,7 +10,7 @@ import { BackupsApi, statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/saidBy';
 import { saveFile } from '../../components/saveFile';
 import { useText } from '../../hooks/useText';
-import { Translate } from '../../Translate';
+import { Translate } from '../../translations/Translate';
 import { visibleSentence } from '../../viewModel/visibleSentence';
 
 interface Attempt {

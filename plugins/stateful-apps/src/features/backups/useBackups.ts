@@ -8,7 +8,7 @@ import {
 import { useCallback, useReducer } from 'react';
 import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { QueryResult, useAppQuery } from '../../hooks/useAnswer';
+import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 
 const BUSY_POLL_MS = 1_000;
 /** Other users' rehearsals and the next scheduled run do not show in the app's stream. */

@@ -1,7 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { FactList } from '../../components/FactList';
 import { toneColor } from '../../components/useToneStyles';
-import { Fact } from '../../viewModel/Fact';
+import { Fact } from '../../model/Fact';
 
 const useStyles = makeStyles(
   theme => ({

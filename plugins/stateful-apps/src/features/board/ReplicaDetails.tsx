@@ -2,7 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { FactList } from '../../components/FactList';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
-import { BoardModel, IdentityModel } from '../../viewModel/boardModel';
+import { BoardModel, IdentityModel } from './model/board';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,10 +1,10 @@
-import { Translate } from '../../Translate';
+import { Translate } from '../../translations/Translate';
 import {
   BoardAspect,
   BoardModel,
   IdentityModel,
-} from '../../viewModel/boardModel';
-import { Fact } from '../../viewModel/Fact';
+} from './model/board';
+import { Fact } from '../../model/Fact';
 
 const ROW_ORDER: BoardAspect[] = [
   'member',

@@ -1,11 +1,11 @@
 import { Entity } from '@backstage/catalog-model';
 import { CodeSnippet } from '@backstage/core-components';
 import Typography from '@material-ui/core/Typography';
-import { StateMessage } from '../../components/states/StateMessage';
+import { StateMessage } from '../../components/StateMessage';
 import { useSnippetStyles } from '../../components/useSnippetStyles';
 import { useText } from '../../hooks/useText';
-import { entityAnnotations } from '../../viewModel/entityAnnotations';
-import { visibleText } from '../../viewModel/visibleText';
+import { entityAnnotations } from './model';
+import { visibleText } from '../../model/text';
 
 /** Replaces the empty states if an annotation has an error, because no lookup could succeed. */
 export function InvalidAnnotation(props: { entity: Entity; errors: string[] }) {

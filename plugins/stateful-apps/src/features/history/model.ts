@@ -5,11 +5,11 @@ import {
   TrendEvent,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../Translate';
+import { Translate } from '../../translations/Translate';
 import { formatAge } from '../../viewModel/formatAge';
 import { formatTime } from '../../viewModel/formatTime';
 import { stateAppearance } from '../../viewModel/stateLook';
-import { visibleText } from '../../viewModel/visibleText';
+import { visibleText } from '../../model/text';
 
 /** A period or an event that the cursor can stop at. A period without a state was not observed. */
 export interface LaneItem {

@@ -12,9 +12,9 @@ import { ReactNode, useCallback } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { AsyncContent } from '../../components/Answered';
+import { AsyncContent } from '../../components/AsyncContent';
 import { Section } from '../../components/Section';
-import { useAppQuery } from '../../hooks/useAnswer';
+import { useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
 
 const RANGES: readonly TrendRange[] = ['1h', '24h', '7d'];

@@ -7,7 +7,7 @@ import { Section } from '../../components/Section';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Fact } from '../../viewModel/Fact';
+import { Fact } from '../../model/Fact';
 import { retentionFacts, VolumeRow, volumeRows } from './model';
 
 const COLUMNS = [

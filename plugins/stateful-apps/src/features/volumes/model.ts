@@ -3,11 +3,11 @@ import {
   IdentityView,
   VolumeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../Translate';
-import { claimSize } from '../../viewModel/claimSize';
-import { Fact } from '../../viewModel/Fact';
-import { visibleText } from '../../viewModel/visibleText';
-import { volumeFacts } from '../../viewModel/volumeFacts';
+import { Translate } from '../../translations/Translate';
+import { claimSize } from '../../model/format';
+import { Fact } from '../../model/Fact';
+import { visibleText } from '../../model/text';
+import { volumeFacts } from '../board/model/volumes';
 
 /** One row of the Volumes table. */
 export interface VolumeRow {

@@ -1,4 +1,4 @@
-import { SendTime } from './LiveSource';
+import { SendTime } from '../../live/LiveSource';
 
 /**
  * When the backend sent data, and how old they were then. Both instants are of

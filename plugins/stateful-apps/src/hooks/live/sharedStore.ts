@@ -1,5 +1,5 @@
-import { LiveStore, LiveStoreOptions } from './LiveStore';
-import { StreamSlots } from './StreamSlots';
+import { LiveStore, LiveStoreOptions } from '../../live/LiveStore';
+import { StreamSlots } from '../../live/StreamSlots';
 
 /** Without HTTP/2 a browser has six connections per host, and what is clicked needs some. */
 const MOST_STREAMS = 4;

@@ -8,7 +8,7 @@ import { statefulAppsApiRef } from '../../api';
 import { LiveState } from '../live/LiveState';
 import { sharedStore } from '../live/sharedStore';
 import { LogData } from './LogData';
-import { logSource } from './logSource';
+import { logSource } from '../../features/logs/useLogs';
 
 /** The logs of an app, live; `previous` are those before the last restart of each container. */
 export function useLogs(ref: AppRef, previous: boolean): LiveState<LogData> {

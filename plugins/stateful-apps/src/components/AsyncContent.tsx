@@ -1,0 +1,68 @@
+import { Progress } from '@backstage/core-components';
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import { ReactNode } from 'react';
+import { errorMessage } from '../api/saidBy';
+import { QueryResult } from '../hooks/useAppQuery';
+import { useText } from '../hooks/useText';
+import { formatTime } from '../viewModel/formatTime';
+import { visibleText } from '../model/text';
+
+const useStyles = makeStyles(
+  theme => ({ alert: { margin: theme.spacing(1, 0) } }),
+  { name: 'StatefulAppsAnswered' },
+);
+
+/** What was asked for, once it is there; until then, or where it fails, that. The last answer stays below a later failure. */
+export function AsyncContent<TValue extends { asOf: string }>(props: {
+  answer: QueryResult<TValue>;
+  /** Whose messages say what is loading or failed. */
+  of:
+    | 'advice'
+    | 'backups.diff'
+    | 'repair'
+    | 'serverViews'
+    | 'timeline'
+    | 'trends'
+    | 'whatIf';
+  children: (value: TValue) => ReactNode;
+}) {
+  const { answer, of, children } = props;
+  const { value, error, isLoading, retry } = answer;
+  const classes = useStyles();
+  const t = useText();
+  if (!value && !error) {
+    return (
+      <div role="status" aria-label={t(`${of}.loading`)}>
+        <Progress />
+      </div>
+    );
+  }
+  const message = error ? visibleText(errorMessage(error)) : '';
+  return (
+    <>
+      {error && (
+        <Alert
+          className={classes.alert}
+          severity={value ? 'warning' : 'error'}
+          action={
+            <Button
+              color="inherit"
+              size="small"
+              disabled={isLoading}
+              onClick={retry}
+            >
+              {t('failed.retry')}
+            </Button>
+          }
+        >
+          {value
+            ? t(`${of}.stale`, { message, time: formatTime(value.asOf) })
+            : t(`${of}.failed`, { message })}
+        </Alert>
+      )}
+      {value && children(value)}
+    </>
+  );
+}

@@ -1,0 +1,208 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { advise, AdviceView } from '@stateful-apps/backstage-plugin-common';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { act, screen, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { NOW } from '../../__testUtils__/now';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { EntityStateful } from '../entity/EntityStateful';
+import { openTab } from '../../__testUtils__/subTabs';
+
+/** What the backend says about the course's Consul without volumes. */
+function recorded(): AdviceView {
+  return { ...advise(loadFixture('consul-no-volume')), asOf: NOW };
+}
+
+describe('Advice', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+
+  async function show(options: Partial<FakeBackend> = {}) {
+    const view = consulView(3, { advice: { high: 1, medium: 3, low: 2 } });
+    const backend = Object.assign(new FakeBackend([view]), options);
+    server.use(...backend.handlers);
+    const { container } = renderWithBackend(<EntityStateful />, {
+      entity: consulEntity,
+    });
+    const tab = await screen.findByRole('tab', { name: /^Recommendations/ });
+    return { backend, container, tab, view };
+  }
+
+  async function open(options: Partial<FakeBackend> = {}) {
+    const shown = await show(options);
+    await openTab('Recommendations');
+    const section = screen.getByRole('region', { name: 'Recommendations' });
+    return { ...shown, section };
+  }
+
+  it('counts, and asks for nothing before its sub-tab is opened', async () => {
+    const { backend, tab } = await show({ advice: recorded() });
+    expect(tab).toHaveTextContent('Recommendations (6)');
+    expect(screen.getByText('1 high, 3 medium, 2 low')).toBeVisible();
+    expect(backend.adviceAsked).toBe(0);
+  });
+
+  it('tells of each what it may cost, what to do and where', async () => {
+    const { backend, container, section } = await open({ advice: recorded() });
+    const entry = (
+      await within(section).findByText(/lies on no volume/)
+    ).closest('li')!;
+    expect(backend.adviceAsked).toBe(1);
+    expect(entry).toHaveTextContent(/^High\./);
+    expect(entry).toHaveTextContent(/Risk.*lose the quorum/);
+    expect(entry).toHaveTextContent(/Fix.*Give each identity a claim/);
+    expect(entry).toHaveTextContent(
+      /WhereIn StatefulSet common-fixtures\/consul/,
+    );
+    await user.click(within(entry).getByRole('button', { name: /^Evidence/ }));
+    expect(
+      within(entry).getByRole('cell', { name: 'spec.volumeClaimTemplates' }),
+    ).toBeInTheDocument();
+    await expectNoViolations(container);
+  });
+
+  it('gives the change to copy, by keyboard too', async () => {
+    const { container, section } = await open({ advice: recorded() });
+    const entry = (
+      await within(section).findByText(/No PodDisruptionBudget covers/)
+    ).closest('li')!;
+    const button = within(entry).getByRole('button', {
+      name: 'Show the patch',
+    });
+    button.focus();
+    await user.keyboard('{Enter}');
+    expect(entry).toHaveTextContent(
+      'New object PodDisruptionBudget common-fixtures/consul',
+    );
+    expect(entry).toHaveTextContent(
+      'kubectl -n common-fixtures apply -f advice.yaml',
+    );
+    const copied = jest.fn();
+    document.execCommand = jest.fn(() => {
+      copied(document.getSelection()?.toString());
+      return true;
+    });
+    await user.tab();
+    expect(document.activeElement).toHaveAccessibleName(
+      'Copy the YAML of “No PodDisruptionBudget covers the pods.”',
+    );
+    await user.keyboard('{Enter}');
+    expect(copied.mock.calls[0][0]).toMatch(
+      /^apiVersion: policy\/v1\nkind: PodDisruptionBudget\n/,
+    );
+    await expectNoViolations(container);
+  });
+
+  it('says when a change has the object made anew', async () => {
+    const { section } = await open({ advice: recorded() });
+    const entry = (
+      await within(section).findByText(/lies on no volume/)
+    ).closest('li')!;
+    await user.click(
+      within(entry).getByRole('button', { name: 'Show the patch' }),
+    );
+    expect(entry).toHaveTextContent(/Kubernetes rejects this change/);
+    expect(entry).toHaveTextContent(
+      /> after\.yaml && kubectl replace --force --cascade=orphan/,
+    );
+  });
+
+  it('says that it loads', async () => {
+    const { backend, container } = await show({ advice: recorded() });
+    backend.isSilent = true;
+    await openTab('Recommendations');
+    expect(
+      await screen.findByRole('status', { name: 'Loading recommendations' }),
+    ).toBeInTheDocument();
+    await expectNoViolations(container);
+  });
+
+  it('says that there is nothing to advise only when all was looked at', async () => {
+    const { section } = await open();
+    expect(
+      await within(section).findByText(/^No recommendations\. All checks ran/),
+    ).toBeInTheDocument();
+    expect(section).not.toHaveTextContent('Skipped checks');
+  });
+
+  it('names what could not be looked at, and why', async () => {
+    const why =
+      'Not known whether there is a disruption budget: poddisruptionbudgets may not be read (missing verb list).';
+    const { container, section } = await open({
+      advice: {
+        items: [],
+        notChecked: [{ reason: 'NoDisruptionBudget', why }],
+        asOf: NOW,
+      },
+    });
+    expect(await within(section).findByText(why)).toBeInTheDocument();
+    expect(section).toHaveTextContent(
+      'No recommendations from the checks that ran.',
+    );
+    await expectNoViolations(container);
+  });
+
+  it('says whose source the changes belong in', async () => {
+    const { section } = await open({
+      advice: { ...recorded(), source: { tool: 'Argo CD', name: 'shop' } },
+    });
+    expect(
+      await within(section).findByText(
+        /Argo CD manages these objects \(shop\)/,
+      ),
+    ).toBeInTheDocument();
+  });
+
+  it('says what failed, and tries again when asked', async () => {
+    const { backend, container, section } = await open({
+      advice: recorded(),
+      adviceFailure: { status: 500, name: 'Error', message: 'out of memory' },
+    });
+    expect(await within(section).findByRole('alert')).toHaveTextContent(
+      'The recommendations could not be loaded: out of memory',
+    );
+    await expectNoViolations(container);
+    backend.adviceFailure = undefined;
+    await user.click(screen.getByRole('button', { name: 'Try again' }));
+    expect(
+      await within(section).findByText(/lies on no volume/),
+    ).toBeInTheDocument();
+    expect(within(section).queryByRole('alert')).not.toBeInTheDocument();
+  });
+
+  it('asks again when the app changes, and keeps the last where that fails', async () => {
+    const { backend, section, view } = await open({ advice: recorded() });
+    await within(section).findByText(/lies on no volume/);
+    await backend.streamOpened();
+    backend.adviceFailure = { status: 503, name: 'Error', message: 'down' };
+    const changed = {
+      ...view,
+      revision: 2,
+      advice: { high: 0, medium: 3, low: 2 },
+    };
+    await act(async () =>
+      backend.send({ type: 'view', revision: 2, view: changed }),
+    );
+    expect(await within(section).findByRole('alert')).toHaveTextContent(
+      /could not be refreshed: down\. Showing data from/,
+    );
+    expect(section).toHaveTextContent(/lies on no volume/);
+    expect(section).toHaveTextContent('0 high, 3 medium, 2 low');
+  });
+
+  it('shows hostile text as text', async () => {
+    const advice = recorded();
+    advice.items[0].sentence = '<img src=x onerror=alert(1)> \u202Egnp.exe';
+    await open({ advice });
+    expect(
+      await screen.findByText(/<img src=x onerror=alert\(1\)> ⟨U\+202E⟩gnp/),
+    ).toBeInTheDocument();
+    expect(document.querySelector('img[src="x"]')).toBeNull();
+  });
+});

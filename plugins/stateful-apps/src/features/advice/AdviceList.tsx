@@ -1,0 +1,84 @@
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import { AdviceView, AppView } from '@stateful-apps/backstage-plugin-common';
+import { useAdvice } from '../../hooks/useAdvice';
+import { useText } from '../../hooks/useText';
+import { adviceModel } from './model';
+import { formatTime } from '../../viewModel/formatTime';
+import { visibleSentence } from '../../viewModel/visibleSentence';
+import { visibleText } from '../../model/text';
+import { AsyncContent } from '../../components/AsyncContent';
+import { AdviceEntry } from './AdviceEntry';
+
+const useStyles = makeStyles(
+  theme => ({
+    list: { listStyle: 'none', margin: 0, padding: 0 },
+    alert: { margin: theme.spacing(1, 0) },
+    notChecked: { margin: 0, paddingLeft: theme.spacing(2.5) },
+  }),
+  { name: 'StatefulAppsAdviceList' },
+);
+
+/** The advice itself, with what could not be looked at and why. */
+export function AdviceList(props: { view: AppView }) {
+  const { ref: app, advice, set, notLive } = props.view;
+  // What can change it: how much there is, the set itself, and what can be read.
+  const mark = JSON.stringify([
+    advice,
+    set.updateRevision ?? set.currentRevision,
+    set.replicas,
+    notLive.map(({ resource, state }) => [resource, state]),
+  ]);
+  return (
+    <AsyncContent answer={useAdvice(app, mark)} of="advice">
+      {found => <Found advice={found} />}
+    </AsyncContent>
+  );
+}
+
+function Found({ advice }: { advice: AdviceView }) {
+  const classes = useStyles();
+  const t = useText();
+  const { items, notChecked, source, asOf } = advice;
+  return (
+    <>
+      {source && (
+        <Alert className={classes.alert} severity="info">
+          {t('advice.source', {
+            tool: source.tool,
+            name: visibleText(source.name),
+          })}
+        </Alert>
+      )}
+      <Typography variant="body2" color="textSecondary">
+        {t('advice.asOf', { time: formatTime(asOf) })}
+      </Typography>
+      {items.length === 0 ? (
+        <Typography variant="body2">
+          {t(notChecked.length > 0 ? 'advice.noneOfChecked' : 'advice.none')}
+        </Typography>
+      ) : (
+        <ul className={classes.list}>
+          {adviceModel(advice, t).map(({ key, ...entry }) => (
+            <AdviceEntry key={key} entry={{ key, ...entry }} />
+          ))}
+        </ul>
+      )}
+      {notChecked.length > 0 && (
+        <>
+          <Typography variant="subtitle2" component="h4">
+            {t('advice.notChecked')}
+          </Typography>
+          <ul className={classes.notChecked}>
+            {notChecked.map(({ reason, why }) => (
+              <Typography key={reason} component="li" variant="body2">
+                {visibleSentence(why)}
+              </Typography>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+import {
+  AdviceItem,
+  AdviceSeverity,
+  AdviceView,
+} from '@stateful-apps/backstage-plugin-common';
+import { commandBlock } from '../../viewModel/commandBlock';
+import { Tone } from '../../model/Fact';
+import { evidenceRows } from '../../viewModel/evidenceRows';
+import { Translate } from '../../translations/Translate';
+import { visibleText } from '../../model/text';
+
+/** One piece of advice, ready to be shown. */
+export interface AdviceEntryModel {
+  key: string;
+  tone: Tone;
+  word: string;
+  sentence: string;
+  risk: string;
+  remedy: string;
+  where: string;
+  evidence: ReturnType<typeof evidenceRows>;
+  patch?: { hint: string; remakes: boolean; yaml: string };
+  /** One script. */
+  commands?: string;
+}
+
+const TONES: Record<AdviceSeverity, Tone> = {
+  high: 'bad',
+  medium: 'warn',
+  low: 'quiet',
+};
+
+function patchModel(
+  { type, object, remakes, yaml }: NonNullable<AdviceItem['patch']>,
+  t: Translate,
+) {
+  const name = visibleText(
+    [
+      object.kind,
+      [object.namespace, object.name].filter(Boolean).join('/'),
+    ].join(' '),
+  );
+  return {
+    hint: t(`advice.patchHint.${type}`, { object: name }),
+    remakes,
+    yaml,
+  };
+}
+
+/** What is advised, as text. */
+export function adviceModel(
+  { items, asOf }: AdviceView,
+  t: Translate,
+): AdviceEntryModel[] {
+  return items.map(item => ({
+    key: item.reason,
+    tone: TONES[item.severity],
+    word: t(`advice.severity.${item.severity}`),
+    sentence: visibleText(item.sentence),
+    risk: visibleText(item.risk),
+    remedy: visibleText(item.remedy),
+    where: visibleText(item.where),
+    evidence: evidenceRows(item.evidence, asOf),
+    ...(item.patch && { patch: patchModel(item.patch, t) }),
+    ...(item.commands && { commands: commandBlock(item.commands) }),
+  }));
+}

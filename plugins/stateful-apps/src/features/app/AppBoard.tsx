@@ -1,0 +1,165 @@
+import Paper from '@material-ui/core/Paper';
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  AppRef,
+  AppView,
+  offerRepairs,
+} from '@stateful-apps/backstage-plugin-common';
+import { ReactNode, useMemo } from 'react';
+import { SubTabBar } from './SubTabBar';
+import { SubTabPanel } from './SubTabPanel';
+import { useSubTabs } from './subTabs';
+import { SummaryStrip } from './SummaryStrip';
+import { RecoveryOffer } from '../backups/RestoreOffers';
+import { runningRepair } from '../../hooks/runningRepair';
+import { ServerClock } from '../../hooks/ServerClock';
+import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { useRepairs } from '../repair/useRepairs';
+import { useStatefulApp } from '../../hooks/useStatefulApp.part';
+import { useText } from '../../hooks/useText';
+import { headlineModel } from '../../model/headlineModel';
+import { noticesModel } from './model';
+import { Headline } from './Headline';
+import { LiveAge } from '../../components/LiveAge';
+import { Notices } from './Notices';
+import { OpenRepair } from '../repair/OpenRepair';
+import { RepairButton } from '../repair/RepairButton';
+import { RepairMenu } from '../repair/RepairMenu';
+import { RepairOffers } from '../../components/repair/RepairOffers';
+import { BoardSkeleton } from '../../components/BoardSkeleton';
+import { LoadError } from '../../components/LoadError';
+import { AppGone } from '../../components/states/Gone';
+import { toneColor } from '../../components/useToneStyles';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      marginBottom: theme.spacing(3),
+      overflow: 'hidden',
+      fontFamily: theme.typography.fontFamily,
+    },
+    head: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(0.5, 2),
+      padding: theme.spacing(1, 2),
+      borderBottom: `1px solid ${theme.palette.divider}`,
+    },
+    title: {
+      flex: '1 1 240px',
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'baseline',
+      gap: theme.spacing(0, 1),
+      lineHeight: 1.3,
+      fontSize: '1.25rem',
+      fontWeight: 600,
+    },
+    where: {
+      fontSize: '0.875rem',
+      fontWeight: 400,
+      color: toneColor('quiet', theme),
+      overflowWrap: 'anywhere',
+    },
+  }),
+  { name: 'StatefulAppsAppBoard' },
+);
+
+interface Placement {
+  /** The entity whose page shows the app. */
+  entityRef?: string;
+  /** Whether the page shows other apps too. */
+  isOneOfSeveral?: boolean;
+}
+
+/** One app, live: its status and summary, and its sub-tabs below them. */
+export function AppBoard(
+  props: Placement & {
+    app: AppRef;
+    /** Shown in the header. */
+    links?: ReactNode;
+  },
+) {
+  const { app, links, ...placement } = props;
+  const classes = useStyles();
+  const t = useText();
+  const state = useStatefulApp(app);
+  const view = 'data' in state ? state.data : undefined;
+  const offers = useMemo(
+    () => ({ app: view?.ref, requests: view ? offerRepairs(view) : [] }),
+    [view],
+  );
+  if (state.status === 'connecting') return <BoardSkeleton />;
+  if (state.status === 'failed') return <LoadError error={state.error} />;
+  return (
+    <Paper variant="outlined" component="article" className={classes.root}>
+      <RepairOffers.Provider value={offers}>
+        <header className={classes.head}>
+          <Typography component="h2" className={classes.title}>
+            {app.name}
+            <span className={classes.where}>
+              {t('board.subtitle', { ...app })}
+            </span>
+          </Typography>
+          <LiveAge state={state} />
+          {links}
+          <RepairMenu name={app.name} />
+        </header>
+        {state.status === 'gone' && (
+          <AppGone
+            app={app}
+            reason={state.reason}
+            isLastSeenBelow={view !== undefined}
+          />
+        )}
+        {view && (
+          <ServerClock.Provider value={state.ahead ?? 0}>
+            <AppBoardBody view={view} {...placement} />
+          </ServerClock.Provider>
+        )}
+      </RepairOffers.Provider>
+    </Paper>
+  );
+}
+
+function AppBoardBody(props: Placement & { view: AppView }) {
+  const { view, entityRef, isOneOfSeveral = false } = props;
+  const t = useText();
+  const repairs = useRepairs(view);
+  const tabs = useSubTabs(view, isOneOfSeveral);
+  const { linkTo } = useOpenRepair(view.ref);
+  const running = runningRepair(repairs.value);
+  // Other operations change one thing, and the status may ask for something else.
+  const repairLink =
+    running?.request.repair === 'quorum'
+      ? linkTo({ id: running.id })
+      : undefined;
+  const repairButton = <RepairButton view={view} repairs={repairs.value} />;
+  return (
+    <>
+      <Headline
+        headline={headlineModel(view, t, repairLink)}
+        reason={view.verdict.reason}
+        aside={<SummaryStrip view={view} tabs={tabs} />}
+      >
+        {tabs.available.includes('backups') && !running ? (
+          <RecoveryOffer view={view}>{repairButton}</RecoveryOffer>
+        ) : (
+          repairButton
+        )}
+      </Headline>
+      <OpenRepair view={view} repairs={repairs} />
+      <Notices notices={noticesModel(view, t)} />
+      <SubTabBar view={view} tabs={tabs}>
+        <SubTabPanel
+          view={view}
+          tabs={tabs}
+          repairs={repairs}
+          entityRef={entityRef}
+        />
+      </SubTabBar>
+    </>
+  );
+}

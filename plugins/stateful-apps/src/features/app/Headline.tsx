@@ -1,0 +1,134 @@
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import classNames from 'classnames';
+import { ReactNode, useState } from 'react';
+import { useText } from '../../hooks/useText';
+import { HeadlineModel } from '../../model/headlineModel';
+import { NextStep } from '../../components/NextStep';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { EvidenceTable } from '../../components/EvidenceTable';
+import { GuideLinks } from '../manual/GuideLinks';
+import { ReasonLink } from '../manual/ReasonLink';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      overflow: 'hidden',
+      borderBottom: `1px solid ${theme.palette.divider}`,
+      boxShadow: 'inset 4px 0 0 currentColor',
+    },
+    main: {
+      flex: '999 1 520px',
+      display: 'flex',
+      gap: theme.spacing(1.5),
+      minWidth: 0,
+      padding: theme.spacing(1.5, 2, 1),
+    },
+    aside: {
+      flex: '1 1 400px',
+      minWidth: 0,
+      // The divider is on the left, or on top if the row wraps. The root clips the other one.
+      boxShadow: `-1px -1px 0 ${theme.palette.divider}`,
+    },
+    evidence: {
+      flex: '1 1 100%',
+      minWidth: 0,
+      padding: theme.spacing(0, 2, 1),
+    },
+    loud: {
+      backgroundColor:
+        theme.palette.type === 'dark'
+          ? 'rgba(255, 176, 168, 0.08)'
+          : 'rgba(179, 38, 30, 0.05)',
+    },
+    icon: { fontSize: '1.75rem', flex: 'none' },
+    text: { color: theme.palette.text.primary, minWidth: 0, flex: 1 },
+    top: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(0, 1.5),
+      minHeight: 28,
+    },
+    sentence: {
+      margin: 0,
+      fontSize: '0.9375rem',
+      lineHeight: 1.45,
+      overflowWrap: 'anywhere',
+    },
+    word: { fontSize: '1.125rem', fontWeight: 700 },
+    quorum: {
+      margin: 0,
+      fontSize: '0.875rem',
+      color: toneColor('quiet', theme),
+    },
+    why: { marginLeft: -5, textTransform: 'none', fontWeight: 400 },
+  }),
+  { name: 'StatefulAppsHeadline' },
+);
+
+/** The one sentence on the whole app; what it rests on unfolds below. */
+export function Headline(props: {
+  headline: HeadlineModel;
+  /** The reason code of the status. */
+  reason: string;
+  /** What can be done about it. */
+  children?: ReactNode;
+  /** Shown beside the status message, outside its live region. */
+  aside?: ReactNode;
+}) {
+  const { word, tone, sentence, quorum, next, evidence } = props.headline;
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const [isWhyShown, setWhyShown] = useState(false);
+  return (
+    <div
+      className={classNames(classes.root, tones[tone], {
+        [classes.loud]: tone === 'bad',
+      })}
+    >
+      <div className={classes.main}>
+        <ToneIcon tone={tone} className={classes.icon} />
+        <div className={classes.text}>
+          <div aria-live="polite">
+            <div className={classes.top}>
+              <span className={classNames(classes.word, tones[tone])}>
+                {word}
+              </span>{' '}
+              <ReasonLink reason={props.reason} />
+            </div>
+            <p className={classes.sentence}>
+              <GuideLinks text={sentence} />
+            </p>
+            {quorum && <p className={classes.quorum}>{quorum}</p>}
+          </div>
+          {next && <NextStep step={next} />}
+          {props.children}
+          {evidence.length > 0 && (
+            <Button
+              size="small"
+              color="primary"
+              className={classes.why}
+              aria-expanded={isWhyShown}
+              onClick={() => setWhyShown(!isWhyShown)}
+            >
+              {isWhyShown
+                ? t('board.whyHide')
+                : t('board.whyShow', { count: evidence.length })}
+            </Button>
+          )}
+        </div>
+      </div>
+      <div className={classes.aside}>{props.aside}</div>
+      {isWhyShown && (
+        <div className={classes.evidence}>
+          <EvidenceTable evidence={evidence} />
+        </div>
+      )}
+    </div>
+  );
+}

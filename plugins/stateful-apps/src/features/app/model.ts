@@ -1,0 +1,56 @@
+import {
+  AppView,
+  ResourceFreshness,
+} from '@stateful-apps/backstage-plugin-common';
+import { formatTime } from '../../viewModel/formatTime';
+import { Translate } from '../../translations/Translate';
+import { visibleText } from '../../model/text';
+
+/** One thing that could not be read, and why. */
+export interface Notice {
+  key: string;
+  text: string;
+  /** Whether it is only a matter of a moment. */
+  isLoading: boolean;
+}
+
+/** Everything about an app that is not live, one sentence each. */
+export function noticesModel(
+  view: Pick<AppView, 'notLive' | 'probingOff'>,
+  t: Translate,
+): Notice[] {
+  const notices = view.notLive.map(freshness => ({
+    key: freshness.resource as string,
+    text: visibleText(freshnessText(freshness, t)),
+    isLoading: freshness.state === 'loading',
+  }));
+  if (view.probingOff) {
+    const why = visibleText(view.probingOff);
+    notices.push({
+      key: 'probing',
+      text: t('board.notices.probingOff', { why }),
+      isLoading: false,
+    });
+  }
+  return notices;
+}
+
+function freshnessText(freshness: ResourceFreshness, t: Translate): string {
+  const { resource, state, since, message, missingVerb } = freshness;
+  if (state === 'forbidden') {
+    return t('board.notices.forbidden', {
+      resource,
+      verb: missingVerb ?? 'list',
+    });
+  }
+  const time = formatTime(since);
+  const texts = {
+    partial: t('board.notices.partial', { resource }),
+    stale: t('board.notices.stale', { resource, time }),
+    failed: t('board.notices.failed', { resource }),
+    loading: t('board.notices.loading', { resource }),
+    live: resource,
+  };
+  const text = texts[state];
+  return message ? t('board.notices.withMessage', { text, message }) : text;
+}

@@ -1,0 +1,224 @@
+import TableSortLabel from '@material-ui/core/TableSortLabel';
+import { makeStyles } from '@material-ui/core/styles';
+import { useVirtualizer } from '@tanstack/react-virtual';
+import { useMemo, useRef, useState } from 'react';
+import { InlineFacts } from './InlineFacts';
+import { OverviewModel } from './overviewModel';
+import { useText } from '../../hooks/useText';
+import { IdentityModel } from './model/board';
+import { IdentityOrder, sortIdentities } from '../../viewModel/sortIdentities';
+import { Inspection } from './InspectButtons';
+import { BoardRow } from '../../components/TurnedRow';
+import { useFactNavigation } from '../../components/useFactNavigation';
+import { toneColor } from '../../components/useToneStyles';
+
+/** Before it is measured. */
+const ROW_HEIGHT = 40;
+
+/** Shares of the width; a kind of app has some of them. */
+const WIDTHS = {
+  identity: 30,
+  pod: 18,
+  place: 14,
+  name: 17,
+  volumes: 22,
+  member: 16,
+  page: 24,
+  seenAlive: 10,
+};
+
+/** The percentage of the width that the columns share. The buttons get the rest. */
+const SHARED_WIDTH = 80;
+
+const useStyles = makeStyles(
+  theme => ({
+    scroll: { overflow: 'auto', maxHeight: 'max(420px, 60vh)' },
+    table: {
+      width: '100%',
+      minWidth: 720,
+      tableLayout: 'fixed',
+      borderCollapse: 'separate',
+      borderSpacing: 0,
+      '& th, & td': {
+        padding: theme.spacing(0.75, 1, 0.75, 2),
+        textAlign: 'left',
+        verticalAlign: 'top',
+        borderBottom: `1px solid ${theme.palette.divider}`,
+      },
+      '& thead th': {
+        position: 'sticky',
+        top: 0,
+        zIndex: 1,
+        fontSize: '0.8125rem',
+        fontWeight: 600,
+        color: toneColor('quiet', theme),
+        backgroundColor: theme.palette.background.paper,
+      },
+    },
+
+    shared: {
+      margin: 0,
+      '& > div': {
+        display: 'flex',
+        gap: theme.spacing(2),
+        padding: theme.spacing(1, 2),
+        borderBottom: `1px solid ${theme.palette.divider}`,
+      },
+      '& dt': {
+        fontSize: '0.8125rem',
+        lineHeight: '20px',
+        fontWeight: 600,
+        color: toneColor('quiet', theme),
+      },
+      '& dd': { margin: 0 },
+    },
+    count: {
+      margin: 0,
+      padding: theme.spacing(1, 2),
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+      borderTop: `1px solid ${theme.palette.divider}`,
+    },
+    spacer: { '& td': { padding: '0 !important', border: 0 } },
+  }),
+  { name: 'StatefulAppsTurnedBoard' },
+);
+
+/** The board with one row for each identity, for sets of many; only rows in sight are rendered. */
+export function RowBoard(props: {
+  caption: string;
+  board: OverviewModel;
+  asOf: string;
+  onInspect: (identity: IdentityModel, inspection: Inspection) => void;
+}) {
+  const { caption, board, asOf, onInspect } = props;
+  const classes = useStyles();
+  const t = useText();
+  const navigation = useFactNavigation();
+  const sharedNavigation = useFactNavigation<HTMLDListElement>();
+  const scrollRef = useRef<HTMLDivElement>(null);
+  const [{ order, descending }, setSort] = useState<{
+    order: IdentityOrder;
+    descending: boolean;
+  }>({ order: 'identity', descending: false });
+  const identities = useMemo(
+    () => sortIdentities(board.identities, order, descending),
+    [board, order, descending],
+  );
+  const virtualizer = useVirtualizer({
+    count: identities.length,
+    getScrollElement: () => scrollRef.current,
+    getItemKey: index => identities[index].ordinal,
+    estimateSize: () => ROW_HEIGHT,
+    overscan: 4,
+  });
+  const items = virtualizer.getVirtualItems();
+  const before = items.length ? items[0].start : 0;
+  const after = items.length
+    ? virtualizer.getTotalSize() - items[items.length - 1].end
+    : 0;
+  const columns: Array<{ id: IdentityOrder; label: string; width: number }> = [
+    { id: 'identity', label: t('board.identity'), width: WIDTHS.identity },
+    ...board.aspects.map(({ aspect, label }) => ({
+      id: aspect,
+      label,
+      width: WIDTHS[aspect],
+    })),
+  ];
+  const totalWidth = columns.reduce((sum, { width }) => sum + width, 0);
+  const sortBy = (id: IdentityOrder) =>
+    setSort({ order: id, descending: id === order && !descending });
+
+  return (
+    <>
+      {board.shared.length > 0 && (
+        <dl {...sharedNavigation} className={classes.shared}>
+          {board.shared.map(({ aspect, label, facts }) => (
+            <div key={aspect}>
+              <dt>{label}</dt>
+              <dd>
+                <InlineFacts
+                  lead={t('overview.all', { total: String(identities.length) })}
+                  facts={facts}
+                  asOf={asOf}
+                />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      <div className={classes.scroll} ref={scrollRef}>
+        <table
+          {...navigation}
+          className={classes.table}
+          aria-label={caption}
+          aria-rowcount={identities.length + 1}
+        >
+          <thead>
+            <tr aria-rowindex={1}>
+              {columns.map(({ id, label, width }) => (
+                <th
+                  key={id}
+                  scope="col"
+                  style={{ width: `${(SHARED_WIDTH * width) / totalWidth}%` }}
+                  aria-sort={sortState(id === order, descending)}
+                >
+                  <TableSortLabel
+                    active={id === order}
+                    direction={id === order && descending ? 'desc' : 'asc'}
+                    onClick={() => sortBy(id)}
+                  >
+                    {label}
+                  </TableSortLabel>
+                  {id === 'identity' && (
+                    <>
+                      {' · '}
+                      <TableSortLabel
+                        active={order === 'state'}
+                        direction={
+                          order === 'state' && descending ? 'desc' : 'asc'
+                        }
+                        onClick={() => sortBy('state')}
+                      >
+                        {t('board.state')}
+                      </TableSortLabel>
+                    </>
+                  )}
+                </th>
+              ))}
+              <th scope="col">{t('board.inside')}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr className={classes.spacer} aria-hidden>
+              <td colSpan={columns.length + 1} style={{ height: before }} />
+            </tr>
+            {items.map(item => (
+              <BoardRow
+                key={item.key}
+                ref={virtualizer.measureElement}
+                index={item.index}
+                identity={identities[item.index]}
+                aspects={board.aspects}
+                asOf={asOf}
+                onInspect={onInspect}
+              />
+            ))}
+            <tr className={classes.spacer} aria-hidden>
+              <td colSpan={columns.length + 1} style={{ height: after }} />
+            </tr>
+          </tbody>
+        </table>
+      </div>
+      {/* Many browsers show no scroll bar, and the box may end just below a row. */}
+      <p className={classes.count}>
+        {t('board.scrollHint', { total: String(identities.length) })}
+      </p>
+    </>
+  );
+}
+
+function sortState(active: boolean, descending: boolean) {
+  if (!active) return undefined;
+  return descending ? 'descending' : 'ascending';
+}

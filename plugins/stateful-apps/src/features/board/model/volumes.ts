@@ -1,0 +1,230 @@
+import {
+  AppView,
+  ClaimView,
+  IdentityView,
+  Survival,
+  VolumeView,
+} from '@stateful-apps/backstage-plugin-common';
+import { claimSize } from '../../../model/format';
+import { Fact, Tone } from '../../../model/Fact';
+import { createFact } from '../../../viewModel/createFact';
+import { formatBytes } from '../../../viewModel/formatBytes';
+import { survivalText } from '../../../model/appearance';
+import { Translate } from '../../../translations/Translate';
+
+/** From this share on a full disk is near. */
+const NEARLY_FULL = 0.85;
+
+export const SURVIVAL_TONES: Record<Survival, Tone> = {
+  'survives-pod': 'good',
+  'dies-with-node': 'warn',
+  'dies-with-pod': 'warn',
+  'dies-with-container': 'warn',
+  'not-data': 'quiet',
+  unknown: 'unknown',
+};
+
+/** The volumes of an identity, each with what it outlives. */
+export function volumeFacts(
+  identity: IdentityView,
+  { usageUnknown }: Pick<AppView, 'usageUnknown'>,
+  t: Translate,
+): Fact[] {
+  const object = `Pod/${identity.name}`;
+  if (identity.volumes.length === 0) {
+    const source = { object, field: 'spec.volumes' };
+    return [
+      createFact('none', t('board.volumes.none'), source, { tone: 'quiet' }),
+    ];
+  }
+  return identity.volumes.flatMap(volume => [
+    ...ofVolume(volume, object, t),
+    ...(identity.pod ? ofUnknownUsage(volume, object, usageUnknown, t) : []),
+  ]);
+}
+
+function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
+  const { name } = volume;
+  const facts = [
+    createFact(
+      `${name}/path`,
+      volume.mountPath ?? name,
+      {
+        object,
+        field:
+          volume.source === 'container'
+            ? 'spec.containers[*]'
+            : `spec.volumes[${name}].${volume.source}`,
+      },
+      { literal: true },
+    ),
+    createFact(
+      `${name}/survival`,
+      survivalText(volume.survival, t),
+      { object, field: `spec.volumes[${name}]` },
+      { tone: SURVIVAL_TONES[volume.survival], detail: volume.sentence },
+    ),
+  ];
+  if (volume.claim) facts.push(...ofClaim(name, volume.claim, t));
+  return [...facts, ...ofUsage(volume, object, t)];
+}
+
+function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
+  const object = `PersistentVolumeClaim/${claim.name}`;
+  const missing = claim.phase === 'Missing';
+  const facts = [
+    createFact(
+      `${volume}/claim`,
+      missing
+        ? t('board.volumes.claimMissing', { name: claim.name })
+        : t('board.volumes.claim', { name: claim.name, phase: claim.phase }),
+      { object, field: missing ? 'metadata.name' : 'status.phase' },
+      { tone: claimTone(claim), detail: claim.why },
+    ),
+  ];
+  if (claim.why) {
+    facts.push(
+      createFact(
+        `${volume}/why`,
+        claim.why,
+        { object, field: 'status' },
+        { tone: 'quiet' },
+      ),
+    );
+  }
+  if (claim.deletionAt) {
+    facts.push(
+      createFact(
+        `${volume}/deleted`,
+        t('board.volumes.claimDeleted'),
+        { object, field: 'metadata.deletionTimestamp' },
+        { tone: 'warn' },
+      ),
+    );
+  }
+  const size = claimSize(claim, t);
+  if (size !== undefined) {
+    facts.push(
+      createFact(
+        `${volume}/size`,
+        t('board.volumes.size', {
+          size,
+          storageClass: claim.storageClass ?? t('board.volumes.noClass'),
+        }),
+        [
+          'spec.resources.requests.storage',
+          'status.capacity.storage',
+          'spec.storageClassName',
+        ].map(field => ({ object, field })),
+        { tone: 'quiet', detail: claimDetail(claim) },
+      ),
+    );
+  }
+  if (claim.pinnedTo?.length) {
+    facts.push(
+      createFact(
+        `${volume}/pinned`,
+        t('board.volumes.pinned', { places: claim.pinnedTo.join(', ') }),
+        {
+          object: `PersistentVolume/${claim.volume ?? ''}`,
+          field: 'spec.nodeAffinity',
+        },
+        { tone: 'quiet' },
+      ),
+    );
+  }
+  return facts;
+}
+
+function claimTone(claim: ClaimView): Tone {
+  switch (claim.phase) {
+    case 'Bound':
+      return 'quiet';
+    case 'Pending':
+      return 'busy';
+    case 'Missing':
+      return claim.comesWithPod ? 'busy' : 'bad';
+    case 'Unknown':
+      return 'unknown';
+    default:
+      return 'bad';
+  }
+}
+
+function claimDetail(claim: ClaimView): string | undefined {
+  const parts = [
+    ...(claim.accessModes ?? []),
+    claim.reclaimPolicy && `reclaim: ${claim.reclaimPolicy}`,
+    claim.volume && `PersistentVolume/${claim.volume}`,
+  ].filter(Boolean);
+  return parts.length ? parts.join(' · ') : undefined;
+}
+
+/** That it is not known how full a claim is, and why. Of other volumes that is not worth a line in each column. */
+function ofUnknownUsage(
+  { name, claim, usedBytes }: VolumeView,
+  object: string,
+  why: string | undefined,
+  t: Translate,
+): Fact[] {
+  if (!claim || usedBytes !== undefined) return [];
+  return [
+    createFact(
+      `${name}/used`,
+      t('board.volumes.usageUnknown'),
+      { object, field: `kubelet stats, volume ${name}` },
+      { tone: 'unknown', detail: why ?? t('board.volumes.usageNotTold') },
+    ),
+  ];
+}
+
+/** Of a claim that is a folder on a node, the kubelet tells the size of the node's disk. */
+function isOnLargerDisk({ claim, capacityBytes = 0 }: VolumeView): boolean {
+  return capacityBytes > (claim?.actualBytes ?? Infinity);
+}
+
+function ofUsage(volume: VolumeView, object: string, t: Translate): Fact[] {
+  const { name, usedBytes, capacityBytes, inodesUsed, inodes } = volume;
+  const facts: Fact[] = [];
+  const inodesKnown = inodesUsed !== undefined && inodes !== undefined;
+  if (usedBytes !== undefined && capacityBytes) {
+    facts.push(
+      createFact(
+        `${name}/used`,
+        t(
+          isOnLargerDisk(volume)
+            ? 'board.volumes.usedOfDisk'
+            : 'board.volumes.used',
+          {
+            used: formatBytes(usedBytes),
+            capacity: formatBytes(capacityBytes),
+          },
+        ),
+        { object, field: `kubelet stats, volume ${name}` },
+        {
+          tone: usedBytes / capacityBytes >= NEARLY_FULL ? 'warn' : 'quiet',
+          gauge: { used: usedBytes, whole: capacityBytes },
+          detail: inodesKnown
+            ? t('board.volumes.inodesUsed', {
+                used: String(inodesUsed),
+                whole: String(inodes),
+              })
+            : undefined,
+          restless: true,
+        },
+      ),
+    );
+  }
+  if (inodesKnown && inodes && inodesUsed / inodes >= NEARLY_FULL) {
+    const percent = String(Math.round((100 * inodesUsed) / inodes));
+    facts.push(
+      createFact(
+        `${name}/inodes`,
+        t('board.volumes.inodes', { percent }),
+        { object, field: `kubelet stats, volume ${name}` },
+        { tone: 'warn', restless: true },
+      ),
+    );
+  }
+  return facts;
+}

@@ -1,0 +1,331 @@
+import { mockApis } from '@backstage/frontend-test-utils';
+import {
+  AppView,
+  assessApp,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { appView, consulView } from '../../__testUtils__/appView';
+import { identityView } from '../../__testUtils__/identityView';
+import { consulQuorumLost } from '../../__testUtils__/scenes';
+import { asTranslate } from '../../asTranslate';
+import { statefulAppsTranslationRef } from '../../translations/translationRef';
+import { boardModel } from './model/board';
+import { failureModel } from '../../model/failureModel';
+import { formatAge } from '../../viewModel/formatAge';
+import { formatBytes } from '../../viewModel/formatBytes';
+import { formatTime } from '../../viewModel/formatTime';
+import { headlineModel } from '../../model/headlineModel';
+import { sentenceAfter } from '../../viewModel/sentenceAfter';
+import { summarySentence } from '../../viewModel/summarySentence';
+import { visibleSentence } from '../../viewModel/visibleSentence';
+import { visibleText } from '../../model/text';
+
+const snapshot = mockApis
+  .translation()
+  .getTranslation(statefulAppsTranslationRef);
+if (!snapshot.ready) throw new Error('The English text is there at once');
+const t = asTranslate(snapshot.t);
+
+describe('visibleText', () => {
+  it('spells out what deceives the eye, and leaves the rest', () => {
+    expect(visibleText('consul-0 – é 日本 🙂')).toBe('consul-0 – é 日本 🙂');
+    expect(visibleText('a\u001b[31mred\u0000')).toBe(
+      'a⟨U+001B⟩[31mred⟨U+0000⟩',
+    );
+    expect(visibleText('a\u202eb\u200bc\ufeffd')).toBe(
+      'a⟨U+202E⟩b⟨U+200B⟩c⟨U+FEFF⟩d',
+    );
+    expect(visibleText('two\nlines')).toBe('two lines');
+    expect(visibleText('x'.repeat(5_000))).toHaveLength(4_097);
+  });
+});
+
+describe('visibleSentence', () => {
+  it('has instants by the clock of the reader', () => {
+    const at = '2026-11-22T10:02:31.118Z';
+    const sentence = visibleSentence(`Written after ${at}, and lost.`);
+    expect(sentence).toBe(`Written after ${formatTime(at)}, and lost.`);
+    expect(sentence).not.toContain('118Z');
+  });
+});
+
+describe('formatAge', () => {
+  it.each([
+    [-5_000, '0 s'],
+    [59_999, '59 s'],
+    [60_000, '1 min'],
+    [3_600_000, '1 h'],
+    [47 * 3_600_000, '47 h'],
+    [48 * 3_600_000, '2 d'],
+  ])('%d ms is %s', (milliseconds, text) => {
+    expect(formatAge(milliseconds, t)).toBe(text);
+  });
+});
+
+describe('formatBytes', () => {
+  it.each([
+    [0, '0 B'],
+    [1023, '1023 B'],
+    [1536, '1.5 KiB'],
+    [1024 ** 3, '1 GiB'],
+    [5.25 * 1024 ** 4, '5.3 TiB'],
+  ])('%d is %s', (bytes, text) => {
+    expect(formatBytes(bytes)).toBe(text);
+  });
+});
+
+describe('sentenceAfter', () => {
+  it('does not say the word of the state twice', () => {
+    expect(sentenceAfter('Healthy', 'Healthy. Can lose 1.')).toBe(
+      'Can lose 1.',
+    );
+    expect(sentenceAfter('Healthy', 'Healthy.')).toBe('Healthy.');
+    expect(sentenceAfter('Healing', 'Healthy soon.')).toBe('Healthy soon.');
+  });
+});
+
+describe('summarySentence', () => {
+  const sentenceOf = (view: AppView) => summarySentence(summarizeApp(view), t);
+
+  it('words the row of a healthy app', () => {
+    expect(sentenceOf(consulView(3))).toBe('Tolerates 1 server failure.');
+    expect(sentenceOf(consulView(5))).toBe('Tolerates 2 server failures.');
+    expect(sentenceOf(consulView(1))).toBe(
+      'One more server failure stops writes.',
+    );
+    expect(sentenceOf(appView(1))).toBe('1 replica is ready.');
+    expect(sentenceOf(appView(3))).toBe('3 replicas are ready.');
+  });
+
+  it('says of any other what is said of it', () => {
+    const view = consulView(3);
+    view.verdict = {
+      ...view.verdict,
+      state: 'healing',
+      reason: 'RollingUpdate',
+      sentence: 'Updating consul-1.',
+    };
+    expect(sentenceOf(view)).toBe('Updating consul-1.');
+  });
+});
+
+describe('headlineModel', () => {
+  it('has what quorum allows, but not where the data are missing', () => {
+    const lost = consulQuorumLost();
+    expect(headlineModel(lost, t).quorum).toBe(lost.quorum?.sentence);
+    const empty = assessApp(loadFixture('consul-recreated-empty'), 1);
+    expect(empty.quorum?.sentence).toBe('Can lose 1 more server.');
+    expect(headlineModel(empty, t).quorum).toBeUndefined();
+  });
+
+  it('has instants by the clock of the reader, and says nothing twice', () => {
+    const at = '2026-11-22T10:02:31Z';
+    const view = consulView(3);
+    view.quorum!.sentence = `No leader since ${at}.`;
+    const sentence = `No leader since ${formatTime(at)}.`;
+    expect(headlineModel(view, t).quorum).toBe(sentence);
+    view.verdict.sentence = `Quorum lost. ${view.quorum!.sentence}`;
+    expect(headlineModel(view, t)).toMatchObject({
+      sentence: `Quorum lost. ${sentence}`,
+      quorum: undefined,
+    });
+  });
+});
+
+describe('failureModel', () => {
+  const failure = (statusCode?: number) =>
+    failureModel(Object.assign(new Error('why'), { statusCode }), t);
+
+  it('tells what to do next by what happened', () => {
+    expect(failure(403)).toMatchObject({ kind: 'not-allowed' });
+    expect(failure(403).next).toContain('stateful-apps.app.read');
+    expect(failure(404).next).toContain('plugin is not installed');
+    expect(failure(400).next).toContain('rejected the request');
+    expect(failure().next).toContain('did not respond');
+    expect(failure(500).details).toBe('why');
+  });
+});
+
+describe('boardModel', () => {
+  const texts = (board: ReturnType<typeof boardModel>, ordinal: number) =>
+    Object.values(board.identities[ordinal].cells)
+      .flat()
+      .map(({ text }) => text);
+
+  it('has the rows of its kind of app', () => {
+    const aspects = (kind: 'consul' | 'web' | 'other') =>
+      boardModel(appView(1, { kind }), t).aspects.map(({ aspect }) => aspect);
+    expect(aspects('consul').slice(4)).toEqual(['member', 'seenAlive']);
+    expect(aspects('web').slice(4)).toEqual(['page']);
+    expect(aspects('other').slice(4)).toEqual([]);
+  });
+
+  it('counts only servers that were asked among those who do not see a member', () => {
+    const view = consulView(3);
+    // consul-2 could not be asked, so nobody knows what it sees.
+    for (const { member } of view.identities) {
+      if (member) member.seenAliveBy = [0, 1];
+    }
+    view.identities[2].member!.seenAliveBy = [0];
+    const board = boardModel(view, t);
+    expect(texts(board, 0)).toContain('2 of 2');
+    expect(texts(board, 2)).toEqual(
+      expect.arrayContaining(['1 of 2', 'not by consul-1']),
+    );
+  });
+
+  it('never shows as fine what is not known', () => {
+    const view = consulView(1);
+    view.identities[0] = identityView(0, 'consul', {
+      member: undefined,
+      volumes: [],
+      dns: { resolvable: 'unknown' },
+    });
+    const { cells } = boardModel(view, t).identities[0];
+    const toneOf = (aspect: 'member' | 'seenAlive' | 'name') =>
+      cells[aspect]!.at(-1)!.tone;
+    expect(toneOf('member')).toBe('unknown');
+    expect(toneOf('seenAlive')).toBe('unknown');
+    expect(toneOf('name')).toBe('unknown');
+  });
+
+  it('tells the uid of a pod, and its inodes beside its bytes, to who asks', () => {
+    const view = appView(1);
+    const [identity] = view.identities;
+    identity.volumes[0].inodesUsed = 120;
+    identity.volumes[0].inodes = 65_536;
+    const { cells } = boardModel(view, t).identities[0];
+    expect(cells.pod![0].detail).toBe(`UID ${identity.pod!.uid}`);
+    const used = cells.volumes!.find(({ gauge }) => gauge);
+    expect(used?.detail).toBe('120 of 65536 inodes used');
+  });
+
+  it('does not call the disk under a claim its size', () => {
+    const view = appView(1);
+    view.identities[0].volumes[0].capacityBytes = 40 * 1024 ** 3;
+    const { cells } = boardModel(view, t).identities[0];
+    expect(cells.volumes!.find(({ gauge }) => gauge)?.text).toBe(
+      '310 MiB used, on a disk of 40 GiB',
+    );
+  });
+
+  it('calls a claim that is missing a fault, unless it is made with the next pod', () => {
+    const view = appView(3);
+    for (const { name, volumes } of view.identities) {
+      volumes[0].claim = {
+        name: `${volumes[0].name}-${name}`,
+        phase: 'Missing',
+      };
+    }
+    view.identities[1].volumes[0].claim!.comesWithPod = true;
+    const tones = boardModel(view, t).identities.map(
+      ({ cells }) =>
+        cells.volumes!.find(({ key }) => key.endsWith('/claim'))?.tone,
+    );
+    expect(tones).toEqual(['bad', 'busy', 'bad']);
+  });
+
+  it('says why it is not known how full a claim is', () => {
+    const view = appView(1, { usageUnknown: 'The kubelet is not asked.' });
+    const [identity] = view.identities;
+    const [volume] = identity.volumes;
+    const unknown = () =>
+      boardModel(view, t).identities[0].cells.volumes!.find(
+        ({ text }) => text === 'usage unknown',
+      );
+    expect(unknown()).toBeUndefined();
+    delete volume.usedBytes;
+    expect(unknown()).toMatchObject({
+      tone: 'unknown',
+      detail: 'The kubelet is not asked.',
+    });
+    delete view.usageUnknown;
+    expect(unknown()?.detail).toBe(
+      'The kubelet has not reported statistics for this volume.',
+    );
+    const { pod } = identity;
+    delete identity.pod;
+    expect(unknown()).toBeUndefined();
+    identity.pod = pod;
+    delete volume.claim;
+    expect(unknown()).toBeUndefined();
+  });
+
+  it('tells when a roll-out updates a pod', () => {
+    const view = appView(4);
+    view.identities[1].turn = { at: 2, of: 3 };
+    expect(texts(boardModel(view, t), 1)).toContain(
+      'position 2 of 3 in the rollout',
+    );
+  });
+
+  it.each([
+    ['web', 'UID d4cc800c-b498. PVC: unchanged.'],
+    ['consul', 'UID d4cc800c-b498. PVC: unchanged. Consul node ID: new.'],
+  ] as const)('names the pod that was replaced (%s)', (kind, detail) => {
+    const view = appView(1, { kind });
+    view.identities[0].replaced = {
+      at: view.asOf,
+      fromUid: 'd4cc800c-b498',
+      toUid: view.identities[0].pod!.uid,
+      claim: 'same',
+      nodeId: 'new',
+    };
+    expect(boardModel(view, t).identities[0].cells.pod).toContainEqual(
+      expect.objectContaining({
+        text: 'replaced the pod with UID d4cc800c…',
+        detail,
+      }),
+    );
+  });
+
+  it('shows what a claim asks for beside what it has, where they differ', () => {
+    const view = appView(1);
+    expect(texts(boardModel(view, t), 0)).toContain('1 GiB, local-path');
+    view.identities[0].volumes[0].claim!.requestedBytes = 2 * 1024 ** 3;
+    expect(texts(boardModel(view, t), 0)).toContain(
+      'requests 2 GiB, has 1 GiB, local-path',
+    );
+  });
+
+  it('warns of a page that fails, not of one that wants a login first', () => {
+    const toneOf = (status: number) => {
+      const view = appView(1, { kind: 'web' });
+      view.identities[0].page = { status };
+      return boardModel(view, t).identities[0].cells.page![0].tone;
+    };
+    expect([200, 401, 503].map(toneOf)).toEqual(['quiet', 'quiet', 'warn']);
+  });
+
+  it('has dates as the language of the reader writes them', () => {
+    // Arabic has marks in them that are spelt out in foreign text.
+    const date = '22\u200f/11\u200f/2020';
+    jest.spyOn(Date.prototype, 'toLocaleDateString').mockReturnValue(date);
+    const at = '2020-11-22T10:02:31Z';
+    const why = `Not since ${at}.`;
+    const view = appView(1, { kind: 'web' });
+    const [identity] = view.identities;
+    identity.pod!.deletionAt = at;
+    identity.dns = { resolvable: 'no', why };
+    identity.volumes[0].claim!.why = why;
+    identity.page = { error: why };
+    const dated = texts(boardModel(view, t), 0).filter(text =>
+      text.includes(date),
+    );
+    jest.restoreAllMocks();
+    expect(dated).toHaveLength(4);
+  });
+
+  it('says for every value where it was read', () => {
+    for (const identity of boardModel(consulView(3), t).identities) {
+      for (const fact of Object.values(identity.cells).flat()) {
+        expect(fact.sources.length).toBeGreaterThan(0);
+        for (const { object, field } of fact.sources) {
+          expect(object).not.toBe('');
+          expect(field).not.toBe('');
+        }
+      }
+    }
+  });
+});

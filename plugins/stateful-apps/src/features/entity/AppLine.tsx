@@ -1,0 +1,76 @@
+import { makeStyles } from '@material-ui/core/styles';
+import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
+import classNames from 'classnames';
+import { ReactNode } from 'react';
+import { BackupAge } from '../backups/BackupAge';
+import { useText } from '../../hooks/useText';
+import { stateAppearance } from '../../viewModel/stateLook';
+import { summarySentence } from '../../viewModel/summarySentence';
+import { ChangingText } from '../../components/ChangingText';
+import { ReplicaSquares } from '../../components/ReplicaSquares';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      display: 'flex',
+      gap: theme.spacing(1),
+      minWidth: 0,
+      flex: 1,
+      fontFamily: theme.typography.fontFamily,
+    },
+    icon: { flex: 'none', fontSize: '1.375rem' },
+    text: { minWidth: 0, flex: 1 },
+    head: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(0, 1),
+    },
+    name: { fontWeight: 600 },
+    word: { fontWeight: 600, fontSize: '0.875rem' },
+    sentence: { fontSize: '0.875rem', overflowWrap: 'anywhere' },
+    where: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
+    squares: { marginLeft: 'auto' },
+  }),
+  { name: 'StatefulAppsAppLine' },
+);
+
+/** One app in two lines: name, state, squares of its identities, sentence. */
+export function AppLine(props: {
+  summary: AppSummary;
+  /** Stands below them. */
+  children?: ReactNode;
+}) {
+  const { summary } = props;
+  const ref = parseAppId(summary.id);
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const { word, tone } = stateAppearance(summary.state, t);
+  return (
+    <div className={classes.root}>
+      <ToneIcon tone={tone} className={classNames(classes.icon, tones[tone])} />
+      <div className={classes.text}>
+        <div className={classes.head}>
+          <span className={classes.name}>{ref.name}</span>{' '}
+          <span className={classNames(classes.word, tones[tone])}>
+            <ChangingText text={word} />
+          </span>{' '}
+          <span className={classes.where}>
+            {t('board.subtitle', { ...ref })}
+          </span>
+          <span className={classes.squares}>
+            <ReplicaSquares identities={summary.identities} />
+          </span>
+        </div>
+        <div className={classes.sentence}>
+          <ChangingText text={summarySentence(summary, t)} />
+        </div>
+        {summary.backup && <BackupAge status={summary.backup} />}
+        {props.children}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,177 @@
+import {
+  AppListView,
+  AppSummary,
+  compareApps,
+  HEALTH_STATES,
+  FleetStreamMessage,
+} from '@stateful-apps/backstage-plugin-common';
+import { AppListQuery, StatefulAppsApi } from '../../api';
+import { streamLimitMessage } from '../../api/refusalOf';
+import { applyFleetChanges } from './fleetData';
+import { FleetData } from '../../hooks/FleetData';
+import { matchesFleetQuery } from '../../hooks/isAskedFor';
+import { preserveOrder } from '../../hooks/keepPlaces';
+import { listKnownApps } from '../../hooks/listKnownApps';
+import { Clock, systemClock } from '../../hooks/live/Clock';
+import { LiveSource, LiveStep } from '../../live/LiveSource';
+import { sendTimeOf } from '../../hooks/live/sentOf';
+import { StreamedRows } from './StreamedRows';
+
+/** How many rows are shown at first, and added when more are asked for. */
+const STEP = 50;
+/** As many as the backend gives at once. */
+const PAGE = 200;
+
+/** The rows that match a query, as they are and as they change; rows keep their place until they are sorted again. */
+export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
+  readonly #api: StatefulAppsApi;
+  readonly #query: AppListQuery;
+  /** What the stream that is open has told lately. */
+  readonly #streamed: StreamedRows;
+  #wanted = STEP;
+  /** What was loaded last, in the order in which it is shown. */
+  #placed: readonly AppSummary[] = [];
+
+  constructor(
+    api: StatefulAppsApi,
+    query: AppListQuery,
+    clock: Clock = systemClock,
+  ) {
+    this.#api = api;
+    this.#query = query;
+    this.#streamed = new StreamedRows(clock);
+  }
+
+  async load(signal: AbortSignal) {
+    const fresh = this.#withStreamed(await this.#listWanted(signal));
+    const items = preserveOrder(fresh.items, this.#placed);
+    this.#placed = items;
+    const awaited = this.#awaitedIn(fresh);
+    const data: FleetData = { ...fresh, items, awaited };
+    return { data, revision: fresh.revision, ...sendTimeOf(fresh) };
+  }
+
+  readonly refusal = streamLimitMessage;
+
+  readonly changes = {
+    stream: (after: number, signal: AbortSignal) => this.#stream(after, signal),
+    apply: (
+      data: FleetData,
+      message: FleetStreamMessage,
+    ): LiveStep<FleetData> => {
+      switch (message.type) {
+        case 'changes':
+          return {
+            type: 'data',
+            data: this.#matching(applyFleetChanges(data, message)),
+            ...sendTimeOf(message),
+          };
+        case 'resync':
+          return { type: 'reload' };
+        case 'error':
+          return { type: 'problem', message: message.message };
+        case 'heartbeat':
+          return { type: 'heartbeat', ...sendTimeOf(message) };
+        default:
+          return { type: 'unknown' };
+      }
+    },
+  };
+
+  /** The next load brings the rows worst first. */
+  sortAgain(): void {
+    this.#placed = [];
+  }
+
+  /** The next load brings more rows. */
+  showMore(): void {
+    this.#wanted += STEP;
+  }
+
+  async *#stream(
+    after: number,
+    signal: AbortSignal,
+  ): AsyncGenerator<FleetStreamMessage> {
+    try {
+      for await (const message of this.#api.streamFleet({ after, signal })) {
+        if (message.type === 'changes') {
+          this.#streamed.remove(message.removed);
+          this.#streamed.add(message.changed);
+        }
+        yield message;
+      }
+    } finally {
+      // Without it nobody tells when they change again.
+      this.#streamed.clear();
+    }
+  }
+
+  /** The replica that gives a list may have yet to notice what the one behind the stream has told, and will not tell again. */
+  #withStreamed(list: AppListView): FleetData {
+    const told = this.#streamed.of(list.items);
+    if (told.changed.length + told.removed.length === 0) return list;
+    const { revision, asOf, sentAt } = list;
+    const data = this.#matching(
+      applyFleetChanges(list, {
+        type: 'changes',
+        revision,
+        asOf,
+        sentAt,
+        ...told,
+      }),
+    );
+    return { ...data, items: data.items.sort(fleetOrder(this.#query)) };
+  }
+
+  /** What was told of apps that are not in a list and belong there. */
+  #awaitedIn({ items, nextCursor, asOf }: FleetData): AppSummary[] | undefined {
+    // A row that sorts after the last row may be on a page that is not loaded.
+    const last = nextCursor ? items.at(-1) : undefined;
+    const awaited = this.#streamed
+      .beyond(items)
+      .filter(row => !last || fleetOrder(this.#query)(row, last) < 0)
+      .filter(row => matchesFleetQuery(row, this.#query, Date.parse(asOf)));
+    return awaited.length > 0 ? awaited : undefined;
+  }
+
+  /** Page by page; more may be wanted by the time that one comes. */
+  async #listWanted(signal: AbortSignal): Promise<AppListView> {
+    const items: AppSummary[] = [];
+    const limit = () => Math.min(PAGE, this.#wanted - items.length);
+    const query = { ...this.#query, limit: limit() };
+    const first = await listKnownApps(this.#api, query, signal);
+    items.push(...first.items);
+    let cursor = first.nextCursor;
+    while (cursor && items.length < this.#wanted) {
+      const next = { ...this.#query, limit: limit(), cursor };
+      const page = await this.#api.listApps(next, { signal });
+      items.push(...page.items);
+      cursor = page.nextCursor;
+    }
+    return { ...first, items, nextCursor: cursor };
+  }
+
+  /** Drops the rows that no longer match the filters on state, storage and backups. */
+  #matching(data: FleetData): FleetData {
+    const { state, dataAtRisk, noRecentBackup } = this.#query;
+    const now = Date.parse(data.asOf);
+    const items = data.items.filter(item =>
+      matchesFleetQuery(item, { state, dataAtRisk, noRecentBackup }, now),
+    );
+    const total = data.total - (data.items.length - items.length);
+    return { ...data, items, total };
+  }
+}
+
+/** Compares rows in the chosen order. By default only the state counts, worst first. */
+export function fleetOrder({
+  sort,
+  order,
+}: Pick<AppListQuery, 'sort' | 'order'>): (
+  a: AppSummary,
+  b: AppSummary,
+) => number {
+  if (sort || order) return compareApps(sort, order);
+  return (a, b) =>
+    HEALTH_STATES.indexOf(b.state) - HEALTH_STATES.indexOf(a.state);
+}

@@ -1,0 +1,122 @@
+import { Link } from '@backstage/core-components';
+import { EntityRefLink } from '@backstage/plugin-catalog-react';
+import { makeStyles } from '@material-ui/core/styles';
+import classNames from 'classnames';
+import { BackupAge } from '../backups/BackupAge';
+import { useText } from '../../hooks/useText';
+import { ENTITY_TAB_PATH } from '../../routes';
+import { FleetRow } from './model';
+import { Age } from '../../components/Age';
+import { CopyButton } from '../../components/CopyButton';
+import { ChangingText } from '../../components/ChangingText';
+import { ReplicaSquares } from '../../components/ReplicaSquares';
+import { ToneIcon } from '../../components/ToneIcon';
+import { useEntityLink } from '../../components/useEntityLink';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+
+const useStyles = makeStyles(
+  theme => ({
+    name: { fontWeight: 600 },
+    state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
+    icon: { fontSize: '1.125rem', flex: 'none' },
+    short: {
+      whiteSpace: 'nowrap',
+      overflow: 'hidden',
+      textOverflow: 'ellipsis',
+    },
+    storage: { display: 'flex', gap: 4, fontSize: '0.8125rem' },
+    small: { fontSize: '1rem', flex: 'none' },
+    sentence: {
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+      display: '-webkit-box',
+      '-webkit-box-orient': 'vertical',
+      '-webkit-line-clamp': 3,
+      overflow: 'hidden',
+    },
+    none: { color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsFleetRow' },
+);
+
+/** One app of the fleet. */
+export function FleetTableRow(props: { row: FleetRow }) {
+  const { row } = props;
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const entityLink = useEntityLink();
+  const [entityRef] = row.entityRefs;
+  return (
+    <tr>
+      <th scope="row" className={classes.name}>
+        <Link
+          to={
+            entityRef ? entityLink(entityRef, ENTITY_TAB_PATH) : row.boardPath
+          }
+        >
+          {row.name}
+        </Link>
+      </th>
+
+      <td>
+        <div className={classNames(classes.state, tones[row.tone])}>
+          <ToneIcon tone={row.tone} className={classes.icon} />
+          <ChangingText text={row.word} />
+        </div>
+        <div className={classes.sentence} title={row.sentence}>
+          <ChangingText text={row.sentence} />
+        </div>
+      </td>
+      <td>
+        <ReplicaSquares identities={row.identities} />
+      </td>
+      <td>
+        <ChangingText text={row.canLose} />
+      </td>
+      <td>
+        <div className={classNames(classes.storage, tones[row.storageTone])}>
+          <ToneIcon tone={row.storageTone} className={classes.small} />
+          {row.storage}
+        </div>
+      </td>
+      <td>
+        {row.backup ? (
+          <BackupAge status={row.backup} />
+        ) : (
+          <span className={classes.none}>{row.noBackup}</span>
+        )}
+      </td>
+      <td className={classes.short} title={row.cluster}>
+        {row.cluster}
+      </td>
+      <td className={classes.short} title={row.namespace}>
+        {row.namespace}
+      </td>
+      <td>{row.kind}</td>
+      <td>
+        {row.entityRefs.map(ref => (
+          <div key={ref}>
+            <EntityRefLink entityRef={ref} hideIcon />
+          </div>
+        ))}
+        {row.claimLine && (
+          <div className={classes.none}>
+            {t('fleet.noEntity')}{' '}
+            <CopyButton
+              text={row.claimLine}
+              label={t('fleet.claimLine', { app: row.name })}
+            />
+          </div>
+        )}
+      </td>
+      <td>
+        {row.changedAt ? (
+          <Age instant={row.changedAt} />
+        ) : (
+          t('fleet.notChanged')
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,71 @@
+import {
+  ANNOTATION_STATEFULSET,
+  AppSummary,
+  BackupStatus,
+  isDataAtRisk,
+  parseAppId,
+} from '@stateful-apps/backstage-plugin-common';
+import { Tone } from '../../model/Fact';
+import { stateAppearance } from '../../viewModel/stateLook';
+import { summarySentence } from '../../viewModel/summarySentence';
+import { survivalText } from '../../model/appearance';
+import { Translate } from '../../translations/Translate';
+import { visibleText } from '../../model/text';
+
+/** One row of the fleet page, ready to be shown. */
+export interface FleetRow {
+  key: string;
+  name: string;
+  cluster: string;
+  namespace: string;
+  kind: string;
+  word: string;
+  tone: Tone;
+  sentence: string;
+  /** As in the summary. */
+  identities: string;
+  canLose: string;
+  storage: string;
+  storageTone: Tone;
+  entityRefs: string[];
+  /** Where its board is below the fleet page. */
+  boardPath: string;
+  /** The annotation that would make the app an entity's own; left out where one has it. */
+  claimLine?: string;
+  changedAt?: string;
+  backup?: BackupStatus;
+  /** Shown if there is no `backup`. */
+  noBackup: string;
+}
+
+/** The row of an app. */
+export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
+  const { id, kind, state, canLose, entityRefs = [] } = summary;
+  const ref = parseAppId(id);
+  const look = stateAppearance(state, t);
+  let loss: string = t('fleet.canLoseNone');
+  if (canLose !== undefined) loss = String(canLose);
+  else if (kind === 'consul') loss = t('fleet.canLoseUnknown');
+  return {
+    key: id,
+    name: visibleText(ref.name),
+    cluster: visibleText(ref.cluster),
+    namespace: visibleText(ref.namespace),
+    kind: t(`kind.${kind}`),
+    ...look,
+    sentence: summarySentence(summary, t),
+    identities: summary.identities,
+    canLose: loss,
+    storage: survivalText(summary.storage, t),
+    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
+    entityRefs,
+    boardPath: [ref.cluster, ref.namespace, ref.name]
+      .map(encodeURIComponent)
+      .join('/'),
+    claimLine:
+      entityRefs.length === 0 ? `${ANNOTATION_STATEFULSET}: ${id}` : undefined,
+    changedAt: summary.changedAt,
+    backup: summary.backup,
+    noBackup: t(kind === 'consul' ? 'fleet.noBackups' : 'fleet.notChanged'),
+  };
+}

@@ -1,0 +1,63 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { useEffect, useMemo, useSyncExternalStore } from 'react';
+import { AppListQuery, statefulAppsApiRef } from '../../api';
+import { FleetData } from '../../hooks/FleetData';
+import { FleetList } from './FleetList';
+import { LiveState } from '../../hooks/live/LiveState';
+import { LiveStore } from '../../live/LiveStore';
+
+/** Changes come in bursts; the list is loaded again once for all of them. */
+const RELOAD_DELAY_MS = 1_500;
+/** As often as where there is no stream. */
+const AWAITED_DELAY_MS = 5_000;
+
+/** The apps that match a query, live. */
+export function useFleet(query: AppListQuery): {
+  state: LiveState<FleetData>;
+  /** Brings the rows into their order again. */
+  sortAgain: () => void;
+  /** Adds the next rows. */
+  showMore: () => void;
+} {
+  const api = useApi(statefulAppsApiRef);
+  const queryKey = JSON.stringify(query);
+  const { list, store } = useMemo(() => {
+    const fleetList = new FleetList(api, JSON.parse(queryKey) as AppListQuery);
+    // Nobody else reads it, and browsers open few streams at once.
+    const options = { source: fleetList, lingerMs: 0 };
+    return { list: fleetList, store: new LiveStore(options) };
+  }, [api, queryKey]);
+  const state = useSyncExternalStore(store.subscribe, store.getState);
+
+  const data = state.status === 'live' ? state.data : undefined;
+  useReload(store, data?.outdatedSince, RELOAD_DELAY_MS);
+  useReload(store, data?.awaited, AWAITED_DELAY_MS);
+
+  return useMemo(
+    () => ({
+      state,
+      sortAgain: () => {
+        list.sortAgain();
+        store.reload();
+      },
+      showMore: () => {
+        list.showMore();
+        store.reload();
+      },
+    }),
+    [state, list, store],
+  );
+}
+
+/** Loads again a while after there is a reason, and after each new one. */
+function useReload(
+  store: { reload(): void },
+  reason: unknown,
+  delayMs: number,
+): void {
+  useEffect(() => {
+    if (reason === undefined) return undefined;
+    const timer = setTimeout(() => store.reload(), delayMs);
+    return () => clearTimeout(timer);
+  }, [store, reason, delayMs]);
+}

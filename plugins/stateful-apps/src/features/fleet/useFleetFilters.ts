@@ -1,0 +1,78 @@
+import {
+  APP_SORT_KEYS,
+  AppKindName,
+  HEALTH_STATES,
+  HealthState,
+} from '@stateful-apps/backstage-plugin-common';
+import { useMemo } from 'react';
+import { useSearchParams } from 'react-router-dom';
+import { AppListQuery } from '../../api';
+
+/** What the fleet page can be filtered by; kept in the URL, so that a view can be shared. */
+export type FleetFilters = Pick<
+  AppListQuery,
+  | 'cluster'
+  | 'namespace'
+  | 'kind'
+  | 'state'
+  | 'search'
+  | 'dataAtRisk'
+  | 'noRecentBackup'
+  | 'sort'
+  | 'order'
+>;
+
+/** The kinds that can be chosen. */
+export const APP_KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
+
+/** A value in the URL that a filter does not know. */
+export interface UnknownFilter {
+  name: 'kind' | 'state' | 'sort' | 'order';
+  value: string;
+}
+
+/** The filters in the URL, how to change some of them, and what in the URL is none. */
+export function useFleetFilters(): [
+  FleetFilters,
+  (change: FleetFilters) => void,
+  UnknownFilter[],
+] {
+  const [parameters, setParameters] = useSearchParams();
+  const filters = useMemo(
+    (): FleetFilters => ({
+      cluster: parameters.get('cluster') || undefined,
+      namespace: parameters.get('namespace') || undefined,
+      kind: APP_KINDS.find(kind => kind === parameters.get('kind')),
+      state: HEALTH_STATES.find(state => state === parameters.get('state')) as
+        | HealthState
+        | undefined,
+      search: parameters.get('search') || undefined,
+      dataAtRisk: parameters.get('dataAtRisk') === 'true' || undefined,
+      noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
+      sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),
+      order: (['asc', 'desc'] as const).find(
+        order => order === parameters.get('order'),
+      ),
+    }),
+    [parameters],
+  );
+  const setFilters = (change: FleetFilters) =>
+    setParameters(
+      previous => {
+        const next = new URLSearchParams(previous);
+        for (const [name, value] of Object.entries(change)) {
+          if (value) next.set(name, String(value));
+          else next.delete(name);
+        }
+        return next;
+      },
+      { replace: true },
+    );
+  const unknown = (['kind', 'state', 'sort', 'order'] as const).flatMap(
+    name => {
+      const value = parameters.get(name);
+      return value && !filters[name] ? [{ name, value }] : [];
+    },
+  );
+  return [filters, setFilters, unknown];
+}

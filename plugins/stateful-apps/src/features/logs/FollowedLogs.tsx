@@ -1,0 +1,113 @@
+import Button from '@material-ui/core/Button';
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import { ReactNode, useMemo } from 'react';
+import { LogData } from '../../hooks/logs/LogData';
+import { useText } from '../../hooks/useText';
+import { logProblems } from '../../viewModel/logProblems';
+import { logText } from '../../viewModel/logText';
+import {
+  LogSelection,
+  selectLogEntries,
+} from './model';
+import { saveFile } from '../../components/saveFile';
+import { LogList } from './LogList';
+import { usePausedLogs } from '../../components/logs/useHeldLogs';
+
+const useStyles = makeStyles(
+  theme => ({
+    row: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(0.5, 2),
+      margin: theme.spacing(0.5, 0),
+    },
+    button: { textTransform: 'none' },
+    alert: { margin: theme.spacing(1, 0) },
+  }),
+  { name: 'StatefulAppsFollowedLogs' },
+);
+
+/** Lines as they come, until the reader holds them. */
+export function FollowedLogs(props: {
+  app: string;
+  data: LogData;
+  selection: LogSelection;
+  colors: ReadonlyMap<string, string>;
+  isPrevious: boolean;
+  isWrapped: boolean;
+  /** How current they are. */
+  children: ReactNode;
+}) {
+  const { app, data, selection, colors, isPrevious, isWrapped } = props;
+  const classes = useStyles();
+  const t = useText();
+  const held = usePausedLogs(data.entries);
+  const { search, pods, topics } = selection;
+  const shown = useMemo(
+    () => selectLogEntries(held.entries, { search, pods, topics }),
+    [held.entries, search, pods, topics],
+  );
+  const newLines = held.isHeld
+    ? selectLogEntries(data.entries.filter(held.isNew), selection).length
+    : 0;
+  const problems = logProblems(data.sources, t);
+  const whyEmpty = () => {
+    if (held.entries.length > 0) return t('logs.noMatch');
+    return t(isPrevious ? 'logs.noneBefore' : 'logs.empty');
+  };
+  return (
+    <>
+      {problems.map(problem => (
+        <Alert key={problem} severity="warning" className={classes.alert}>
+          {problem}
+        </Alert>
+      ))}
+      <LogList
+        label={t('logs.region', { app })}
+        entries={shown}
+        colors={colors}
+        isWrapped={isWrapped}
+        isFollowed={!held.isHeld}
+        onScroll={held.onScroll}
+      />
+      <div className={classes.row}>
+        <Button
+          size="small"
+          variant="outlined"
+          className={classes.button}
+          onClick={held.isHeld ? held.follow : held.hold}
+        >
+          {resumeText()}
+        </Button>
+        <Button
+          size="small"
+          variant="outlined"
+          className={classes.button}
+          disabled={shown.length === 0}
+          onClick={() => saveFile(`${app}.log`, logText(shown, t))}
+        >
+          {t('logs.download')}
+        </Button>
+        <Typography variant="body2">
+          {t('logs.count', { count: shown.length })}
+        </Typography>
+        <Typography variant="body2" role="status">
+          {shown.length === 0
+            ? whyEmpty()
+            : t(held.isHeld ? 'logs.paused' : 'logs.following')}
+        </Typography>
+        {props.children}
+      </div>
+    </>
+  );
+
+  function resumeText(): string {
+    if (!held.isHeld) return t('logs.pause');
+    return newLines > 0
+      ? t('logs.resumeWith', { count: newLines })
+      : t('logs.resume');
+  }
+}

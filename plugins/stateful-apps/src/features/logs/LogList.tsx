@@ -1,0 +1,116 @@
+import { makeStyles } from '@material-ui/core/styles';
+import { useVirtualizer } from '@tanstack/react-virtual';
+import classNames from 'classnames';
+import { CSSProperties, useLayoutEffect, useRef } from 'react';
+import { ShownLogEntry } from '../../hooks/logs/LogData';
+import { LogLine } from '../../components/logs/LogLine';
+
+/** Before it is measured. */
+const LINE_HEIGHT = 20;
+
+/** So near to the end counts as the end. */
+const NEAR_PX = 30;
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      height: 'max(300px, 50vh)',
+      resize: 'vertical',
+      padding: theme.spacing(1),
+      overflow: 'auto',
+      whiteSpace: 'pre',
+      fontFamily: 'monospace',
+      fontSize: '0.8125rem',
+      lineHeight: 1.5,
+      color: theme.palette.text.primary,
+      backgroundColor: theme.palette.background.default,
+      border: `1px solid ${theme.palette.divider}`,
+    },
+    wrapped: { whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
+  }),
+  { name: 'StatefulAppsLogList' },
+);
+
+/** The lines, with their end in sight for as long as they are followed; only those in sight are rendered. */
+export function LogList(props: {
+  label: string;
+  entries: readonly ShownLogEntry[];
+  colors: ReadonlyMap<string, string>;
+  isWrapped: boolean;
+  isFollowed: boolean;
+  /** Whether the reader has come to the end, or has left it. */
+  onScroll: (isAtEnd: boolean) => void;
+}) {
+  const { label, entries, colors, isWrapped, isFollowed, onScroll } = props;
+  const classes = useStyles();
+  const region = useRef<HTMLDivElement>(null);
+  const lastTop = useRef(0);
+  const virtualizer = useVirtualizer({
+    count: entries.length,
+    getScrollElement: () => region.current,
+    getItemKey: index => entries[index].key,
+    estimateSize: () => LINE_HEIGHT,
+    overscan: 20,
+  });
+  // Lines that are not in sight keep their heights until they are measured again.
+  useLayoutEffect(() => virtualizer.measure(), [virtualizer, isWrapped]);
+  const items = virtualizer.getVirtualItems();
+  const height = virtualizer.getTotalSize();
+  useLayoutEffect(() => {
+    const { current } = region;
+    if (isFollowed && current) current.scrollTop = current.scrollHeight;
+  }, [entries, height, isFollowed]);
+
+  const onRegionScroll = () => {
+    const { scrollTop, scrollHeight, clientHeight } = region.current!;
+    const isUp = scrollTop < lastTop.current;
+    lastTop.current = scrollTop;
+    if (scrollHeight - scrollTop - clientHeight < NEAR_PX) onScroll(true);
+    // Lines that wrap or grow move the end away, and the reader has not moved.
+    else if (isUp) onScroll(false);
+  };
+
+  const containers = new Set(entries.map(({ container }) => container));
+  containers.delete('');
+  const isContainerShown = containers.size > 1;
+  const nameWidth = entries.reduce(
+    (width, { pod, container }) =>
+      Math.max(
+        width,
+        pod.length + (isContainerShown ? container.length + 1 : 0),
+      ),
+    0,
+  );
+  return (
+    // It scrolls by itself: without a place in the order of focus no keyboard
+    // could. Its role would have every line read out, several a second.
+    <div
+      ref={region}
+      role="log"
+      aria-live="off"
+      aria-label={label}
+      tabIndex={0}
+      className={classNames(classes.root, { [classes.wrapped]: isWrapped })}
+      style={{ '--name-width': `${nameWidth}ch` } as CSSProperties}
+      onScroll={onRegionScroll}
+    >
+      <div
+        style={{
+          paddingTop: items.at(0)?.start,
+          paddingBottom: height - (items.at(-1)?.end ?? height),
+        }}
+      >
+        {items.map(({ key, index }) => (
+          <LogLine
+            key={key}
+            ref={virtualizer.measureElement}
+            index={index}
+            entry={entries[index]}
+            color={colors.get(entries[index].pod)}
+            isContainerShown={isContainerShown}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import { useText } from '../../hooks/useText';
+import { RepairModel } from './model/plan';
+import { CopyBlock } from '../../components/Copy';
+import { ToneIcon } from '../../components/ToneIcon';
+import { Collapsible } from '../../components/Collapsible';
+import { useToneStyles } from '../../components/useToneStyles';
+import { EvidenceTable } from '../../components/EvidenceTable';
+import { GuideLinks } from '../manual/GuideLinks';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      display: 'flex',
+      gap: theme.spacing(1),
+      padding: theme.spacing(0.5, 0),
+    },
+    icon: { fontSize: '1.25rem', flex: 'none' },
+    text: { minWidth: 0, overflowWrap: 'anywhere' },
+    title: { fontWeight: 600 },
+  }),
+  { name: 'StatefulAppsGuardEntry' },
+);
+
+/** One thing that has to hold, whether it does, and how to see it. */
+export function GuardEntry(props: {
+  guard: Omit<RepairModel['guards'][number], 'key'>;
+}) {
+  const { tone, title, word, sentence, command, evidence } = props.guard;
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  return (
+    <li className={classes.root}>
+      <ToneIcon tone={tone} className={`${classes.icon} ${tones[tone]}`} />
+      <div className={classes.text}>
+        <Typography variant="body2">
+          <span className={classes.title}>{title}</span>:{' '}
+          <span className={tones[tone]}>{word}</span>.{' '}
+          <GuideLinks text={sentence} />
+        </Typography>
+        {(evidence.length > 0 || command) && (
+          <Collapsible
+            show={
+              evidence.length > 0
+                ? t('board.whyShow', { count: evidence.length })
+                : t('repair.see')
+            }
+            hide={t('board.whyHide')}
+          >
+            {evidence.length > 0 && <EvidenceTable evidence={evidence} />}
+            {command && (
+              <CopyBlock
+                title={t('repair.see')}
+                text={command}
+                copyLabel={t('repair.see')}
+              />
+            )}
+          </Collapsible>
+        )}
+      </div>
+    </li>
+  );
+}

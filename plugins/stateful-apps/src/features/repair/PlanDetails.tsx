@@ -1,0 +1,138 @@
+import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
+import classNames from 'classnames';
+import { ReactNode, useId } from 'react';
+import { useText } from '../../hooks/useText';
+import { repairModel } from './model/plan';
+import { visibleText } from '../../model/text';
+import { toneColor } from '../../components/useToneStyles';
+import { GuardEntry } from './GuardEntry';
+import { StepEntry } from '../../components/repair/StepEntry';
+import { GuideLinks } from '../manual/GuideLinks';
+
+const useStyles = makeStyles(
+  theme => ({
+    alert: { marginBottom: theme.spacing(2) },
+    parts: { display: 'grid', gap: theme.spacing(2, 3) },
+    toApprove: {
+      [theme.breakpoints.up('md')]: {
+        gridTemplateColumns: 'repeat(3, minmax(0, 1fr))',
+      },
+    },
+    byHand: {
+      [theme.breakpoints.up('md')]: {
+        gridTemplateColumns: 'minmax(0, 3fr) minmax(0, 2fr)',
+        gridTemplateRows: 'auto 1fr',
+      },
+    },
+    // It may be longer than what stands beside it.
+    steps: { gridRow: 'span 2' },
+    heading: { marginBottom: theme.spacing(0.5), fontWeight: 600 },
+    guards: { listStyle: 'none', margin: 0, padding: 0 },
+    list: { margin: 0, paddingLeft: theme.spacing(2.5) },
+    known: { fontWeight: 600 },
+    quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsPlanDetails' },
+);
+
+/** What will be done, what is checked first, and what can be lost. */
+export function PlanDetails(props: {
+  plan: RepairPlanView;
+  /** Why nobody can start it from here. */
+  off?: string;
+  isAnother: boolean;
+  /** Stands below what can be lost. */
+  children?: ReactNode;
+}) {
+  const { plan, off, isAnother, children } = props;
+  const classes = useStyles();
+  const t = useText();
+  const model = repairModel(plan, t);
+  const isByHand = off !== undefined;
+  return (
+    <>
+      {isAnother && (
+        <Alert className={classes.alert} severity="warning">
+          {t('repair.another')}
+        </Alert>
+      )}
+      <Alert
+        className={classes.alert}
+        severity={model.isRefused ? 'warning' : 'info'}
+      >
+        <GuideLinks text={model.headline} />
+      </Alert>
+      {isByHand && !model.isRefused && (
+        <Alert className={classes.alert} severity="info">
+          {t('repair.off', { why: visibleText(off) })}
+        </Alert>
+      )}
+      <div
+        className={classNames(classes.parts, {
+          [classes.toApprove]: !isByHand && !model.isRefused,
+          [classes.byHand]: isByHand && !model.isRefused,
+        })}
+      >
+        {model.steps.length > 0 && (
+          <Part title={t('repair.steps')} className={classes.steps}>
+            <ol className={classes.list}>
+              {model.steps.map(step => (
+                <StepEntry key={step.number} step={step} isByHand={isByHand} />
+              ))}
+            </ol>
+            {model.untouched && (
+              <Typography className={classes.quiet}>
+                {model.untouched}
+              </Typography>
+            )}
+          </Part>
+        )}
+        <Part title={t('repair.guards')}>
+          <ul className={classes.guards}>
+            {model.guards.map(({ key, ...guard }) => (
+              <GuardEntry key={key} guard={guard} />
+            ))}
+          </ul>
+        </Part>
+        {!model.isRefused && (
+          <Part title={t('repair.loss')}>
+            {model.loss?.known && (
+              <Typography variant="body2" className={classes.known}>
+                {model.loss.known}
+              </Typography>
+            )}
+            <Typography variant="body2">
+              {model.loss?.sentence ?? t('repair.noLoss')}
+            </Typography>
+            {children}
+          </Part>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Part(props: {
+  title: string;
+  className?: string;
+  children: ReactNode;
+}) {
+  const classes = useStyles();
+  const id = useId();
+  return (
+    <section aria-labelledby={id} className={props.className}>
+      <Typography
+        id={id}
+        component="h3"
+        variant="subtitle1"
+        className={classes.heading}
+      >
+        {props.title}
+      </Typography>
+      {props.children}
+    </section>
+  );
+}

@@ -1,0 +1,22 @@
+import { renderInTestApp } from '@backstage/frontend-test-utils';
+import { screen } from '@testing-library/react';
+import { ServerClock } from '../../hooks/ServerClock';
+import { Expiry } from '../../components/repair/Expiry';
+
+describe('Expiry', () => {
+  it('gives a plan no longer than it was made for, though the clocks differ', async () => {
+    const now = Date.now();
+    const plan = {
+      madeAt: new Date(now).toISOString(),
+      expiresAt: new Date(now + 600_000).toISOString(),
+    };
+    renderInTestApp(
+      <ServerClock.Provider value={-60_000}>
+        <Expiry plan={plan} />
+      </ServerClock.Provider>,
+    );
+    expect(await screen.findByRole('timer')).toHaveTextContent(
+      'plan expires in 10:00',
+    );
+  });
+});

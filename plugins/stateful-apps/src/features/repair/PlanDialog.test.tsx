@@ -1,0 +1,263 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import {
+  AppInputs,
+  planRepair,
+  RepairPlanView,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  approvedRun,
+  loadFixture,
+  onEmptyDir,
+  quorumLostInputs,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { act, screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { NOW } from '../../__testUtils__/now';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { EntityStateful } from '../entity/EntityStateful';
+
+const EARLIER = '2026-11-22T10:01:31Z';
+const LATER = '2026-11-22T10:12:31Z';
+
+function planOf(
+  inputs: AppInputs,
+  more: Partial<RepairPlanView> = {},
+): RepairPlanView {
+  const plan = planRepair(inputs)!;
+  const times = { asOf: NOW, madeAt: NOW, expiresAt: LATER };
+  return { ...plan, id: 'seen', ...times, ...more };
+}
+
+describe('the plan of a repair', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+
+  const view = consulView(3, {
+    verdict: {
+      state: 'needs-person',
+      reason: 'QuorumLost',
+      sentence: 'Quorum is lost.',
+      evidence: [],
+    },
+  });
+
+  async function open(options: Partial<FakeBackend> = {}) {
+    const backend = Object.assign(new FakeBackend([view]), {
+      repairPlan: planOf(quorumLostInputs()),
+      ...options,
+    });
+    server.use(...backend.handlers);
+    renderWithBackend(<EntityStateful />, { entity: consulEntity });
+    await user.click(await screen.findByRole('button', { name: /^Repair: / }));
+    const dialog = await screen.findByRole('dialog', {
+      name: 'Recover from quorum loss',
+    });
+    await within(dialog).findByText('Prechecks');
+    return { backend, dialog };
+  }
+
+  const approveButton = (dialog: HTMLElement) =>
+    within(dialog).getByRole('button', { name: 'Recover from quorum loss' });
+  const type = (name: RegExp, text: string) =>
+    user.type(screen.getByLabelText(name), text);
+
+  it('is opened by a button that names the repair', async () => {
+    const { dialog } = await open();
+    expect(
+      screen.getByRole('button', { name: /^Repair: /, hidden: true }),
+    ).toHaveTextContent(
+      'Repair: back up consul-0, delete all pods and restore…',
+    );
+    expect(dialog).toHaveTextContent('All prechecks passed.');
+    expect(dialog).toHaveTextContent(
+      'Excluded servers cannot restart with their old data: passed.',
+    );
+    expect(dialog).toHaveTextContent(
+      'consul-0 has everything up to entry 40 of term 2.',
+    );
+    expect(dialog).toHaveTextContent('Point of no return: you cannot cancel');
+    expect(dialog).toHaveTextContent(/plan expires in (10:00|9:\d\d)/);
+    expect(dialog).not.toHaveTextContent(/snapshot save/);
+    await user.click(
+      within(dialog).getByRole('button', { name: 'Commands of step 1' }),
+    );
+    expect(dialog).toHaveTextContent(/kubectl -n \S+ exec consul-0/);
+    await expectNoViolations(dialog);
+  });
+
+  it('begins once the loss is accepted, the name typed and a reason given', async () => {
+    const { backend, dialog } = await open({
+      approve: () => approvedRun(planOf(quorumLostInputs())),
+    });
+    expect(approveButton(dialog)).toBeDisabled();
+    expect(dialog).toHaveTextContent(
+      'Still required: your acceptance of the data loss, the name, a reason.',
+    );
+    await user.click(
+      within(dialog).getByRole('checkbox', { name: 'I accept this data loss' }),
+    );
+    await type(/^Name of the/, 'consu');
+    await type(/^Reason/, 'Two nodes were lost');
+    expect(approveButton(dialog)).toBeDisabled();
+    expect(dialog).toHaveTextContent('Still required: the name.');
+    await type(/^Name of the/, 'l');
+    await user.click(approveButton(dialog));
+    await waitFor(() => expect(backend.approvals).toHaveLength(1));
+    expect(backend.approvals).toEqual([
+      {
+        id: expect.stringMatching(/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/),
+        request: { repair: 'quorum' },
+        planId: 'seen',
+        expiresAt: expect.any(String),
+        name: 'consul',
+        acceptsLoss: true,
+        reason: 'Two nodes were lost',
+      },
+    ]);
+  });
+
+  it('wants old data to be accepted by themselves', async () => {
+    const highest = { lastTerm: 3, lastIndex: 50, nodeId: 'lost', ordinal: 1 };
+    const raft = { highest: { ...highest, at: NOW }, servers: [] };
+    const repairPlan = planOf(onEmptyDir({ ...quorumLostInputs(), raft }));
+    const { backend, dialog } = await open({
+      repairPlan,
+      approve: () => approvedRun(repairPlan),
+    });
+    await user.click(
+      within(dialog).getByRole('checkbox', { name: 'I accept this data loss' }),
+    );
+    await type(/^Name of the/, 'consul');
+    await type(/^Reason/, 'Two nodes were lost');
+    expect(approveButton(dialog)).toBeDisabled();
+    expect(dialog).toHaveTextContent(
+      'Still required: your acceptance of stale data.',
+    );
+    await user.click(
+      within(dialog).getByRole('checkbox', {
+        name: 'I accept stale data: consul-0 lacks writes of a later leader',
+      }),
+    );
+    await user.click(approveButton(dialog));
+    await waitFor(() => expect(backend.approvals).toHaveLength(1));
+    expect(backend.approvals).toMatchObject([
+      { acceptsLoss: true, acceptsStaleSurvivor: true },
+    ]);
+  });
+
+  it('says what the backend refuses, keeps what was typed, and leads to the repair that runs', async () => {
+    const message = 'A repair by user:default/bob runs already.';
+    const running = approvedRun(planOf(quorumLostInputs()), { id: 'bobs' });
+    const { backend, dialog } = await open({
+      approvalFailure: {
+        ...{ status: 409, name: 'ConflictError', message },
+        repair: { id: running.id },
+      },
+    });
+    await user.click(within(dialog).getByRole('checkbox'));
+    await type(/^Name of the/, 'consul');
+    await type(/^Reason/, 'x');
+    await user.click(approveButton(dialog));
+    expect(
+      await within(dialog).findByText(
+        `The operation did not start: ${message}`,
+      ),
+    ).toBeInTheDocument();
+    expect(approveButton(dialog)).toBeEnabled();
+    backend.repairs = { repairs: [running] };
+    await user.click(
+      within(dialog).getByRole('link', { name: 'View progress' }),
+    );
+    const panel = await screen.findByRole('region', { name: 'Repair' });
+    await within(panel).findByText(/^Recover from quorum loss:/);
+  });
+
+  it('approves the same repair again where no answer came', async () => {
+    const { backend, dialog } = await open({
+      approvalFailure: { status: 502, name: 'Error', message: 'Bad gateway' },
+    });
+    await user.click(within(dialog).getByRole('checkbox'));
+    await type(/^Name of the/, 'consul');
+    await type(/^Reason/, 'x');
+    await user.click(approveButton(dialog));
+    await within(dialog).findByText(/The operation did not start/);
+    await user.click(approveButton(dialog));
+    await waitFor(() => expect(backend.approvals).toHaveLength(2));
+    const [first, second] = backend.approvals;
+    expect(second).toEqual(first);
+  });
+
+  it('tells when the plan became another one, whose loss is not accepted yet', async () => {
+    const { backend, dialog } = await open();
+    await user.click(within(dialog).getByRole('checkbox'));
+    const another = planOf(onEmptyDir(quorumLostInputs()), { id: 'another' });
+    backend.repairPlan = another;
+    await backend.streamOpened();
+    await act(async () =>
+      backend.send({
+        type: 'view',
+        revision: 2,
+        view: { ...view, revision: 2 },
+      }),
+    );
+    expect(
+      await within(dialog).findByText(/The plan has changed/),
+    ).toBeInTheDocument();
+    expect(dialog).toHaveTextContent('The data lie on volumes that outlive');
+    expect(within(dialog).getByRole('checkbox')).not.toBeChecked();
+  });
+
+  it('is not carried out once it has expired, until it is made anew', async () => {
+    const { backend, dialog } = await open({
+      repairPlan: planOf(quorumLostInputs(), { expiresAt: EARLIER }),
+    });
+    expect(
+      await within(dialog).findByText(/The plan has expired/),
+    ).toBeVisible();
+    expect(approveButton(dialog)).toBeDisabled();
+    // The same plan by its id, with words by which its arrival shows.
+    backend.repairPlan = planOf(onEmptyDir(quorumLostInputs()));
+    await backend.streamOpened();
+    await act(async () =>
+      backend.send({
+        type: 'view',
+        revision: 2,
+        view: { ...view, revision: 2 },
+      }),
+    );
+    await waitFor(() =>
+      expect(dialog).toHaveTextContent('The data lie on volumes that outlive'),
+    );
+    expect(dialog).toHaveTextContent('The plan has expired');
+    await user.click(
+      within(dialog).getByRole('button', { name: 'Refresh the plan' }),
+    );
+    expect(await within(dialog).findByText(/Still required/)).toBeVisible();
+  });
+
+  it('names the guard that refuses, and asks for nothing then', async () => {
+    const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
+    const { dialog } = await open({ repairPlan: planOf(inputs) });
+    expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
+      /^Blocked by a precheck\. Quorum is lost: .*The quorum is seen lost for 0 s/,
+    );
+    expect(dialog).not.toHaveTextContent('Steps');
+    expect(within(dialog).queryByRole('textbox')).toBeNull();
+    await expectNoViolations(dialog);
+  });
+
+  it('says why nobody can start it from here, and has the commands for a person', async () => {
+    const off = 'Repairs are off: set statefulApps.repair.enabled.';
+    const { dialog } = await open({ repairs: { repairs: [], off } });
+    expect(dialog).toHaveTextContent(off);
+    expect(dialog).toHaveTextContent(/kubectl -n \S+ exec consul-0/);
+    expect(within(dialog).queryByRole('textbox')).toBeNull();
+    await expectNoViolations(dialog);
+  });
+});

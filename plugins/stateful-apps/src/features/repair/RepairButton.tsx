@@ -1,0 +1,54 @@
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  AppView,
+  RepairRequest,
+  RepairsView,
+} from '@stateful-apps/backstage-plugin-common';
+import { runningRepair } from '../../hooks/runningRepair';
+import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { useRepairPlan } from '../../hooks/useRepairPlan';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+
+/** What a plan can be made for, or can say what keeps it from being made. */
+const REPAIRED = ['QuorumLost', 'QuorumAway', 'AllLost'];
+const QUORUM: RepairRequest = { repair: 'quorum' };
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      margin: theme.spacing(0.5, 1.5, 0.5, 0),
+      textTransform: 'none',
+      textAlign: 'left',
+    },
+  }),
+  { name: 'StatefulAppsRepairButton' },
+);
+
+/** Names the repair of a lost quorum, and opens its plan; not while one runs. */
+export function RepairButton(props: { view: AppView; repairs?: RepairsView }) {
+  const { view, repairs } = props;
+  if (runningRepair(repairs)) return null;
+  if (!REPAIRED.includes(view.verdict.reason)) return null;
+  return <NamedButton view={view} />;
+}
+
+function NamedButton({ view }: { view: AppView }) {
+  const classes = useStyles();
+  const t = useText();
+  const { show } = useOpenRepair(view.ref);
+  const { value: plan } = useRepairPlan(view, QUORUM);
+  return (
+    <Button
+      variant="contained"
+      color="primary"
+      className={classes.root}
+      onClick={() => show({ request: QUORUM })}
+    >
+      {t(`repair.button.${plan?.strategy ?? 'refused'}`, {
+        server: visibleText(plan?.survivors[0]?.name ?? ''),
+      })}
+    </Button>
+  );
+}

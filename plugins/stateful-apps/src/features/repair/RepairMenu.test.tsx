@@ -1,0 +1,135 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
+import { screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { NOW } from '../../__testUtils__/now';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { EntityStateful } from '../entity/EntityStateful';
+
+const plan: RepairPlanView = {
+  id: 'seen',
+  asOf: NOW,
+  madeAt: NOW,
+  expiresAt: '2026-11-22T10:12:31Z',
+  guards: [
+    {
+      guard: 'QuorumKept',
+      outcome: 'pass',
+      sentence: 'It goes on.',
+      evidence: [],
+      command: 'consul operator raft list-peers',
+    },
+  ],
+  survivors: [],
+  steps: [
+    {
+      sentence: 'Delete consul-1.',
+      commands: ['kubectl delete pod consul-1'],
+      expects: 'It comes back.',
+    },
+  ],
+  untouched: [],
+};
+
+describe('what can be done to an app and to its identities', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+
+  async function choose(menu: string, item: string) {
+    const backend = new FakeBackend([consulView(3)]);
+    backend.repairPlan = plan;
+    server.use(...backend.handlers);
+    renderWithBackend(<EntityStateful />, { entity: consulEntity });
+    (await screen.findByRole('button', { name: menu })).focus();
+    await user.keyboard('{Enter}');
+    const items = await screen.findAllByRole('menuitem');
+    const names = items.map(({ textContent }) => textContent);
+    while (!document.activeElement?.textContent?.startsWith(item)) {
+      await user.keyboard('{ArrowDown}');
+    }
+    await user.keyboard('{Enter}');
+    const dialog = await screen.findByRole('dialog', { name: item });
+    await within(dialog).findByText('Prechecks');
+    return { backend, dialog, names };
+  }
+
+  it('restarts one pod, by keyboard alone; where nothing can be lost no loss is accepted', async () => {
+    const { backend, dialog, names } = await choose(
+      'Actions for consul-1',
+      'Delete pod consul-1 to restart it',
+    );
+    expect(names).toEqual(['Delete pod consul-1 to restart it…']);
+    expect([...backend.plansAsked]).toEqual(['?repair=restart-pod&ordinal=1']);
+    expect(dialog).toHaveTextContent('None: no step can lose data.');
+    expect(within(dialog).queryByRole('checkbox')).toBeNull();
+    await user.type(within(dialog).getByLabelText(/^Name of the/), 'consul');
+    await user.type(within(dialog).getByLabelText(/^Reason/), 'It hangs');
+    await user.click(
+      within(dialog).getByRole('button', {
+        name: 'Delete pod consul-1 to restart it',
+      }),
+    );
+    await waitFor(() =>
+      expect(backend.approvals).toEqual([
+        {
+          request: { repair: 'restart-pod', ordinal: 1 },
+          planId: 'seen',
+          expiresAt: expect.any(String),
+          name: 'consul',
+          acceptsLoss: true,
+          reason: 'It hangs',
+          id: expect.any(String),
+        },
+      ]),
+    );
+  });
+
+  it('has the command by which a person can see what was checked', async () => {
+    const { dialog } = await choose(
+      'Actions for consul-1',
+      'Delete pod consul-1 to restart it',
+    );
+    await user.click(
+      within(dialog).getByRole('button', { name: 'Check it yourself' }),
+    );
+    expect(dialog).toHaveTextContent('consul operator raft list-peers');
+  });
+
+  it('asks how many replicas are wanted, and shows the plan for each number', async () => {
+    const { backend, dialog, names } = await choose(
+      'Actions for consul',
+      'Scale the StatefulSet',
+    );
+    expect(names).toEqual([
+      'Replace all pods in a rolling restart…',
+      'Roll back all pods to the previous revision…',
+      'Scale the StatefulSet…',
+    ]);
+    const size = within(dialog).getByRole('spinbutton', { name: 'Replicas' });
+    expect(size).toHaveValue(3);
+    await user.clear(size);
+    expect(size).toBeInvalid();
+    await user.type(size, '5');
+    await waitFor(() =>
+      expect([...backend.plansAsked]).toEqual([
+        '?repair=scale&replicas=3',
+        '?repair=scale&replicas=5',
+      ]),
+    );
+    await within(dialog).findByText('Prechecks');
+    expect(dialog).not.toHaveTextContent('The plan has changed');
+    await expectNoViolations(dialog);
+    const begin = { name: 'Scale the StatefulSet' };
+    expect(within(dialog).getByRole('button', begin)).toBeVisible();
+    // What stands in the field is not what the plan below is for.
+    await user.type(size, '000');
+    expect(size).toBeInvalid();
+    expect(within(dialog).queryByRole('button', begin)).toBeNull();
+  });
+});

@@ -1,0 +1,101 @@
+import Button from '@material-ui/core/Button';
+import Menu from '@material-ui/core/Menu';
+import MenuItem from '@material-ui/core/MenuItem';
+import { makeStyles } from '@material-ui/core/styles';
+import ArrowDropDownIcon from '@material-ui/icons/ArrowDropDown';
+import MoreVertIcon from '@material-ui/icons/MoreVert';
+import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import classNames from 'classnames';
+import { useContext, useId, useState } from 'react';
+import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { useText } from '../../hooks/useText';
+import { repairName } from './model/repairName';
+import { RepairOffers } from '../../components/repair/RepairOffers';
+
+const useStyles = makeStyles(
+  theme => ({
+    button: {
+      minWidth: 0,
+      padding: theme.spacing(0, 0.5),
+      textTransform: 'none',
+      fontWeight: 400,
+    },
+    ofApp: { padding: theme.spacing(0.25, 1, 0.25, 1.5), fontWeight: 500 },
+  }),
+  { name: 'StatefulAppsRepairMenu' },
+);
+
+/** What can be done to one identity or, without an ordinal, to the app; each opens its plan. */
+export function RepairMenu(props: { name: string; ordinal?: number }) {
+  const { app, requests } = useContext(RepairOffers);
+  const offered = requests.filter(
+    request =>
+      ('ordinal' in request ? request.ordinal : undefined) === props.ordinal,
+  );
+  if (!app || offered.length === 0) return null;
+  return <OfferedMenu {...props} app={app} requests={offered} />;
+}
+
+function OfferedMenu(props: {
+  name: string;
+  ordinal?: number;
+  app: AppRef;
+  requests: RepairRequest[];
+}) {
+  const { name, ordinal, app, requests } = props;
+  const classes = useStyles();
+  const t = useText();
+  const id = useId();
+  const { show } = useOpenRepair(app);
+  const [anchor, setAnchor] = useState<HTMLElement>();
+  const close = () => setAnchor(undefined);
+  const label = t('repair.change', { name });
+  return (
+    <>
+      <Button
+        size="small"
+        color="primary"
+        variant={ordinal === undefined ? 'outlined' : 'text'}
+        endIcon={ordinal === undefined && <ArrowDropDownIcon />}
+        className={classNames(classes.button, {
+          [classes.ofApp]: ordinal === undefined,
+        })}
+        aria-label={label}
+        aria-haspopup="menu"
+        aria-expanded={anchor !== undefined}
+        aria-controls={anchor && id}
+        onClick={event => setAnchor(event.currentTarget)}
+      >
+        {ordinal === undefined ? (
+          t('app.actions')
+        ) : (
+          <MoreVertIcon fontSize="small" />
+        )}
+      </Button>
+      {anchor && (
+        <Menu
+          id={id}
+          open
+          getContentAnchorEl={null}
+          anchorOrigin={{ vertical: 'bottom', horizontal: 'right' }}
+          transformOrigin={{ vertical: 'top', horizontal: 'right' }}
+          anchorEl={anchor}
+          onClose={close}
+        >
+          {requests.map(request => (
+            <MenuItem
+              key={JSON.stringify(request)}
+              dense
+              onClick={() => {
+                close();
+                show({ request });
+              }}
+            >
+              {t('repair.opens', { what: repairName(request, app, t) })}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,259 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { planRepair, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import {
+  approvedRun,
+  quorumLostInputs,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
+import { consulEntity } from '../../__testUtils__/entity';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { consulQuorumLost } from '../../__testUtils__/scenes';
+import { EntityStateful } from '../entity/EntityStateful';
+
+const AT = '2026-11-22T10:02:21Z';
+const plan = planRepair(quorumLostInputs())!;
+
+/** At its second step. */
+function running(): RepairRun {
+  const run = approvedRun(plan, { approvedAt: AT, why: 'consul-1 is asked' });
+  run.steps[0] = {
+    startedAt: AT,
+    endedAt: '2026-11-22T10:02:24Z',
+    outcome: 'done',
+    notes: [{ at: AT, text: '3 MB were kept' }],
+  };
+  run.steps[1] = {
+    startedAt: '2026-11-22T10:02:24Z',
+    notes: [{ at: AT, text: 'a copy starts' }],
+  };
+  return run;
+}
+
+describe('a repair that was approved', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+
+  function show(run: RepairRun, path?: string, view = consulView(3)) {
+    const backend = new FakeBackend([view]);
+    backend.repairs = { repairs: [run] };
+    server.use(...backend.handlers);
+    renderWithBackend(<EntityStateful />, { entity: consulEntity, path });
+    return backend;
+  }
+
+  const findPanel = () => screen.findByRole('region', { name: 'Repair' });
+
+  it('is told to those who did not start it, with the way to its steps', async () => {
+    show(running());
+    const link = await screen.findByRole('link', { name: 'View progress' });
+    expect(link.parentElement).toHaveTextContent(
+      /^Recover from quorum loss: running since .*, approved by user:default\/ada\./,
+    );
+    await user.click(link);
+    const panel = await findPanel();
+    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    expect(status).toHaveTextContent(/Running\. Step 2 of \d+: /);
+    expect(within(panel).getByText('Repair')).toHaveFocus();
+    expect(panel).toHaveTextContent('done, took 3 s');
+    expect(panel).toHaveTextContent('a copy starts');
+    expect(panel).toHaveTextContent('Now: consul-1 is asked');
+    await expectNoViolations(panel);
+    await user.click(within(panel).getByRole('button', { name: /^Close/ }));
+    expect(
+      await screen.findByRole('link', { name: 'View progress' }),
+    ).toBeInTheDocument();
+  });
+
+  it('shows its progress, its current step and the point of no return', async () => {
+    show(running(), '/?repair=run-1');
+    const panel = await findPanel();
+    const bar = await within(panel).findByRole('progressbar', {
+      name: 'Recover from quorum loss',
+    });
+    expect(bar).toHaveAttribute(
+      'aria-valuetext',
+      `1 of ${plan.steps.length} steps done`,
+    );
+    const steps = [...panel.querySelectorAll('ol > li')];
+    expect(steps.findIndex(step => step.matches('[aria-current=step]'))).toBe(
+      1,
+    );
+    expect(
+      steps.map(step => /Point of no return/.test(step.textContent ?? '')),
+    ).toEqual(plan.steps.map(step => step.isPointOfNoReturn ?? false));
+    expect(
+      within(panel).getAllByRole('img', { name: 'not started' }),
+    ).toHaveLength(steps.length - 2);
+  });
+
+  it('takes the place of what would be asked of a person', async () => {
+    const view = consulQuorumLost();
+    view.verdict.next = { sentence: 'Save the data of consul-0.' };
+    show(running(), undefined, view);
+    expect(
+      await screen.findByRole('link', { name: 'A repair is in progress.' }),
+    ).toHaveAttribute('href', expect.stringContaining('repair=run-1'));
+    expect(screen.queryByText(/Save the data of consul-0/)).toBeNull();
+  });
+
+  it('leaves what is asked of a person where it changes something else', async () => {
+    const view = consulQuorumLost();
+    view.verdict.next = { sentence: 'Correct the image of consul-1.' };
+    const request = { repair: 'restart-pod' as const, ordinal: 1 };
+    show({ ...running(), request }, undefined, view);
+    await screen.findByRole('link', { name: 'View progress' });
+    expect(screen.getByText(/Correct the image of consul-1/)).toBeVisible();
+    expect(screen.queryByText('A repair is in progress.')).toBeNull();
+  });
+
+  it('is ended before its next step, and then has a report', async () => {
+    const run = running();
+    const backend = show(run, '/?repair=run-1');
+    const panel = await findPanel();
+    await user.click(
+      await within(panel).findByRole('button', {
+        name: 'Cancel before the next step',
+      }),
+    );
+    await within(panel).findByText('The repair stops before its next step.');
+    expect(run.isCancelled).toBe(true);
+    const ended: RepairRun = {
+      ...run,
+      state: 'stopped',
+      why: 'It was cancelled by a person.',
+      endedAt: '2026-11-22T10:02:41Z',
+    };
+    backend.repairs = { repairs: [ended] };
+    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    await within(status).findByText('Stopped.');
+    expect(status).toHaveTextContent('It was cancelled by a person.');
+    await user.click(
+      within(panel).getByRole('button', { name: 'Read the report' }),
+    );
+    expect(
+      await within(panel).findByText(/The repair lost nothing/),
+    ).toBeInTheDocument();
+    await expectNoViolations(panel);
+  });
+
+  it('cannot be ended any more after the point of no return', async () => {
+    const run = running();
+    const point = plan.steps.findIndex(step => step.isPointOfNoReturn);
+    run.steps[point].startedAt = AT;
+    show(run, '/?repair=run-1');
+    const panel = await findPanel();
+    await within(panel).findByText(
+      'Past the point of no return: you can no longer cancel.',
+    );
+    expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
+  });
+
+  it('keeps what is known while the backend does not answer', async () => {
+    const backend = show(running(), '/?repair=run-1');
+    const panel = await findPanel();
+    await within(panel).findByText(/^Recover from quorum loss:/);
+    backend.failure = { status: 503, name: 'Error', message: 'restarting' };
+    expect(await within(panel).findByRole('alert')).toHaveTextContent(
+      'The progress could not be refreshed. This does not stop the repair: restarting',
+    );
+    expect(panel).toHaveTextContent('done, took 3 s');
+  });
+
+  it('stands in a list once it is over', async () => {
+    show(
+      { ...running(), state: 'done', why: 'All 3 servers vote.' },
+      '/?tab=history',
+    );
+    const table = await screen.findByRole('table', { name: 'Repairs' });
+    const [, row] = within(table).getAllByRole('row');
+    expect(row).toHaveTextContent(
+      /Recover from quorum lossDone\. All 3 servers vote\.user:default\/ada$/,
+    );
+    await user.click(within(row).getByRole('link'));
+    const panel = await findPanel();
+    expect(
+      await within(panel).findByRole('button', { name: 'Read the report' }),
+    ).toBeInTheDocument();
+    expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
+  });
+
+  it('does not say that it was verified where that is left to a person', async () => {
+    const run = running();
+    run.steps[1] = { ...run.steps[1], endedAt: AT, outcome: 'unfinished' };
+    const why = 'Not verified, as no repairToken is set.';
+    show({ ...run, state: 'done', why }, '/?repair=run-1');
+    const panel = await findPanel();
+    const word = await within(panel).findByText('Done.');
+    expect(word.parentElement).toHaveTextContent(`Done. ${why}`);
+    expect(panel).toHaveTextContent('not finished, took');
+  });
+
+  it('says of a step that was cut short for how long it was tried', async () => {
+    const endedAt = '2026-11-22T10:02:54Z';
+    show(
+      { ...running(), state: 'stopped', why: 'It was cancelled.', endedAt },
+      '/?tab=history',
+    );
+    const table = await screen.findByRole('table', { name: 'Repairs' });
+    await user.click(within(table).getByRole('link'));
+    const panel = await findPanel();
+    await waitFor(() =>
+      expect(panel).toHaveTextContent('not finished, took 30 s'),
+    );
+  });
+
+  it('gives the data that it saved to those who may have them', async () => {
+    const ended: RepairRun = { ...running(), state: 'done' };
+    const backend = show(ended, '/?repair=run-1');
+    const name = 'consul-0-data.tar.gz';
+    const backups = [{ name, bytes: 3 * 1024 ** 2, sha256: '0'.repeat(64) }];
+    backend.repairBackups = { backups };
+    const blobs: Blob[] = [];
+    URL.createObjectURL = blob => `blob:${blobs.push(blob as Blob)}`;
+    const names: string[] = [];
+    jest
+      .spyOn(HTMLAnchorElement.prototype, 'click')
+      .mockImplementation(function save(this: HTMLAnchorElement) {
+        names.push(this.download);
+      });
+    await user.click(
+      await screen.findByRole('button', { name: `Download ${name}, 3 MiB` }),
+    );
+    await waitFor(() => expect(names).toEqual([name]));
+    expect(blobs[0].size).toBe(name.length);
+    jest.restoreAllMocks();
+  });
+
+  it('says why somebody cannot have the data that it saved', async () => {
+    const ended: RepairRun = { ...running(), state: 'done' };
+    const backend = show(ended, '/?repair=run-1');
+    const backups = [{ name: 'consul-0.snap', bytes: 9, sha256: 'a' }];
+    backend.repairBackups = { backups, off: 'You may not.' };
+    await screen.findByText('You cannot download it. You may not.');
+    expect(screen.queryByRole('button', { name: /^Download/ })).toBeNull();
+  });
+
+  it('is not held for absent where the list cannot be loaded', async () => {
+    const backend = new FakeBackend([consulView(3)]);
+    const message = 'the database is locked';
+    backend.repairsFailure = { status: 500, name: 'Error', message };
+    server.use(...backend.handlers);
+    renderWithBackend(<EntityStateful />, { entity: consulEntity });
+    const section = await screen.findByRole('region', { name: 'Repairs' });
+    expect(section).toHaveTextContent(`whether one is running: ${message}`);
+    backend.repairsFailure = undefined;
+    backend.repairs = { repairs: [running()] };
+    await user.click(
+      within(section).getByRole('button', { name: 'Try again' }),
+    );
+    expect(
+      await screen.findByRole('link', { name: 'View progress' }),
+    ).toBeInTheDocument();
+  });
+});

@@ -1,0 +1,93 @@
+import { Progress } from '@backstage/core-components';
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { useEffect, useId, useRef } from 'react';
+import { errorMessage } from '../../api/saidBy';
+import { useRepairRun } from '../../hooks/useRepairRun';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { toneColor } from '../../components/useToneStyles';
+import { CancelButton } from '../../components/repair/CancelButton';
+import { RunProgress } from './RunProgress';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      padding: theme.spacing(1.5, 2),
+      borderBottom: `1px solid ${theme.palette.divider}`,
+    },
+    head: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'baseline',
+      gap: theme.spacing(0, 1),
+    },
+    title: {
+      flex: 1,
+      margin: 0,
+      fontSize: '0.9375rem',
+      fontWeight: 600,
+      '&:focus': { outline: 'none' },
+    },
+    close: { textTransform: 'none', color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsRunPanel' },
+);
+
+/** One repair above the board, which changes under it. */
+export function RunPanel(props: {
+  app: AppRef;
+  id: string;
+  onClose: () => void;
+}) {
+  const classes = useStyles();
+  const t = useText();
+  const titleId = useId();
+  const title = useRef<HTMLHeadingElement>(null);
+  const state = useRepairRun(props.app, props.id);
+  // Who opened it, or came by its address, goes on reading here.
+  useEffect(() => {
+    title.current?.focus({ preventScroll: true });
+    // With the verdict above it and the board below.
+    title.current?.closest('article')?.scrollIntoView?.();
+  }, []);
+  const run = 'data' in state ? state.data : undefined;
+  const error = 'error' in state ? state.error : undefined;
+  const message = error ? visibleText(errorMessage(error)) : '';
+  return (
+    <section className={classes.root} aria-labelledby={titleId}>
+      <div className={classes.head}>
+        <h3 id={titleId} ref={title} tabIndex={-1} className={classes.title}>
+          {t('repair.run.title')}
+        </h3>
+        {run?.state === 'running' && <CancelButton run={run} />}
+        <Button
+          size="small"
+          variant="outlined"
+          className={classes.close}
+          onClick={props.onClose}
+        >
+          {t(run?.state === 'running' ? 'repair.run.close' : 'repair.close')}
+        </Button>
+      </div>
+      {state.status === 'connecting' && (
+        <div role="status" aria-label={t('repair.run.loading')}>
+          <Progress />
+        </div>
+      )}
+      {state.status === 'gone' && (
+        <Alert severity="warning">
+          {t('repair.run.gone', { message: visibleText(state.reason) })}
+        </Alert>
+      )}
+      {error && (
+        <Alert severity={run ? 'warning' : 'error'}>
+          {t(run ? 'repair.run.stale' : 'repair.run.failed', { message })}
+        </Alert>
+      )}
+      {run && <RunProgress run={run} />}
+    </section>
+  );
+}

@@ -1,0 +1,106 @@
+import LinearProgress from '@material-ui/core/LinearProgress';
+import { makeStyles } from '@material-ui/core/styles';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { RestoreFollowUp } from '../backups/RestoreOffers';
+import { useText } from '../../hooks/useText';
+import { runModel } from './model/run';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { Elapsed } from './Elapsed';
+import { RunReport } from '../../components/repair/RunReport';
+import { SavedFiles } from './SavedFiles';
+import { StepProgress } from './StepProgress';
+import { GuideLinks } from '../manual/GuideLinks';
+
+const useStyles = makeStyles(
+  theme => ({
+    state: {
+      display: 'flex',
+      gap: theme.spacing(1),
+      margin: theme.spacing(0.5, 0),
+      fontSize: '0.9375rem',
+      overflowWrap: 'anywhere',
+    },
+    icon: { fontSize: '1.25rem', flex: 'none', marginTop: 2 },
+    word: { fontWeight: 700 },
+    quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
+    progress: {
+      display: 'flex',
+      alignItems: 'center',
+      gap: theme.spacing(1.5),
+      margin: theme.spacing(1, 0),
+      whiteSpace: 'nowrap',
+    },
+    bar: {
+      flex: 1,
+      height: 6,
+      borderRadius: 3,
+      backgroundColor: theme.palette.divider,
+      '& > *': { backgroundColor: 'currentColor' },
+    },
+    steps: { listStyle: 'none', margin: theme.spacing(1.5, 0, 0), padding: 0 },
+  }),
+  { name: 'StatefulAppsRunProgress' },
+);
+
+/** How far a repair is, step by step; once it is over, how it ended and its report. */
+export function RunProgress({ run }: { run: RepairRun }) {
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const { name, word, tone, why, approved, current, steps } = runModel(run, t);
+  const isRunning = run.state === 'running';
+  const done = run.steps.filter(({ outcome }) => outcome === 'done').length;
+  const progress = t('repair.run.progress', {
+    done: String(done),
+    steps: String(steps.length),
+  });
+  return (
+    <>
+      <div className={classes.state}>
+        <ToneIcon tone={tone} className={`${classes.icon} ${tones[tone]}`} />
+        <div>
+          {/* Read out once a step, not each second. */}
+          <span role="status">
+            {name}:{' '}
+            <span className={`${classes.word} ${tones[tone]}`}>{word}.</span>{' '}
+            {isRunning ? current : <GuideLinks text={why ?? ''} />}
+          </span>{' '}
+          <span className={classes.quiet}>
+            <Elapsed
+              from={Date.parse(run.approvedAt)}
+              to={run.endedAt ? Date.parse(run.endedAt) : undefined}
+            />
+          </span>
+          <div className={classes.quiet}>{approved}</div>
+        </div>
+      </div>
+      <div className={classes.progress}>
+        <LinearProgress
+          variant="determinate"
+          value={(100 * done) / Math.max(1, steps.length)}
+          aria-label={name}
+          aria-valuetext={progress}
+          className={`${classes.bar} ${tones[tone]}`}
+        />
+        <span className={classes.quiet} aria-hidden>
+          {progress}
+        </span>
+      </div>
+      {!isRunning && run.request.repair === 'restore' && (
+        <RestoreFollowUp run={run} request={run.request} />
+      )}
+      <ol className={classes.steps}>
+        {steps.map(step => (
+          <StepProgress key={step.number} step={step} waits={why} />
+        ))}
+      </ol>
+      {!isRunning && (
+        <>
+          <SavedFiles run={run} />
+          <RunReport run={run} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import { Translate } from '../../../translations/Translate';
+import { visibleText } from '../../../model/text';
+
+/** As much of Consul's id of a server as tells two of them apart. */
+const SHORT_ID = 8;
+
+/** What a repair does, as the words of a button. */
+export function repairName(
+  request: RepairRequest,
+  { name }: AppRef,
+  t: Translate,
+): string {
+  switch (request.repair) {
+    case 'force-leave':
+      return t('repair.name.force-leave', {
+        member: visibleText(request.member),
+      });
+    case 'remove-peer':
+      return t('repair.name.remove-peer', {
+        voter: visibleText(request.nodeId.slice(0, SHORT_ID)),
+      });
+    case 'restart-pod':
+    case 'refresh-volume':
+    case 'release-pod':
+    case 'recreate-claim':
+      return t(`repair.name.${request.repair}`, {
+        pod: `${name}-${request.ordinal}`,
+      });
+    case 'restore':
+      if (request.keys) {
+        return t('backups.restore.keys', { count: request.keys.length });
+      }
+      return request.prefix
+        ? t('backups.restore.prefix', { prefix: visibleText(request.prefix) })
+        : t('backups.restore.all');
+    default:
+      return t(`repair.name.${request.repair}`);
+  }
+}

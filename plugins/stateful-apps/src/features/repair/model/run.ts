@@ -1,0 +1,101 @@
+import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
+import { Translate } from '../../../translations/Translate';
+import { Tone } from '../../../model/Fact';
+import { formatTime } from '../../../viewModel/formatTime';
+import { repairName } from './repairName';
+import { visibleSentence } from '../../../viewModel/visibleSentence';
+import { visibleText } from '../../../model/text';
+
+const STATES: Record<RepairState, Tone> = {
+  running: 'busy',
+  done: 'good',
+  stopped: 'warn',
+  'needs-person': 'bad',
+};
+
+const STEPS = {
+  waiting: 'plain',
+  running: 'busy',
+  done: 'good',
+  failed: 'bad',
+  unfinished: 'warn',
+} as const;
+
+/** One step of a repair, as far as it is. */
+export interface StepRunModel {
+  number: string;
+  sentence: string;
+  tone: Tone;
+  word: string;
+  isRunning: boolean;
+  isPointOfNoReturn: boolean;
+  /** Milliseconds since the epoch, by the backend's clock. */
+  startedAt?: number;
+  endedAt?: number;
+  notes: Array<{ key: string; time: string; text: string }>;
+}
+
+/** A repair that was approved, in words. */
+export interface RunModel {
+  name: string;
+  word: string;
+  tone: Tone;
+  /** What it waits for, or how it ended. */
+  why?: string;
+  approved: string;
+  /** Which step it is at; left out once it is over. */
+  current?: string;
+  steps: StepRunModel[];
+}
+
+/** How far a repair is, and how each of its steps went. */
+export function runModel(run: RepairRun, t: Translate): RunModel {
+  const { state, why, plan, request, ref } = run;
+  const isOver = state !== 'running';
+  const steps = plan.steps.map(({ sentence }, index): StepRunModel => {
+    const {
+      startedAt,
+      outcome,
+      endedAt = startedAt && run.endedAt,
+      notes = [],
+    } = run.steps[index] ?? {};
+    const begun = isOver ? 'unfinished' : 'running';
+    const stepState = outcome ?? (startedAt ? begun : 'waiting');
+    return {
+      number: String(index + 1),
+      sentence: visibleSentence(sentence),
+      tone: STEPS[stepState],
+      word: t(`repair.run.stepState.${stepState}`),
+      isRunning: stepState === 'running',
+      isPointOfNoReturn: plan.steps[index].isPointOfNoReturn ?? false,
+      ...(startedAt && { startedAt: Date.parse(startedAt) }),
+      ...(endedAt && { endedAt: Date.parse(endedAt) }),
+      notes: notes.map(({ at, text }, note) => ({
+        key: `${note} ${at}`,
+        time: formatTime(at),
+        text: visibleSentence(text),
+      })),
+    };
+  });
+  const current = steps.find(({ isRunning }) => isRunning);
+  const isUnfinished = run.steps.some(it => it.outcome === 'unfinished');
+  return {
+    name: repairName(request, ref, t),
+    word: t(`repair.run.state.${state}`),
+    tone: state === 'done' && isUnfinished ? 'warn' : STATES[state],
+    ...(why && { why: visibleSentence(why) }),
+    approved: t('repair.run.approved', {
+      user: visibleText(run.approvedBy),
+      time: formatTime(run.approvedAt),
+      reason: visibleText(run.reason),
+    }),
+    ...(current && {
+      current: t('repair.run.step', {
+        step: current.number,
+        steps: String(steps.length),
+        sentence: current.sentence,
+      }),
+    }),
+    steps,
+  };
+}

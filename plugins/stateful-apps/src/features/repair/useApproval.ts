@@ -1,0 +1,80 @@
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  AppView,
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
+import { useContext, useRef, useState } from 'react';
+import useAsyncFn from 'react-use/esm/useAsyncFn';
+import { statefulAppsApiRef } from '../../api';
+import { randomUuid } from '../../api/randomUuid';
+import { ServerClock } from '../../hooks/ServerClock';
+import { useNow } from '../../hooks/useNow';
+import { DisplayedPlan } from './usePlan';
+import { useText } from '../../hooks/useText';
+import { missingConsent } from '../../viewModel/missingConsent';
+import { ConsentDraft } from './Consent';
+
+/** What is given so far for a plan to be carried out, what is missing, and how it begins. */
+export interface Approval {
+  draft: ConsentDraft;
+  setDraft: (draft: ConsentDraft) => void;
+  /** In one sentence; empty where nothing is missing. */
+  missing: string;
+  isExpired: boolean;
+  isSending: boolean;
+  /** Why the backend did not begin. */
+  error?: Error;
+  approve: () => void;
+}
+
+/** Gathers the consent to a plan, and begins the repair with it. */
+export function useApproval(
+  { ref }: AppView,
+  request: RepairRequest,
+  { plan }: DisplayedPlan,
+  onApproved: (run: RepairRun) => void,
+): Approval {
+  const t = useText();
+  const api = useApi(statefulAppsApiRef);
+  const ahead = useContext(ServerClock);
+  const [draft, setDraft] = useState<ConsentDraft>({ name: '', reason: '' });
+  const isExpired = useNow(
+    now => plan !== undefined && Date.parse(plan.expiresAt) <= now + ahead,
+  );
+  const missing = plan ? missingConsent(plan, ref.name, draft, t) : '';
+  const begins = useRef({ planId: '', id: '' });
+  const [{ error, loading }, approve] = useAsyncFn(async () => {
+    if (!plan || missing || isExpired) return;
+    const { name, reason, acceptsLossOf, acceptsStaleOf } = draft;
+    // The answer may be lost: who approves a plan once more begins no second repair.
+    if (begins.current.planId !== plan.id) {
+      begins.current = { planId: plan.id, id: randomUuid() };
+    }
+    const run = await api.approveRepair(ref, {
+      id: begins.current.id,
+      request,
+      planId: plan.id,
+      expiresAt: plan.expiresAt,
+      name,
+      acceptsLoss: !plan.loss || acceptsLossOf === plan.id,
+      ...(plan.loss?.isSurvivorStale && {
+        acceptsStaleSurvivor: acceptsStaleOf === plan.id,
+      }),
+      ...(plan.loss?.isForeignBackup && {
+        acceptsForeignBackup: draft.acceptsForeignOf === plan.id,
+      }),
+      reason: reason.trim(),
+    });
+    onApproved(run);
+  }, [api, ref, request, plan, missing, isExpired, draft, onApproved]);
+  return {
+    draft,
+    setDraft,
+    missing,
+    isExpired,
+    isSending: loading,
+    error,
+    approve,
+  };
+}

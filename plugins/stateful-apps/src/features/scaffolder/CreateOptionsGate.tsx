@@ -1,0 +1,64 @@
+import LinearProgress from '@material-ui/core/LinearProgress';
+import Button from '@material-ui/core/Button';
+import Typography from '@material-ui/core/Typography';
+import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
+import { ReactNode } from 'react';
+import { StateMessage } from '../../components/StateMessage';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { createFailure } from './createFailure';
+import { useCreateOptions } from '../../scaffolder/useCreateOptions';
+
+/** Shows a field once it is known where apps may be created, and until then why not. */
+export function CreateOptionsGate(props: {
+  children: (clusters: ClusterChoice[]) => ReactNode;
+}) {
+  const t = useText();
+  const { value, error, loading, retry } = useCreateOptions();
+  if (loading) {
+    return (
+      <div role="status" aria-label={t('create.loading')}>
+        <LinearProgress aria-hidden />
+        <Typography variant="body2" color="textSecondary">
+          {t('create.loading')}
+        </Typography>
+      </div>
+    );
+  }
+  const again = (
+    <Button variant="outlined" color="primary" onClick={retry}>
+      {t('failed.retry')}
+    </Button>
+  );
+  if (error) {
+    const failure = createFailure(error, t);
+    return (
+      <StateMessage
+        role="alert"
+        tone={failure.isRefusal ? 'unknown' : 'bad'}
+        title={t('create.failedTitle')}
+      >
+        <Typography paragraph>{failure.next}</Typography>
+        <Typography variant="body2" color="textSecondary" paragraph>
+          {t('failed.details')}: {visibleText(failure.details)}
+        </Typography>
+        {again}
+      </StateMessage>
+    );
+  }
+  if (!value || value.clusters.length === 0) {
+    return (
+      <StateMessage
+        role="alert"
+        tone="unknown"
+        title={t('create.nowhereTitle')}
+      >
+        <Typography paragraph>
+          {value?.message ? visibleText(value.message) : t('create.nowhere')}
+        </Typography>
+        {again}
+      </StateMessage>
+    );
+  }
+  return <>{props.children(value.clusters)}</>;
+}

@@ -1,0 +1,18 @@
+import { renderInTestApp } from '@backstage/frontend-test-utils';
+import { screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { InlinePages } from '../../scaffolder/InlinePages';
+
+it('shows the page of an identity that there is no more, to be taken away', async () => {
+  const onChange = jest.fn();
+  renderInTestApp(
+    <InlinePages
+      id="pages"
+      replicas={1}
+      pages={{ '1': '<p>B</p>' }}
+      onChange={onChange}
+    />,
+  );
+  await userEvent.clear(await screen.findByLabelText('Page of replica 1'));
+  expect(onChange).toHaveBeenLastCalledWith({});
+});

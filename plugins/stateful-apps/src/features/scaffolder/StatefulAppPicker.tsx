@@ -1,0 +1,80 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import {
+  AppKindName,
+  AppListView,
+  AppRef,
+  parseAppId,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { useEffect, useState } from 'react';
+import { statefulAppsApiRef } from '../../api';
+import { errorMessage } from '../../api/saidBy';
+import { listKnownApps } from '../../hooks/listKnownApps';
+import { useText } from '../../hooks/useText';
+import { stateAppearance } from '../../viewModel/stateLook';
+import { summarySentence } from '../../viewModel/summarySentence';
+import { visibleText } from '../../model/text';
+import { ChoiceSelect } from '../../components/ChoiceSelect';
+
+/** As many as the backend gives at once; whoever looks for one that is ill finds it among the first. */
+const MOST = 200;
+
+function useKnownApps(kind?: AppKindName) {
+  const api = useApi(statefulAppsApiRef);
+  const [found, setFound] = useState<{ list?: AppListView; error?: Error }>({});
+  useEffect(() => {
+    const gone = new AbortController();
+    setFound({});
+    listKnownApps(api, { kind, limit: MOST }, gone.signal).then(
+      list => setFound({ list }),
+      error => gone.signal.aborted || setFound({ error }),
+    );
+    return () => gone.abort();
+  }, [api, kind]);
+  return found;
+}
+
+/** One of the apps that the reader may see, the worst first. */
+export function StatefulAppPicker(
+  props: FieldExtensionComponentProps<Partial<AppRef>, { kind?: AppKindName }>,
+) {
+  const { formData = {}, idSchema, onChange, required, uiSchema } = props;
+  const kind = uiSchema['ui:options']?.kind;
+  const t = useText();
+  const { list, error } = useKnownApps(kind);
+  const { cluster, namespace, name } = formData;
+  const id =
+    cluster && namespace && name
+      ? stringifyAppRef({ cluster, namespace, name })
+      : undefined;
+  const items = list?.items ?? [];
+  const chosen = items.find(item => item.id === id);
+  const isNone = list?.items.length === 0;
+  return (
+    <ChoiceSelect
+      id={`${idSchema.$id}_app`}
+      label={t('create.app.title')}
+      // What is not offered cannot be shown as chosen.
+      value={chosen && id}
+      choices={items.map(item => ({
+        value: item.id,
+        label: t('create.app.choice', {
+          ...parseAppId(item.id),
+          state: stateAppearance(item.state, t).word,
+        }),
+      }))}
+      help={
+        chosen
+          ? visibleText(summarySentence(chosen, t))
+          : t(isNone ? 'create.app.none' : 'create.app.help')
+      }
+      isRequired={required}
+      error={
+        error &&
+        t('create.app.failed', { message: visibleText(errorMessage(error)) })
+      }
+      onChange={next => onChange(parseAppId(next))}
+    />
+  );
+}

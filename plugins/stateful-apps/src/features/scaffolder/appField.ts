@@ -1,0 +1,12 @@
+import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
+import { appSchema } from '../../scaffolder/appSchema';
+import { StatefulAppPicker } from './StatefulAppPicker';
+import { validateApp } from './validate';
+
+/** StatefulAppPicker with its rules. */
+export const appField = createFormField({
+  name: 'StatefulAppPicker',
+  component: StatefulAppPicker,
+  validation: validateApp,
+  schema: appSchema,
+});

@@ -1,0 +1,398 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import {
+  ClusterChoice,
+  CreateAppRequest,
+  PreflightReport,
+} from '@stateful-apps/backstage-plugin-common';
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { delay, http, HttpResponse } from 'msw';
+import { setupServer } from 'msw/node';
+import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FieldHarness } from '../../__testUtils__/FieldHarness';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { consulView } from '../../__testUtils__/appView';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { ClusterNamespacePicker } from '../../scaffolder/ClusterNamespacePicker';
+import { IdentityPagesPicker } from './IdentityPagesPicker';
+import { PreflightReview } from '../../scaffolder/PreflightReview';
+import { StatefulAppPicker } from './StatefulAppPicker';
+import { StorageClassPicker } from '../../scaffolder/StorageClassPicker';
+
+const BASE = 'http://localhost:7007/api/stateful-apps';
+
+const east: ClusterChoice = {
+  name: 'east',
+  title: 'East',
+  schedulableNodes: 3,
+  namespaces: [
+    { name: 'course', exists: true },
+    { name: 'lab', exists: false },
+  ],
+  storageClasses: [
+    {
+      name: 'slow',
+      isDefault: false,
+      provisioner: 'example.org/slow',
+      bindingMode: 'Immediate',
+      reclaimPolicy: 'Retain',
+    },
+    {
+      name: 'standard',
+      isDefault: true,
+      provisioner: 'example.org/fast',
+      bindingMode: 'WaitForFirstConsumer',
+      reclaimPolicy: 'Delete',
+    },
+  ],
+};
+const bare: ClusterChoice = {
+  name: 'bare',
+  namespaces: [{ name: 'course', exists: true }],
+  storageClasses: [],
+};
+
+describe('the fields by which apps are created', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+
+  function offer(clusters: ClusterChoice[], message?: string) {
+    server.use(
+      http.get(`${BASE}/create/options`, () =>
+        HttpResponse.json({ clusters, message }),
+      ),
+    );
+  }
+
+  function refuse(path: string, statusCode: number, message: string) {
+    const error = { name: 'Error', message };
+    server.use(
+      http.all(`${BASE}${path}`, () =>
+        HttpResponse.json(
+          { error, response: { statusCode } },
+          { status: statusCode },
+        ),
+      ),
+    );
+  }
+
+  const data = () => JSON.parse(screen.getByTestId('data').textContent!);
+
+  describe('ClusterNamespacePicker', () => {
+    const show = () =>
+      renderWithBackend(
+        <FieldHarness name="place" field={ClusterNamespacePicker} />,
+      );
+
+    it('asks for a cluster and for one of its namespaces, and says what they mean', async () => {
+      offer([east, bare]);
+      const { container } = await show();
+      await userEvent.click(
+        await screen.findByRole('button', { name: /^Cluster/ }),
+      );
+      await userEvent.click(
+        screen.getByRole('option', { name: 'East (east)' }),
+      );
+      expect(
+        screen.getByText('The cluster has 3 schedulable nodes.'),
+      ).toBeInTheDocument();
+      await userEvent.click(screen.getByRole('button', { name: /^Namespace/ }));
+      await userEvent.click(
+        screen.getByRole('option', { name: 'lab (will be created)' }),
+      );
+      expect(
+        screen.getByText(
+          'The namespace does not exist yet; it will be created.',
+        ),
+      ).toBeInTheDocument();
+      expect(data().place).toEqual({ cluster: 'east', namespace: 'lab' });
+      await expectNoViolations(container);
+    });
+
+    it('does not ask where there is one choice only', async () => {
+      offer([bare]);
+      await show();
+      await screen.findByRole('button', { name: /^Namespace/ });
+      await waitFor(() =>
+        expect(data().place).toEqual({ cluster: 'bare', namespace: 'course' }),
+      );
+    });
+
+    it('says that it is loading', async () => {
+      server.use(
+        http.get(`${BASE}/create/options`, async () => {
+          await delay('infinite');
+          return HttpResponse.json({});
+        }),
+      );
+      await show();
+      expect(
+        await screen.findByRole('status', {
+          name: 'Loading clusters and namespaces',
+        }),
+      ).toBeInTheDocument();
+    });
+
+    it('says why there is nothing to choose', async () => {
+      offer([], 'Creating apps is off. Set statefulApps.create.enabled.');
+      await show();
+      expect(await screen.findByRole('alert')).toHaveTextContent(
+        'Creating apps is off. Set statefulApps.create.enabled.',
+      );
+    });
+
+    it('names the permission that is missing, and asks again', async () => {
+      refuse('/create/options', 403, 'No.');
+      await show();
+      expect(await screen.findByRole('alert')).toHaveTextContent(
+        'stateful-apps.app.create',
+      );
+      offer([bare]);
+      await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
+      expect(
+        await screen.findByRole('button', { name: /^Cluster/ }),
+      ).toBeInTheDocument();
+    });
+  });
+
+  describe('StatefulAppPicker', () => {
+    const show = () =>
+      renderWithBackend(
+        <FieldHarness
+          name="app"
+          field={StatefulAppPicker}
+          options={{ kind: 'consul' }}
+        />,
+      );
+
+    it('offers the apps of a kind with their state, and says how the chosen one is', async () => {
+      const backend = new FakeBackend([consulView(3)]);
+      server.use(...backend.handlers);
+      const { container } = await show();
+      await userEvent.click(
+        await screen.findByRole('button', { name: /^App/ }),
+      );
+      await userEvent.click(
+        await screen.findByRole('option', {
+          name: 'course/consul on practice: Healthy',
+        }),
+      );
+      expect(
+        screen.getByText('Tolerates 1 server failure.'),
+      ).toBeInTheDocument();
+      const { ref } = consulView(3);
+      expect(data().app).toEqual(ref);
+      expect(backend.listsAsked[0].get('kind')).toBe('consul');
+      await expectNoViolations(container);
+    });
+
+    it('says why there is nothing to choose', async () => {
+      refuse('/apps', 403, 'You may not.');
+      await show();
+      expect(
+        await screen.findByText('The apps could not be listed: You may not.'),
+      ).toBeInTheDocument();
+    });
+  });
+
+  describe('StorageClassPicker', () => {
+    const show = (cluster: string | undefined, storage?: object) =>
+      renderWithBackend(
+        <FieldHarness
+          name="storage"
+          field={StorageClassPicker}
+          data={{ place: { cluster }, storage }}
+        />,
+      );
+
+    it('offers each class with what it means, the default first', async () => {
+      offer([east]);
+      const { container } = await show('east');
+      const choices = await screen.findAllByRole('radio');
+      expect(choices).toHaveLength(4);
+      // An effect selects the default after the first render.
+      await waitFor(() => expect(choices[0]).toBeChecked());
+      expect(data().storage).toEqual({
+        type: 'claim',
+        storageClass: 'standard',
+        size: '1Gi',
+        accessMode: 'ReadWriteOnce',
+      });
+      const slow = screen.getByRole('radio', {
+        name: /StorageClass slow .* provisioned first.*keeps the data/,
+      });
+      await userEvent.click(slow);
+      expect(data().storage.storageClass).toBe('slow');
+      const size = screen.getByLabelText('Size of each volume');
+      await userEvent.clear(size);
+      await userEvent.type(size, '10Gb');
+      expect(screen.getByText(/Did you mean/i)).toBeInTheDocument();
+      await userEvent.click(screen.getByRole('radio', { name: /^No volume/ }));
+      expect(data().storage).toEqual({ type: 'none' });
+      await expectNoViolations(container);
+    });
+
+    it('says that data die with the pod where there is no storage provider', async () => {
+      offer([bare]);
+      await show('bare');
+      expect(
+        await screen.findByText(/no StorageClass, so data is lost/),
+      ).toBeInTheDocument();
+      await waitFor(() => expect(data().storage).toEqual({ type: 'emptyDir' }));
+    });
+
+    it('does not pass over a class that the cluster does not have', async () => {
+      offer([bare]);
+      await show('bare', { type: 'claim', storageClass: 'gone', size: '1Gi' });
+      expect(await screen.findByRole('alert')).toHaveTextContent(
+        'The StorageClass gone does not exist in bare.',
+      );
+      expect(data().storage.storageClass).toBe('gone');
+    });
+
+    it('needs the cluster first', async () => {
+      await show(undefined);
+      expect(screen.getByText(/Choose the cluster first/)).toBeInTheDocument();
+    });
+  });
+
+  describe('IdentityPagesPicker', () => {
+    it('asks for a page of each identity, or for a repository', async () => {
+      await renderWithBackend(
+        <FieldHarness
+          name="html"
+          field={IdentityPagesPicker}
+          data={{ replicas: 2 }}
+        />,
+      );
+      expect(data().html).toEqual({ source: 'generated' });
+      await userEvent.click(screen.getByLabelText(/^Inline HTML/));
+      expect(screen.getAllByRole('textbox')).toHaveLength(2);
+      await userEvent.type(
+        screen.getByLabelText('Page of replica 1'),
+        '<p>B</p>',
+      );
+      const written = { source: 'inline', pages: { '1': '<p>B</p>' } };
+      expect(data().html).toEqual(written);
+      await userEvent.click(screen.getByLabelText(/^From a Git/));
+      await userEvent.type(
+        screen.getByLabelText(/^Repository/),
+        'https://a:b@c.d/e',
+      );
+      expect(screen.getByText(/a user or a password in it/)).toBeVisible();
+      expect(Object.keys(data().html)).toEqual(['source', 'repository']);
+      // An arrow key is enough to leave a choice by accident.
+      await userEvent.click(screen.getByLabelText(/^Inline HTML/));
+      expect(data().html).toEqual(written);
+    });
+  });
+
+  describe('PreflightReview', () => {
+    const options = {
+      action: 'stateful-apps:consul:create' as const,
+      input: {
+        cluster: '{place.cluster}',
+        namespace: '{place.namespace}',
+        name: '{name}',
+        entityRef: 'component:default/{name}',
+        servers: '{servers}',
+        antiAffinity: { type: '{antiAffinity}' },
+      },
+    };
+    const place = { cluster: 'east', namespace: 'course' };
+    const show = (form: object) =>
+      renderWithBackend(
+        <FieldHarness
+          name="preflight"
+          field={PreflightReview}
+          options={options}
+          data={{ place, name: 'registry', ...form }}
+        />,
+      );
+
+    function answer(report: PreflightReport): CreateAppRequest[] {
+      const asked: CreateAppRequest[] = [];
+      server.use(
+        http.post(`${BASE}/create/preflight`, async ({ request }) => {
+          asked.push((await request.json()) as CreateAppRequest);
+          return HttpResponse.json(report);
+        }),
+      );
+      return asked;
+    }
+
+    it('asks for what the action will ask for, and shows every finding', async () => {
+      const asked = answer({
+        allowed: true,
+        findings: [
+          { check: 'cluster', level: 'pass', sentence: 'It answers.' },
+          {
+            check: 'storage',
+            level: 'warning',
+            sentence: 'Data die with the pod.',
+            next: 'Ask for claims.',
+          },
+        ],
+      });
+      const { container } = await show({ servers: 5 });
+      expect(
+        await screen.findByText('Ready to create, with warnings'),
+      ).toBeInTheDocument();
+      const findings = within(
+        screen.getByRole('list', { name: 'Findings' }),
+      ).getAllByRole('listitem');
+      expect(findings.map(it => it.textContent)).toEqual([
+        'okIt answers.',
+        'warningData die with the pod.Ask for claims.',
+      ]);
+      expect(asked).toEqual([
+        expect.objectContaining({
+          ref: { ...place, name: 'registry' },
+          entityRef: 'component:default/registry',
+          options: expect.objectContaining({ kind: 'consul', servers: 5 }),
+        }),
+      ]);
+      await waitFor(() => expect(data().preflight).toBe('allowed'));
+      await expectNoViolations(container);
+    });
+
+    it('keeps the form from going on where something is refused, until it is looked at again', async () => {
+      answer({
+        allowed: false,
+        findings: [
+          { check: 'names', level: 'refusal', sentence: 'The name is taken.' },
+        ],
+      });
+      await show({});
+      expect(await screen.findByRole('alert')).toHaveTextContent(
+        'The name is taken.',
+      );
+      await waitFor(() => expect(data().preflight).toBe('refused'));
+      answer({ allowed: true, findings: [] });
+      await userEvent.click(
+        screen.getByRole('button', { name: 'Check again' }),
+      );
+      expect(await screen.findByText('Ready to create')).toBeInTheDocument();
+      await waitFor(() => expect(data().preflight).toBe('allowed'));
+    });
+
+    it('names the fields that are wrong and asks nobody', async () => {
+      const asked = answer({ allowed: true, findings: [] });
+      await show({ servers: 4, name: 'my_app' });
+      const alert = await screen.findByRole('alert');
+      expect(alert).toHaveTextContent('servers: Must be odd');
+      expect(alert).toHaveTextContent('name: "my_app" is no name for an app');
+      expect(asked).toEqual([]);
+      await waitFor(() => expect(data().preflight).toBe('refused'));
+    });
+
+    it('lets the form go on where it could not be looked at, and says so', async () => {
+      refuse('/create/preflight', 503, 'The gateway is away.');
+      await show({});
+      const alert = await screen.findByRole('alert');
+      expect(alert).toHaveTextContent('The preflight checks could not run');
+      expect(alert).toHaveTextContent('The gateway is away.');
+      await waitFor(() => expect(data().preflight).toBe('unknown'));
+    });
+  });
+});

@@ -1,0 +1,12 @@
+import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
+import { IdentityPagesPicker } from './IdentityPagesPicker';
+import { pagesSchema } from '../../scaffolder/pagesSchema';
+import { validatePages } from './validate';
+
+/** IdentityPagesPicker with its rules. */
+export const pagesField = createFormField({
+  name: 'IdentityPagesPicker',
+  component: IdentityPagesPicker,
+  validation: validatePages,
+  schema: pagesSchema,
+});

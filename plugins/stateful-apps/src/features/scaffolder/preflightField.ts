@@ -1,0 +1,12 @@
+import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
+import { PreflightReview } from '../../scaffolder/PreflightReview';
+import { preflightSchema } from '../../scaffolder/preflightSchema';
+import { validatePreflight } from './validate';
+
+/** PreflightReview with its rules. */
+export const preflightField = createFormField({
+  name: 'PreflightReview',
+  component: PreflightReview,
+  validation: validatePreflight,
+  schema: preflightSchema,
+});

@@ -1,0 +1,104 @@
+import {
+  ClusterChoice,
+  PersistenceOptions,
+  StorageClassChoice,
+} from '@stateful-apps/backstage-plugin-common';
+import { Translate } from '../../translations/Translate';
+import { visibleText } from '../../model/text';
+
+/** One way to keep data, with what it means. */
+export interface StorageChoice {
+  /** `none`, `emptyDir`, `claim` (of the default class) or `claim:<class>`. */
+  key: string;
+  type: PersistenceOptions['type'];
+  storageClass?: string;
+  label: string;
+  meaning: string;
+}
+
+/** The key of the choice that a value stands for. */
+export function storageKey(value: {
+  type?: PersistenceOptions['type'];
+  storageClass?: string;
+}): string | undefined {
+  return value.type === 'claim' && value.storageClass
+    ? `claim:${value.storageClass}`
+    : value.type;
+}
+
+/**
+ * The ways to keep data that a cluster offers, of the types that the app can
+ * have; the default class first.
+ */
+export function storageChoices(
+  cluster: ClusterChoice,
+  types: ReadonlyArray<PersistenceOptions['type']>,
+  t: Translate,
+): StorageChoice[] {
+  const choices: StorageChoice[] = [];
+  if (types.includes('claim')) choices.push(...claimChoices(cluster, t));
+  if (types.includes('emptyDir')) {
+    choices.push({
+      key: 'emptyDir',
+      type: 'emptyDir',
+      label: t('create.storage.emptyDir'),
+      meaning: t('create.storage.emptyDirMeaning'),
+    });
+  }
+  if (types.includes('none')) {
+    choices.push({
+      key: 'none',
+      type: 'none',
+      label: t('create.storage.none'),
+      meaning: t('create.storage.noneMeaning'),
+    });
+  }
+  return choices;
+}
+
+function claimChoices(
+  { storageClasses }: ClusterChoice,
+  t: Translate,
+): StorageChoice[] {
+  if (!storageClasses) {
+    return [
+      {
+        key: 'claim',
+        type: 'claim',
+        label: t('create.storage.unknownDefault'),
+        meaning: t('create.storage.classesUnknown'),
+      },
+    ];
+  }
+  const byDefault = [...storageClasses].sort(
+    (a, b) => Number(b.isDefault) - Number(a.isDefault),
+  );
+  return byDefault.map(storageClass => {
+    const name = visibleText(storageClass.name);
+    return {
+      key: `claim:${storageClass.name}`,
+      type: 'claim' as const,
+      storageClass: storageClass.name,
+      label: storageClass.isDefault
+        ? t('create.storage.defaultClass', { name })
+        : t('create.storage.namedClass', { name }),
+      meaning: claimMeaning(storageClass, t),
+    };
+  });
+}
+
+function claimMeaning(
+  { bindingMode, reclaimPolicy, provisioner }: StorageClassChoice,
+  t: Translate,
+): string {
+  return [
+    t('create.storage.claimMeaning'),
+    bindingMode === 'WaitForFirstConsumer'
+      ? t('create.storage.waits')
+      : t('create.storage.immediate'),
+    reclaimPolicy === 'Retain'
+      ? t('create.storage.reclaimRetain')
+      : t('create.storage.reclaimDelete'),
+    t('create.storage.provisioner', { name: visibleText(provisioner) }),
+  ].join(' ');
+}

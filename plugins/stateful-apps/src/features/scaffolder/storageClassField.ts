@@ -1,0 +1,12 @@
+import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
+import { StorageClassPicker } from '../../scaffolder/StorageClassPicker';
+import { storageSchema } from './schemas';
+import { validateStorage } from './validate';
+
+/** StorageClassPicker with its rules. */
+export const storageClassField = createFormField({
+  name: 'StorageClassPicker',
+  component: StorageClassPicker,
+  validation: validateStorage,
+  schema: storageSchema,
+});

@@ -1,0 +1,72 @@
+import { CustomFieldValidator } from '@backstage/plugin-scaffolder-react';
+import {
+  AppRef,
+  checkGitRepository,
+  checkQuantity,
+  normalizeQuantity,
+} from '@stateful-apps/backstage-plugin-common';
+import { PagesOptions, PagesValue } from '../../scaffolder/PagesValue';
+import { Place } from '../../scaffolder/Place';
+import { PreflightOptions, PreflightValue } from './values';
+import { StorageOptions, StorageValue } from '../../scaffolder/StorageValue';
+import { translatorOf } from '../../scaffolder/textOf';
+
+/** Whether a cluster and a namespace are chosen. */
+export const validatePlace: CustomFieldValidator<Place> = (
+  value,
+  field,
+  { apiHolder },
+) => {
+  const t = translatorOf(apiHolder);
+  if (!value?.cluster) field.addError(t('create.place.chooseCluster'));
+  else if (!value.namespace) field.addError(t('create.place.chooseNamespace'));
+};
+
+/** Whether an app is chosen. */
+export const validateApp: CustomFieldValidator<Partial<AppRef>> = (
+  value,
+  field,
+  { apiHolder },
+) => {
+  if (!value?.name)
+    field.addError(translatorOf(apiHolder)('create.app.choose'));
+};
+
+/** Whether it is chosen where the data lie, and the size of a claim is one. */
+export const validateStorage: CustomFieldValidator<
+  StorageValue,
+  StorageOptions
+> = (value, field, { apiHolder }) => {
+  const t = translatorOf(apiHolder);
+  if (!value?.type) field.addError(t('create.storage.choose'));
+  if (value?.type !== 'claim') return;
+  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
+  if (problem) field.addError(problem);
+};
+
+/** Whether a page or a repository is given where one is needed. */
+export const validatePages: CustomFieldValidator<PagesValue, PagesOptions> = (
+  value,
+  field,
+  { apiHolder },
+) => {
+  const t = translatorOf(apiHolder);
+  if (value?.source === 'inline' && !Object.keys(value.pages ?? {}).length) {
+    field.addError(t('create.pages.noPage'));
+  }
+  if (value?.source !== 'git') return;
+  const problem = value.repository
+    ? checkGitRepository(value.repository.trim())
+    : t('create.pages.noRepository');
+  if (problem) field.addError(problem);
+};
+
+/** Whether the preflight refuses nothing. */
+export const validatePreflight: CustomFieldValidator<
+  PreflightValue,
+  PreflightOptions
+> = (value, field, { apiHolder }) => {
+  if (value === 'refused') {
+    field.addError(translatorOf(apiHolder)('create.preflight.refusedError'));
+  }
+};

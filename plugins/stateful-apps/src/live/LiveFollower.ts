@@ -1,0 +1,251 @@
+import { toError } from '@backstage/errors';
+import { childController } from '../hooks/live/childController';
+import { Clock } from '../hooks/live/Clock';
+import { LiveSource, Loaded, SendTime } from './LiveSource';
+import { LiveEvent, Freshness, Transport } from '../hooks/live/LiveState';
+import { StreamSlots } from './StreamSlots';
+import { withIdleTimeout } from './signals';
+import { Visibility, whenVisible } from './browser';
+
+/** The backend sends a heartbeat well within this time. */
+const SILENCE_LIMIT_MS = 25_000;
+const MIN_RETRY_MS = 1_000;
+const MAX_RETRY_MS = 30_000;
+const POLL_MS = 5_000;
+/** For how long to poll before a stream is tried again. */
+const POLL_FOR_MS = 60_000;
+/** So many streams in a row that brought nothing mean that something on the way swallows streams. */
+const FUTILE_STREAMS = 2;
+
+type Changes<TData, TMessage extends { revision: number }> = NonNullable<
+  LiveSource<TData, TMessage>['changes']
+>;
+
+export interface LiveFollowerOptions<
+  TData,
+  TMessage extends { revision: number },
+> {
+  source: LiveSource<TData, TMessage>;
+  /** The streams that it shares with others; it has one of its own if left out. */
+  slots?: StreamSlots;
+  clock: Clock;
+  visibility: Visibility;
+  /** Between 0 and 1; spreads the retries of many browsers. */
+  random: () => number;
+  dispatch: (event: LiveEvent<TData>) => void;
+}
+
+/**
+ * Loads, then follows the stream: reconnects with back-off from the revision
+ * it has, polls where streams do not get through, pauses while the page is
+ * hidden.
+ */
+export class LiveFollower<TData, TMessage extends { revision: number }> {
+  readonly #options: LiveFollowerOptions<TData, TMessage>;
+  readonly #slots: StreamSlots;
+  /** For each reload that is under way, what the stream has brought since. */
+  readonly #reloads = new Set<TMessage[]>();
+  #known?: { data: TData; revision: number };
+  #failures = 0;
+  #futileStreams = 0;
+  #pollUntil = 0;
+  #refusal?: string;
+
+  constructor(options: LiveFollowerOptions<TData, TMessage>) {
+    this.#options = options;
+    this.#slots = options.slots ?? new StreamSlots(1);
+  }
+
+  /** Goes on until the signal is aborted; never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, visibility, dispatch } = this.#options;
+    while (!signal.aborted) {
+      if (visibility.isHidden()) dispatch({ type: 'paused' });
+      await whenVisible(visibility, signal);
+      const { controller: turn, release } = childController(signal);
+      const unsubscribe = visibility.onChange(() => turn.abort());
+      const wait = await this.#attempt(turn.signal);
+      await clock.sleep(wait, turn.signal);
+      unsubscribe();
+      release();
+    }
+  }
+
+  /** Loads anew while the stream goes on; never rejects. */
+  async reload(signal: AbortSignal): Promise<void> {
+    const { source, clock } = this.#options;
+    const news: TMessage[] = [];
+    this.#reloads.add(news);
+    try {
+      const loaded = await source.load(signal);
+      // It is no longer among them where something newer was loaded meanwhile.
+      if (signal.aborted || !this.#reloads.has(news)) return;
+      this.#receive(this.#withUpdates(loaded, news), 'stream');
+    } catch (error) {
+      if (!signal.aborted) this.#report(toError(error), clock.now());
+    } finally {
+      this.#reloads.delete(news);
+    }
+  }
+
+  /** An answer may be older than what the stream brought before it, and the stream tells nothing twice. */
+  #withUpdates(
+    loaded: Loaded<TData>,
+    news: readonly TMessage[],
+  ): Loaded<TData> {
+    const { changes } = this.#options.source;
+    return news.reduce<Loaded<TData>>((so, message) => {
+      const step = changes?.apply(so.data, message);
+      return step?.type === 'data'
+        ? { ...so, data: step.data, revision: message.revision }
+        : so;
+    }, loaded);
+  }
+
+  /** One try, as long as it lasts; answers how many milliseconds to wait before the next. */
+  async #attempt(signal: AbortSignal): Promise<number> {
+    const { source, clock } = this.#options;
+    const { changes } = source;
+    const mayStream = changes && clock.now() >= this.#pollUntil;
+    const leaveSlot = mayStream ? this.#slots.take() : undefined;
+    try {
+      if (changes && leaveSlot) {
+        if (!this.#known) await this.#load(signal, 'stream');
+        return await this.#stream(changes, signal);
+      }
+      await this.#load(signal, mayStream ? 'queued' : 'polling');
+      return source.pollMs ?? POLL_MS;
+    } catch (error) {
+      if (signal.aborted) return 0;
+      this.#failures += 1;
+      const wait = this.#retryDelay();
+      this.#report(toError(error), clock.now() + wait);
+      return wait;
+    } finally {
+      leaveSlot?.();
+    }
+  }
+
+  /** Follows the stream to its end. Where it is refused nothing is broken, and polling begins at once. */
+  async #stream(
+    changes: Changes<TData, TMessage>,
+    signal: AbortSignal,
+  ): Promise<number> {
+    const { source, clock } = this.#options;
+    try {
+      await this.#follow(changes, signal);
+      return MIN_RETRY_MS;
+    } catch (error) {
+      this.#refusal = source.refusal?.(toError(error));
+      if (this.#refusal === undefined) throw error;
+      this.#pollUntil = clock.now() + POLL_FOR_MS;
+      return 0;
+    }
+  }
+
+  #report(error: Error, retryAt: number): void {
+    const { source, dispatch } = this.#options;
+    const reason = source.goneReason?.(error);
+    if (reason === undefined) {
+      dispatch({ type: 'lost', error, retryAt });
+    } else {
+      this.#known = undefined;
+      dispatch({ type: 'gone', reason });
+    }
+  }
+
+  async #load(signal: AbortSignal, transport: Transport): Promise<void> {
+    const loaded = await this.#options.source.load(signal);
+    this.#failures = 0;
+    this.#reloads.clear();
+    this.#receive(loaded, transport);
+  }
+
+  async #follow(
+    changes: Changes<TData, TMessage>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { clock, dispatch } = this.#options;
+    const { controller, release } = childController(signal);
+    let heard = false;
+    const onSilent = () => {
+      dispatch({ type: 'silent' });
+      controller.abort();
+    };
+    try {
+      const after = this.#known?.revision ?? 0;
+      const messages = changes.stream(after, controller.signal);
+      const limits = { clock, limitMs: SILENCE_LIMIT_MS, onSilent };
+      for await (const message of withIdleTimeout(messages, limits)) {
+        heard = true;
+        this.#refusal = undefined;
+        this.#accept(changes, message);
+        if (!this.#known) return;
+      }
+    } finally {
+      release();
+      controller.abort();
+      if (!signal.aborted) this.#weighStream(heard);
+    }
+  }
+
+  /** Takes a message in; forgets what is known when it has to be loaded anew. */
+  #accept(changes: Changes<TData, TMessage>, message: TMessage): void {
+    const { dispatch } = this.#options;
+    if (!this.#known) return;
+    const { revision } = message;
+    const step = changes.apply(this.#known.data, message);
+    switch (step.type) {
+      case 'data':
+        this.#receive({ ...step, revision }, 'stream');
+        for (const news of this.#reloads) news.push(message);
+        break;
+      case 'heartbeat':
+        this.#known = { ...this.#known, revision };
+        dispatch({ type: 'heartbeat', ...this.#proofOf(step) });
+        break;
+      case 'problem':
+        throw new Error(step.message);
+      case 'gone':
+        dispatch({ type: 'gone', reason: step.reason });
+        this.#known = undefined;
+        break;
+      case 'unknown':
+        break;
+      default:
+        this.#known = undefined;
+    }
+    this.#failures = 0;
+  }
+
+  #receive(loaded: Loaded<TData>, transport: Transport): void {
+    const { data, revision } = loaded;
+    this.#known = { data, revision };
+    this.#options.dispatch({
+      type: 'received',
+      data,
+      transport,
+      refusal: this.#refusal,
+      ...this.#proofOf(loaded),
+    });
+  }
+
+  #proofOf({ lagMs, sentAt }: SendTime): Freshness {
+    const now = this.#options.clock.now();
+    return { provenAt: now - lagMs, ahead: (sentAt ?? now) - now };
+  }
+
+  #weighStream(heard: boolean): void {
+    this.#futileStreams = heard ? 0 : this.#futileStreams + 1;
+    if (this.#futileStreams < FUTILE_STREAMS) return;
+    // After the polling one more futile stream is enough.
+    this.#futileStreams = FUTILE_STREAMS - 1;
+    this.#pollUntil = this.#options.clock.now() + POLL_FOR_MS;
+  }
+
+  #retryDelay(): number {
+    const exponential = MIN_RETRY_MS * 2 ** Math.min(this.#failures - 1, 10);
+    const longest = Math.min(exponential, MAX_RETRY_MS);
+    return Math.max(MIN_RETRY_MS, longest * (0.5 + this.#options.random() / 2));
+  }
+}

@@ -1,0 +1,126 @@
+import { annotationErrorMessages } from '../features/entity/messages';
+import { adviceMessages } from './advice';
+import { backupsMessages } from './backups';
+import { boardMessages } from './board';
+import { createMessages } from './create';
+import { diagnosisMessages } from './diagnosis';
+import { fleetMessages } from './fleet';
+import { logsMessages } from './logs';
+import { repairMessages } from './repair';
+import { serverViewsMessages } from './serverViews';
+import { placesMessages } from './placement';
+import { whatIfMessages } from './forecast';
+import { timelineMessages } from './timeline';
+import { appMessages } from '../features/app/messages';
+import { overviewMessages } from '../features/board/messages';
+import { historyMessages } from '../features/history/messages';
+import { trendsMessages } from '../features/trends/messages';
+import { manualMessages } from '../features/manual/messages';
+import { volumesMessages } from '../features/volumes/messages';
+
+/** The English text of the plugin, by the place where it stands. */
+export const messages = {
+  title: 'Stateful apps',
+  tab: { title: 'Stateful' },
+  card: {
+    title: 'Stateful apps',
+    openTab: 'Open the Stateful tab',
+    ready: '{{ready}} of {{replicas}} ready',
+  },
+  state: {
+    healthy: 'Healthy',
+    healing: 'Healing',
+    unknown: 'Unknown',
+    needsPerson: 'Action required',
+  },
+  kind: { consul: 'Consul', web: 'Web', other: 'Other' },
+  age: {
+    seconds: '{{value}} s',
+    minutes: '{{value}} min',
+    hours: '{{value}} h',
+    days: '{{value}} d',
+    ago: '{{age}} ago',
+  },
+  live: {
+    live: 'live',
+    polling: 'polling every 5 s',
+    pollingWhy:
+      'The event stream is not getting through, so the page polls. The usual cause is a proxy that buffers responses.',
+    queuedWhy:
+      'Other live views on this page use up the browser’s connections. Collapse one of them to make this view live.',
+    asOf: 'as of {{age}} ago',
+    old: 'data from {{age}} ago, no newer data from the cluster',
+    stale: 'last seen {{age}} ago, reconnecting',
+    reconnecting: 'last seen {{age}} ago, reconnecting: {{message}}',
+    paused: 'paused while the page is hidden',
+    gone: 'no longer exists',
+  },
+  failed: {
+    title: 'The stateful apps could not be loaded',
+    unreachable:
+      'The backend did not respond. Check that it is running and that @stateful-apps/backstage-plugin-backend is installed.',
+    serverError:
+      'The backend returned an error. Search its log for "stateful-apps".',
+    notInstalled:
+      'The backend plugin is not installed. Add @stateful-apps/backstage-plugin-backend to the backend.',
+    badRequest:
+      'The backend rejected the request for the reason below. Check the filters in the URL.',
+    signedOut: 'Your session has expired. Sign in again.',
+    retrying: 'Retrying automatically.',
+    retry: 'Try again',
+    details: 'Backend response',
+  },
+  notAllowed: {
+    title: 'You do not have permission to see these stateful apps',
+    description:
+      'This requires the permission {{permission}}. Ask your Backstage administrator, or link the StatefulSet to an entity that you own.',
+  },
+  notFound: {
+    title: 'No StatefulSet found for {{entity}}',
+    description:
+      'The annotations below match nothing in any readable cluster. Check the names, that the StatefulSet runs in one of these clusters, and that you have the permission {{permission}}.',
+    pods: 'Pods that do not belong to a StatefulSet are not shown.',
+    nginx: 'Create an nginx StatefulSet with two replicas and a page for each',
+    annotations: 'Annotations of the entity',
+    clusters: 'Clusters searched',
+    noClusters: 'none: no cluster is configured or readable',
+    problems: 'Why the list may be incomplete',
+    fleet: 'All stateful apps that you can see',
+    create: 'Create one from a template',
+  },
+  notAnnotated: {
+    title: '{{entity}} is not linked to a StatefulSet',
+    description:
+      'Add this annotation to the entity’s catalog-info.yaml, with the namespace and name of the StatefulSet. If you have several clusters, use cluster/namespace/name.',
+    copy: 'Copy the annotation',
+  },
+  gone: {
+    title: '{{app}} no longer exists',
+    neverSeen: '{{app}} was not found',
+    description: 'The page shows its last known state.',
+  },
+  copy: { done: 'Copied', failed: 'The browser blocked copying: {{text}}' },
+  apps: {
+    heading_one: '{{count}} stateful app',
+    heading_other: '{{count}} stateful apps',
+  },
+  advice: adviceMessages,
+  app: appMessages,
+  manual: manualMessages,
+  overview: overviewMessages,
+  volumes: volumesMessages,
+  annotationError: annotationErrorMessages,
+  backups: backupsMessages,
+  board: boardMessages,
+  create: createMessages,
+  diagnosis: diagnosisMessages,
+  fleet: fleetMessages,
+  logs: logsMessages,
+  repair: repairMessages,
+  serverViews: serverViewsMessages,
+  places: placesMessages,
+  whatIf: whatIfMessages,
+  timeline: timelineMessages,
+  history: historyMessages,
+  trends: trendsMessages,
+} as const;
