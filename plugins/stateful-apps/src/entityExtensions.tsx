@@ -8,8 +8,8 @@ import {
   KUBERNETES_ID_ANNOTATION,
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
-import { messages } from './translations/messages';
 import { ENTITY_TAB_PATH, entityContentRouteRef } from './routes';
+import { messages } from './translations/messages';
 
 // The blueprints of entity pages are still alpha; they are used in this file only.
 

@@ -1,4 +1,4 @@
-export { statefulAppsPlugin as default } from './plugin';
 export * from './api';
 export { isStatefulAppsAvailable } from './isStatefulAppsAvailable';
+export { statefulAppsPlugin as default } from './plugin';
 export { statefulAppsTranslationRef } from './translations/translationRef';

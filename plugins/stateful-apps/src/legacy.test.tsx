@@ -19,9 +19,9 @@ import {
   EntityStatefulCard,
   EntityStatefulContent,
   isStatefulAppsAvailable,
+  statefulAppsApiRef,
   StatefulAppsClient,
   StatefulAppsPage,
-  statefulAppsApiRef,
   StatefulTabLink,
 } from './legacy';
 

@@ -18,11 +18,11 @@ import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { FormFieldBlueprint } from '@backstage/plugin-scaffolder-react/alpha';
 import { screen } from '@testing-library/react';
 import { setupServer } from 'msw/node';
+import { catalogApiRef, entityRouteRef } from '@backstage/plugin-catalog-react';
 import { appList } from './__testUtils__/appList';
 import { consulEntity, entity } from './__testUtils__/entity';
 import { FakeBackend } from './__testUtils__/FakeBackend';
 import { allScenes } from './__testUtils__/scenes';
-import { catalogApiRef, entityRouteRef } from '@backstage/plugin-catalog-react';
 import { NotFound } from './features/entity/NotFound';
 import plugin from './index';
 

@@ -5,19 +5,19 @@ import {
   PageBlueprint,
 } from '@backstage/frontend-plugin-api';
 import StorageIcon from '@material-ui/icons/Storage';
-import { StatefulAppsClient, statefulAppsApiRef } from './api';
+import { statefulAppsApiRef, StatefulAppsClient } from './api';
 import {
   statefulAppsEntityCard,
   statefulAppsEntityContent,
 } from './entityExtensions';
 import { formFieldExtensions } from './formFieldExtensions';
-import { messages } from './translations/messages';
 import {
   createAppRouteRef,
   entityContentRouteRef,
   rootRouteRef,
   templateRouteRef,
 } from './routes';
+import { messages } from './translations/messages';
 
 const statefulAppsApi = ApiBlueprint.make({
   params: defineParams =>

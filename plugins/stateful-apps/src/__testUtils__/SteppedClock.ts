@@ -1,4 +1,4 @@
-import { Clock } from '../hooks/live/Clock';
+import { Clock } from '../live/browser';
 
 /** A clock that stands still until a test moves it. */
 export class SteppedClock implements Clock {

@@ -1,5 +1,5 @@
 import { mockApis } from '@backstage/frontend-test-utils';
-import { asTranslate } from '../asTranslate';
+import { asTranslate } from '../translations/Translate';
 import { statefulAppsTranslationRef } from '../translations/translationRef';
 
 const snapshot = mockApis

@@ -1,12 +1,12 @@
 import { Entity } from '@backstage/catalog-model';
 import { mockApis, renderInTestApp } from '@backstage/frontend-test-utils';
 import {
+  catalogApiRef,
   EntityProvider,
   entityRouteRef,
 } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
-import { catalogApiRef } from '@backstage/plugin-catalog-react';
-import { StatefulAppsClient, statefulAppsApiRef } from '../api';
+import { statefulAppsApiRef, StatefulAppsClient } from '../api';
 import { LeanStyles } from './LeanStyles';
 
 /** Renders an element with the real API client, below an entity if one is given. */

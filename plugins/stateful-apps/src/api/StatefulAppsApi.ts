@@ -1,18 +1,27 @@
+import { createApiRef } from '@backstage/core-plugin-api';
 import {
   AdviceView,
+  AppKindName,
   AppListView,
   AppRef,
+  AppSortKey,
   AppStreamMessage,
   AppView,
+  BackupDiff,
+  BackupRun,
+  BackupsView,
+  BackupView,
   CreateAppRequest,
   CreateOptionsView,
   DrainOrderView,
   FleetStreamMessage,
   ForecastQuestion,
   ForecastView,
+  HealthState,
   LogStreamMessage,
   LogsView,
   PreflightReport,
+  Rehearsal,
   RepairApproval,
   RepairBackupsView,
   RepairPlanView,
@@ -24,8 +33,60 @@ import {
   TrendRange,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppListQuery } from './AppListQuery';
-import { BackupsApi } from './BackupsApi';
+
+/** Filters, order and paging for listing apps. All fields are optional. @public */
+export interface AppListQuery {
+  /** Only the apps of this entity. */
+  entityRef?: string;
+  cluster?: string;
+  namespace?: string;
+  kind?: AppKindName;
+  state?: HealthState;
+  /** Text to find in the name, namespace, cluster or entity of an app. */
+  search?: string;
+  /** Only apps for which `isDataAtRisk` is true. */
+  dataAtRisk?: boolean;
+  /** Only apps for which `hasNoRecentBackup` is true. */
+  noRecentBackup?: boolean;
+  /** The column to sort by. Default: `state`. */
+  sort?: AppSortKey;
+  /** Default: `asc`. `appSortValue` defines which values come first. */
+  order?: 'asc' | 'desc';
+  /** The `nextCursor` of the previous page. */
+  cursor?: string;
+  /** Page size. */
+  limit?: number;
+}
+
+/**
+ * Backups of Consul apps. A restore is a repair: see `getRepairPlan` and
+ * `approveRepair` of {@link StatefulAppsApi}.
+ *
+ * @public
+ */
+export interface BackupsApi {
+  /** The backups of an app, its recent attempts and its schedule. */
+  list(ref: AppRef): Promise<BackupsView>;
+
+  /** Starts a backup and returns without waiting for it. */
+  create(ref: AppRef): Promise<BackupRun>;
+
+  /** Stores a file from `consul snapshot save` as a backup. */
+  upload(ref: AppRef, snapshot: Blob): Promise<BackupView>;
+
+  /** The decrypted snapshot of a backup. */
+  download(ref: AppRef, id: string): Promise<Blob>;
+
+  /** The keys that a restore would add, change and remove. `values` requires the download permission. */
+  diff(
+    ref: AppRef,
+    id: string,
+    query?: { prefix?: string; values?: boolean },
+  ): Promise<BackupDiff>;
+
+  /** Starts a trial restore into a scratch pod and returns without waiting for it. */
+  rehearse(ref: AppRef, id: string): Promise<Rehearsal>;
+}
 
 /** Options of a single request. @public */
 export interface RequestOptions {
@@ -175,3 +236,8 @@ export interface StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<PreflightReport>;
 }
+
+/** @public */
+export const statefulAppsApiRef = createApiRef<StatefulAppsApi>({
+  id: 'plugin.stateful-apps.service',
+});

@@ -32,11 +32,10 @@ import {
   TrendsView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppListQuery } from './AppListQuery';
-import { BackupsApi } from './BackupsApi';
-import { isStreamMessage } from './isStreamMessage';
-import { readEventStream } from './eventStream';
+import { isStreamMessage, readEventStream } from './eventStream';
 import {
+  AppListQuery,
+  BackupsApi,
   LogsOptions,
   RequestOptions,
   StatefulAppsApi,

@@ -1,3 +1,15 @@
+/** The backend's message, which a `ResponseError` keeps in its cause, or else the error's message. */
+export function errorMessage(error: Error): string {
+  const { cause } = error as { cause?: unknown };
+  return cause instanceof Error ? cause.message : error.message;
+}
+
+/** The backend's message if it refused a stream because the user has too many open. */
+export function streamLimitMessage(error: Error): string | undefined {
+  const { statusCode } = error as { statusCode?: unknown };
+  return statusCode === 429 ? errorMessage(error) : undefined;
+}
+
 /** The ID of the running repair, if that is why the backend refused a new one. */
 export function conflictingRepairId(error: Error): string | undefined {
   const { cause } = error as { cause?: { repair?: { id?: unknown } } };

@@ -1,5 +1,14 @@
 import { createParser } from 'eventsource-parser';
 
+/** Checks the fields that all stream messages have. Readers ignore unknown message types. */
+export function isStreamMessage(
+  value: unknown,
+): value is { type: string; revision: number } {
+  if (typeof value !== 'object' || value === null) return false;
+  const { type, revision } = value as Record<string, unknown>;
+  return typeof type === 'string' && typeof revision === 'number';
+}
+
 /** Size limit of one event. A view of 50 replicas is about a tenth of it. */
 const MAX_EVENT_LENGTH = 2_000_000;
 

@@ -1,11 +1,11 @@
-export type { AppListQuery } from './AppListQuery';
-export type { BackupsApi } from './BackupsApi';
-export type {
-  LogsOptions,
-  RequestOptions,
-  StatefulAppsApi,
-  StreamOptions,
-  TimelinePage,
+export {
+  type AppListQuery,
+  type BackupsApi,
+  type LogsOptions,
+  type RequestOptions,
+  type StatefulAppsApi,
+  statefulAppsApiRef,
+  type StreamOptions,
+  type TimelinePage,
 } from './StatefulAppsApi';
-export { statefulAppsApiRef } from './statefulAppsApiRef';
 export { StatefulAppsClient } from './StatefulAppsClient';

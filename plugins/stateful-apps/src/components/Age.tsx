@@ -1,8 +1,7 @@
 import { useContext } from 'react';
-import { ServerClock } from '../hooks/ServerClock';
-import { useNow } from '../hooks/useNow';
+import { ServerClock, useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { formatAge } from '../viewModel/formatAge';
+import { formatAge } from '../model/format';
 
 /** How long ago an instant of the backend's clock was, kept up to date. */
 export function Age(props: { instant: string }) {

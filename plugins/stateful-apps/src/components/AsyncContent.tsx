@@ -3,10 +3,10 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { ReactNode } from 'react';
-import { errorMessage } from '../api/saidBy';
+import { errorMessage } from '../api/errors';
 import { QueryResult } from '../hooks/useAppQuery';
 import { useText } from '../hooks/useText';
-import { formatTime } from '../viewModel/formatTime';
+import { formatTime } from '../model/format';
 import { visibleText } from '../model/text';
 
 const useStyles = makeStyles(

@@ -1,10 +1,65 @@
-import Typography from '@material-ui/core/Typography';
+import IconButton from '@material-ui/core/IconButton';
 import { makeStyles } from '@material-ui/core/styles';
+import Tooltip from '@material-ui/core/Tooltip';
+import Typography from '@material-ui/core/Typography';
+import FileCopyOutlinedIcon from '@material-ui/icons/FileCopyOutlined';
+import { useState } from 'react';
+import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
+import { useText } from '../hooks/useText';
 import { visibleText } from '../model/text';
-import { CopyButton } from './CopyButton';
 import { toneColor } from './useToneStyles';
 
-const useStyles = makeStyles(
+/** What Backstage's snippets of code need around them to be read by everybody. */
+export const useSnippetStyles = makeStyles(
+  {
+    snippet: {
+      // A region that scrolls by itself could not be scrolled by keyboard.
+      '& pre': {
+        whiteSpace: 'pre-wrap !important',
+        overflowWrap: 'anywhere',
+        overflowX: 'visible !important',
+      },
+      '& pre code': { whiteSpace: 'inherit !important' },
+      // The highlighter's own colours have too little contrast.
+      '& pre code span': { color: 'inherit !important' },
+    },
+  },
+  { name: 'StatefulAppsSnippet' },
+);
+
+const useCopyButtonStyles = makeStyles(
+  { button: { padding: 4 }, icon: { fontSize: '1rem' } },
+  { name: 'StatefulAppsCopyButton' },
+);
+
+/** Copies a text; its tooltip shows the text, then whether it was copied. */
+export function CopyButton(props: { text: string; label: string }) {
+  const { text, label } = props;
+  const classes = useCopyButtonStyles();
+  const t = useText();
+  const [{ error, value }, copy] = useCopyToClipboard();
+  const [isCopied, setCopied] = useState(false);
+  const onClick = () => {
+    copy(text);
+    setCopied(true);
+  };
+  let title = text;
+  if (isCopied && error) title = t('copy.failed', { text });
+  else if (isCopied && value === text) title = t('copy.done');
+  return (
+    <Tooltip title={title} onClose={() => setCopied(false)}>
+      <IconButton
+        className={classes.button}
+        aria-label={label}
+        onClick={onClick}
+      >
+        <FileCopyOutlinedIcon className={classes.icon} />
+      </IconButton>
+    </Tooltip>
+  );
+}
+
+const useCopyBlockStyles = makeStyles(
   theme => ({
     head: {
       display: 'flex',
@@ -36,7 +91,7 @@ export function CopyBlock(props: {
   copyLabel: string;
 }) {
   const { title, text, copyLabel } = props;
-  const classes = useStyles();
+  const classes = useCopyBlockStyles();
   return (
     <>
       <Typography component="div" className={classes.head}>

@@ -1,16 +1,74 @@
 import { makeStyles } from '@material-ui/core/styles';
+import Tooltip from '@material-ui/core/Tooltip';
 import classNames from 'classnames';
-import { memo } from 'react';
+import { memo, ReactElement } from 'react';
+import { useText } from '../hooks/useText';
 import { Fact } from '../model/Fact';
+import { formatTime } from '../model/format';
 import { Age } from './Age';
 import { ChangingText } from './ChangingText';
 import { Gauge } from './Gauge';
 import { LiteralText } from './LiteralText';
-import { SourceTooltip } from './SourceTooltip';
 import { ToneIcon } from './ToneIcon';
 import { useToneStyles } from './useToneStyles';
 
-const useStyles = makeStyles(
+const useSourceTooltipStyles = makeStyles(
+  theme => ({
+    tooltip: {
+      maxWidth: 440,
+      padding: theme.spacing(1, 1.5),
+      fontSize: '0.75rem',
+      fontWeight: 400,
+      lineHeight: 1.5,
+      color: '#ffffff',
+      backgroundColor: '#262626',
+      border: '1px solid #6b6b6b',
+    },
+    detail: { marginBottom: theme.spacing(0.75), overflowWrap: 'anywhere' },
+    sources: { margin: 0, padding: 0, listStyle: 'none' },
+    field: { fontFamily: 'monospace', overflowWrap: 'anywhere' },
+  }),
+  { name: 'StatefulAppsSource' },
+);
+
+/** Says on hover and on focus where a value was read, and when. */
+function SourceTooltip(props: {
+  fact: Fact;
+  /** The instant of the view, for sources without one of their own. */
+  asOf: string;
+  children: ReactElement;
+}) {
+  const { asOf } = props;
+  const { detail, sources } = props.fact;
+  const classes = useSourceTooltipStyles();
+  const t = useText();
+  const times = new Set(sources.map(({ at = asOf }) => formatTime(at)));
+  return (
+    <Tooltip
+      placement="bottom-start"
+      enterDelay={400}
+      enterNextDelay={200}
+      classes={{ tooltip: classes.tooltip }}
+      title={
+        <>
+          {detail && <div className={classes.detail}>{detail}</div>}
+          <ul className={classes.sources}>
+            {sources.map(({ object, field }) => (
+              <li key={`${object}/${field}`}>
+                {object} <span className={classes.field}>{field}</span>
+              </li>
+            ))}
+          </ul>
+          {t('board.readAt', { time: [...times].join(', ') })}
+        </>
+      }
+    >
+      {props.children}
+    </Tooltip>
+  );
+}
+
+const useFactLineStyles = makeStyles(
   theme => ({
     line: {
       display: 'flex',
@@ -36,7 +94,7 @@ const useStyles = makeStyles(
 /** One value, with its sign, its age and where it was read. */
 export const FactLine = memo((props: { fact: Fact; asOf: string }) => {
   const { fact, asOf } = props;
-  const classes = useStyles();
+  const classes = useFactLineStyles();
   const tones = useToneStyles();
   return (
     <SourceTooltip fact={fact} asOf={asOf}>
@@ -70,4 +128,15 @@ function FactText(props: { fact: Fact }) {
   const { text, literal, restless } = props.fact;
   if (!restless) return <ChangingText text={text} literal={literal} />;
   return literal ? <LiteralText text={text} /> : <>{text}</>;
+}
+
+/** The values of one cell. */
+export function FactList(props: { facts: Fact[] | undefined; asOf: string }) {
+  return (
+    <>
+      {props.facts?.map(fact => (
+        <FactLine key={fact.key} fact={fact} asOf={props.asOf} />
+      ))}
+    </>
+  );
 }

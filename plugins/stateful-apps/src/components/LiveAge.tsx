@@ -1,10 +1,9 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { LiveState } from '../hooks/live/LiveState';
 import { useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { isStale } from '../viewModel/isOld';
-import { liveText } from '../model/liveText';
+import { LiveState } from '../live/LiveState';
+import { isStale, liveText } from '../model/liveText';
 import { visibleText } from '../model/text';
 import { toneColor } from './useToneStyles';
 

@@ -4,7 +4,7 @@ import {
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
 import { useText } from '../hooks/useText';
-import { stateAppearance } from '../viewModel/stateLook';
+import { stateAppearance } from '../model/appearance';
 import { useToneStyles } from './useToneStyles';
 
 const SIZE = 12;

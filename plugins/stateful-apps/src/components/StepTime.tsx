@@ -1,10 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { useContext } from 'react';
-import { useNow } from '../hooks/useNow';
-import { ServerClock } from '../hooks/ServerClock';
+import { ServerClock, useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { StepModel } from '../model/step';
-import { stepTime } from '../viewModel/stepTime';
+import { StepModel, stepTime } from '../model/step';
 import { Gauge } from './Gauge';
 
 const useStyles = makeStyles(

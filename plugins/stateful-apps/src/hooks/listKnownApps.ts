@@ -1,6 +1,6 @@
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../api';
-import { systemClock } from './live/Clock';
+import { systemClock } from '../live/browser';
 
 const PAUSE_MS = 1_000;
 

@@ -1,4 +1,7 @@
-import { useSyncExternalStore } from 'react';
+import { createContext, useSyncExternalStore } from 'react';
+
+/** What is added to the browser's clock to get that of the backend, in milliseconds. */
+export const ServerClock = createContext(0);
 
 const TICK_MS = 1_000;
 const listeners = new Set<() => void>();

@@ -1,13 +1,16 @@
+import { useApi } from '@backstage/core-plugin-api';
 import {
   AppRef,
   AppStreamMessage,
   AppView,
+  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsApi } from '../api';
-import { streamLimitMessage } from '../api/refusalOf';
-import { errorMessage } from '../api/saidBy';
-import { LiveSource, LiveStep } from '../live/LiveSource';
-import { sendTimeOf } from './live/sentOf';
+import { useSyncExternalStore } from 'react';
+import { StatefulAppsApi, statefulAppsApiRef } from '../api';
+import { errorMessage, streamLimitMessage } from '../api/errors';
+import { LiveSource, LiveStep, sendTimeOf } from '../live/LiveSource';
+import { LiveState } from '../live/LiveState';
+import { sharedStore } from '../live/LiveStore';
 
 /** One app, as it is and as it changes. */
 export function appSource(
@@ -56,4 +59,13 @@ function applyMessage(
     default:
       return { type: 'unknown' };
   }
+}
+
+/** One app, live; components that show the same app share one connection. */
+export function useStatefulApp(ref: AppRef): LiveState<AppView> {
+  const api = useApi(statefulAppsApiRef);
+  const store = sharedStore(api, `app:${stringifyAppRef(ref)}`, () => ({
+    source: appSource(api, ref),
+  }));
+  return useSyncExternalStore(store.subscribe, store.getState);
 }

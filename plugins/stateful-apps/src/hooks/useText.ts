@@ -1,7 +1,6 @@
 import { useTranslationRef } from '@backstage/core-plugin-api/alpha';
-import { asTranslate } from '../asTranslate';
+import { asTranslate, Translate } from '../translations/Translate';
 import { statefulAppsTranslationRef } from '../translations/translationRef';
-import { Translate } from '../translations/Translate';
 
 /** The text of the plugin in the reader's language. */
 export function useText(): Translate {

@@ -4,15 +4,13 @@ import {
 } from '@backstage/plugin-scaffolder-react';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense } from 'react';
-import { appSchema } from '../scaffolder/appSchema';
-import { pagesSchema } from '../scaffolder/pagesSchema';
-import { PagesValue } from '../scaffolder/PagesValue';
-import { Place } from '../scaffolder/Place';
-import { placeSchema } from '../scaffolder/placeSchema';
-import { PreflightValue } from '../features/scaffolder/values';
-import { preflightSchema } from '../scaffolder/preflightSchema';
-import { storageSchema } from '../features/scaffolder/schemas';
-import { StorageValue } from '../scaffolder/StorageValue';
+import {
+  appSchema,
+  pagesSchema,
+  placeSchema,
+  preflightSchema,
+  storageSchema,
+} from '../features/scaffolder/schemas';
 import {
   validateApp,
   validatePages,
@@ -20,10 +18,16 @@ import {
   validatePreflight,
   validateStorage,
 } from '../features/scaffolder/validate';
+import {
+  PagesValue,
+  Place,
+  PreflightValue,
+  StorageValue,
+} from '../features/scaffolder/values';
 import { statefulAppsPlugin } from './plugin';
 
 const LazyClusterNamespacePicker = lazy(() =>
-  import('../scaffolder/ClusterNamespacePicker').then(module => ({
+  import('../features/scaffolder/ClusterNamespacePicker').then(module => ({
     default: module.ClusterNamespacePicker,
   })),
 );
@@ -38,7 +42,7 @@ const LazyOwnerPicker = lazy(() =>
   })),
 );
 const LazyStorageClassPicker = lazy(() =>
-  import('../scaffolder/StorageClassPicker').then(module => ({
+  import('../features/scaffolder/StorageClassPicker').then(module => ({
     default: module.StorageClassPicker,
   })),
 );
@@ -48,7 +52,7 @@ const LazyIdentityPagesPicker = lazy(() =>
   })),
 );
 const LazyPreflightReview = lazy(() =>
-  import('../scaffolder/PreflightReview').then(module => ({
+  import('../features/scaffolder/PreflightReview').then(module => ({
     default: module.PreflightReview,
   })),
 );

@@ -1,10 +1,11 @@
-export {
-  EntityStatefulCard,
-  EntityStatefulContent,
-  StatefulAppsPage,
-  statefulAppsPlugin,
-  StatefulTabLink,
-} from './plugin';
+export * from '../api';
+export type {
+  PagesValue,
+  Place,
+  PreflightValue,
+  StorageValue,
+} from '../features/scaffolder/values';
+export { isStatefulAppsAvailable } from '../isStatefulAppsAvailable';
 export {
   ClusterNamespacePickerFieldExtension,
   IdentityPagesPickerFieldExtension,
@@ -13,9 +14,10 @@ export {
   StatefulAppPickerFieldExtension,
   StorageClassPickerFieldExtension,
 } from './formFields';
-export type { PagesValue } from '../scaffolder/PagesValue';
-export type { Place } from '../scaffolder/Place';
-export type { PreflightValue } from '../features/scaffolder/values';
-export type { StorageValue } from '../scaffolder/StorageValue';
-export { isStatefulAppsAvailable } from '../isStatefulAppsAvailable';
-export * from '../api';
+export {
+  EntityStatefulCard,
+  EntityStatefulContent,
+  StatefulAppsPage,
+  statefulAppsPlugin,
+  StatefulTabLink,
+} from './plugin';

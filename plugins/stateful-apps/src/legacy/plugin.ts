@@ -6,7 +6,7 @@ import {
   discoveryApiRef,
   fetchApiRef,
 } from '@backstage/core-plugin-api';
-import { StatefulAppsClient, statefulAppsApiRef } from '../api';
+import { statefulAppsApiRef, StatefulAppsClient } from '../api';
 import { entityContentRouteRef, rootRouteRef } from '../routes';
 
 /**

@@ -1,8 +1,7 @@
 import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { LiveFollower } from './LiveFollower';
-import { liveReducer } from './LiveState';
 import { LiveSource, Loaded } from './LiveSource';
-import { LiveState } from '../hooks/live/LiveState';
+import { liveReducer, LiveState } from './LiveState';
 
 type Message =
   | { type: 'data'; data: string; revision: number; lagMs: number }

@@ -1,11 +1,9 @@
 import { toError } from '@backstage/errors';
-import { childController } from '../hooks/live/childController';
-import { Clock } from '../hooks/live/Clock';
+import { Clock, Visibility, whenVisible } from './browser';
 import { LiveSource, Loaded, SendTime } from './LiveSource';
-import { LiveEvent, Freshness, Transport } from '../hooks/live/LiveState';
+import { Freshness, LiveEvent, Transport } from './LiveState';
+import { childController, withIdleTimeout } from './signals';
 import { StreamSlots } from './StreamSlots';
-import { withIdleTimeout } from './signals';
-import { Visibility, whenVisible } from './browser';
 
 /** The backend sends a heartbeat well within this time. */
 const SILENCE_LIMIT_MS = 25_000;

@@ -1,6 +1,6 @@
 import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { LiveSource } from './LiveSource';
-import { sharedStore } from '../hooks/live/sharedStore';
+import { sharedStore } from './LiveStore';
 
 describe('sharedStore', () => {
   const clock = new SteppedClock();

@@ -1,10 +1,8 @@
-import { Clock, systemClock } from '../hooks/live/Clock';
+import { Clock, documentVisibility, systemClock, Visibility } from './browser';
 import { LiveFollower } from './LiveFollower';
-import { liveReducer } from './LiveState';
 import { LiveSource } from './LiveSource';
-import { LiveEvent, LiveState } from '../hooks/live/LiveState';
+import { LiveEvent, liveReducer, LiveState } from './LiveState';
 import { StreamSlots } from './StreamSlots';
-import { documentVisibility, Visibility } from './browser';
 
 /** How long the connection outlives its last reader, so that going from the card to the tab does not open it anew. */
 const LINGER_MS = 5_000;
@@ -12,10 +10,7 @@ const LINGER_MS = 5_000;
 /** What a page has for itself between two states, however fast they come. */
 const PAUSE_MS = 50;
 
-export interface LiveStoreOptions<
-  TData,
-  TMessage extends { revision: number },
-> {
+interface LiveStoreOptions<TData, TMessage extends { revision: number }> {
   source: LiveSource<TData, TMessage>;
   /** For how long somebody may come back to it; 5 s if left out. */
   lingerMs?: number;
@@ -120,4 +115,36 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
     }
     this.#isTelling = false;
   }
+}
+
+/** Without HTTP/2 a browser has six connections per host, and what is clicked needs some. */
+const MOST_STREAMS = 4;
+
+interface Shared {
+  /** Their types differ by key; each is read back only under the key by which it was made. */
+  stores: Map<string, unknown>;
+  slots: StreamSlots;
+}
+
+const sharedOf = new WeakMap<object, Shared>();
+
+/** The store of a key under one API client; made when nobody reads it yet. */
+export function sharedStore<TData, TMessage extends { revision: number }>(
+  owner: object,
+  key: string,
+  options: () => LiveStoreOptions<TData, TMessage>,
+): LiveStore<TData, TMessage> {
+  let shared = sharedOf.get(owner);
+  if (!shared) {
+    shared = { stores: new Map(), slots: new StreamSlots(MOST_STREAMS) };
+    sharedOf.set(owner, shared);
+  }
+  const { stores, slots } = shared;
+  let store = stores.get(key) as LiveStore<TData, TMessage> | undefined;
+  if (!store) {
+    const remove = () => stores.delete(key);
+    store = new LiveStore({ ...options(), slots, onStop: remove });
+    stores.set(key, store);
+  }
+  return store;
 }

@@ -1,3 +1,7 @@
+import { Evidence } from '@stateful-apps/backstage-plugin-common';
+import { formatTime } from './format';
+import { visibleSentence, visibleText } from './text';
+
 /** How a value is to be taken; always shown with words, and with a sign unless plain or quiet. */
 export type Tone =
   | 'plain'
@@ -9,7 +13,7 @@ export type Tone =
   | 'bad';
 
 /** Where a value was read. */
-export interface FactSource {
+interface FactSource {
   /** `Kind/name`, or `Consul/<server>`. */
   object: string;
   /** Path of the field, or the endpoint. */
@@ -35,4 +39,42 @@ export interface Fact {
   /** More about it, for the reader who asks. */
   detail?: string;
   sources: FactSource[];
+}
+
+/** A plain fact; `more` changes what is special about it. Instants in its words become those of the reader's clock. */
+export function createFact(
+  key: string,
+  text: string,
+  source: FactSource | FactSource[],
+  more: Partial<Fact> = {},
+): Fact {
+  return {
+    tone: 'plain',
+    ...more,
+    key,
+    text: visibleSentence(text),
+    detail:
+      more.detail === undefined ? undefined : visibleSentence(more.detail),
+    sources: Array.isArray(source) ? source : [source],
+  };
+}
+
+/** Facts as rows of text. */
+export function evidenceRows(
+  evidence: readonly Evidence[],
+  asOf: string,
+): Array<{
+  key: string;
+  object: string;
+  field: string;
+  value: string;
+  at: string;
+}> {
+  return evidence.map(({ object, field, value, at }, index) => ({
+    key: `${index}/${object}/${field}`,
+    object: visibleText(object),
+    field: visibleText(field),
+    value: visibleText(value),
+    at: formatTime(at ?? asOf),
+  }));
 }

@@ -1,5 +1,22 @@
-import { Survival } from '@stateful-apps/backstage-plugin-common';
+import { HealthState, Survival } from '@stateful-apps/backstage-plugin-common';
 import { Translate } from '../translations/Translate';
+import { Tone } from './Fact';
+
+const TONES: Record<HealthState, Tone> = {
+  healthy: 'good',
+  healing: 'busy',
+  unknown: 'unknown',
+  'needs-person': 'bad',
+};
+
+/** The word and the tone by which a state of health is shown. */
+export function stateAppearance(
+  state: HealthState,
+  t: Translate,
+): { word: string; tone: Tone } {
+  const key = state === 'needs-person' ? 'needsPerson' : state;
+  return { word: t(`state.${key}`), tone: TONES[state] };
+}
 
 /** What a volume outlives, in words. */
 export function survivalText(survival: Survival, t: Translate): string {

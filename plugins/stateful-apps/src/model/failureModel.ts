@@ -1,5 +1,5 @@
 import { statefulAppsAppReadPermission } from '@stateful-apps/backstage-plugin-common';
-import { errorMessage } from '../api/saidBy';
+import { errorMessage } from '../api/errors';
 import { Translate } from '../translations/Translate';
 
 /** Why something could not be loaded, and what to do next. */

@@ -1,11 +1,9 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { evidenceRows } from '../viewModel/evidenceRows';
-import { Tone } from './Fact';
-import { sentenceAfter } from '../viewModel/sentenceAfter';
-import { StepModel, stepModel } from './step';
-import { stateAppearance } from '../viewModel/stateLook';
 import { Translate } from '../translations/Translate';
-import { visibleSentence } from '../viewModel/visibleSentence';
+import { stateAppearance } from './appearance';
+import { evidenceRows, Tone } from './Fact';
+import { StepModel, stepModel } from './step';
+import { sentenceAfter, visibleSentence } from './text';
 
 /** The sentence on the whole app. */
 export interface HeadlineModel {

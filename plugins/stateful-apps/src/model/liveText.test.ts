@@ -3,13 +3,12 @@ import { AppStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import { appView } from '../__testUtils__/appView';
 import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { StatefulAppsApi } from '../api';
-import { asTranslate } from '../asTranslate';
-import { statefulAppsTranslationRef } from '../translations/translationRef';
-import { liveText } from './liveText';
 import { appSource } from '../hooks/useStatefulApp';
 import { LiveFollower } from '../live/LiveFollower';
-import { liveReducer } from '../live/LiveState';
-import { LiveState } from '../hooks/live/LiveState';
+import { liveReducer, LiveState } from '../live/LiveState';
+import { asTranslate } from '../translations/Translate';
+import { statefulAppsTranslationRef } from '../translations/translationRef';
+import { liveText } from './liveText';
 
 const snapshot = mockApis
   .translation()

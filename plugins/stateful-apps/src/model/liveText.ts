@@ -1,8 +1,15 @@
-import { errorMessage } from '../api/saidBy';
-import { LiveState } from '../hooks/live/LiveState';
-import { formatAge } from '../viewModel/formatAge';
-import { isStale } from '../viewModel/isOld';
+import { errorMessage } from '../api/errors';
+import { LiveState } from '../live/LiveState';
 import { Translate } from '../translations/Translate';
+import { formatAge } from './format';
+
+/** Live data are proven anew every ten seconds, and the backend has five more to notice that they are not. */
+const OLD_MS = 20_000;
+
+/** Whether the connection lives and what comes through it is old all the same. */
+export function isStale(state: LiveState<unknown>, now: number): boolean {
+  return state.status === 'live' && now - state.provenAt > OLD_MS;
+}
 
 /** How current the data are, in words; empty before there are any. */
 export function liveText(

@@ -1,4 +1,4 @@
-import { commandBlock } from '../viewModel/commandBlock';
+import { commandBlock } from './text';
 
 describe('commandBlock', () => {
   it('has nothing run after a command that fails, also in the background', () => {

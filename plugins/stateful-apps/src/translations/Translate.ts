@@ -1,3 +1,4 @@
+import { TranslationFunction } from '@backstage/frontend-plugin-api';
 import { statefulAppsTranslationRef } from './translationRef';
 
 type Messages = typeof statefulAppsTranslationRef.T;
@@ -28,3 +29,10 @@ export type Translate = <TKey extends keyof Names>(
   key: TKey,
   ...values: Values<Names[TKey]>
 ) => string;
+
+/** Backstage's function for our texts, by the type that is quick to check. */
+export function asTranslate(
+  t: TranslationFunction<typeof statefulAppsTranslationRef.T>,
+): Translate {
+  return t as unknown as Translate;
+}

@@ -1,22 +1,22 @@
+import { appMessages } from '../features/app/messages';
+import { overviewMessages } from '../features/board/messages';
 import { annotationErrorMessages } from '../features/entity/messages';
+import { historyMessages } from '../features/history/messages';
+import { manualMessages } from '../features/manual/messages';
+import { trendsMessages } from '../features/trends/messages';
+import { volumesMessages } from '../features/volumes/messages';
 import { adviceMessages } from './advice';
 import { backupsMessages } from './backups';
 import { boardMessages } from './board';
 import { createMessages } from './create';
 import { diagnosisMessages } from './diagnosis';
 import { fleetMessages } from './fleet';
+import { whatIfMessages } from './forecast';
 import { logsMessages } from './logs';
+import { placesMessages } from './placement';
 import { repairMessages } from './repair';
 import { serverViewsMessages } from './serverViews';
-import { placesMessages } from './placement';
-import { whatIfMessages } from './forecast';
 import { timelineMessages } from './timeline';
-import { appMessages } from '../features/app/messages';
-import { overviewMessages } from '../features/board/messages';
-import { historyMessages } from '../features/history/messages';
-import { trendsMessages } from '../features/trends/messages';
-import { manualMessages } from '../features/manual/messages';
-import { volumesMessages } from '../features/volumes/messages';
 
 /** The English text of the plugin, by the place where it stands. */
 export const messages = {

@@ -1,5 +1,5 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { advise, AdviceView } from '@stateful-apps/backstage-plugin-common';
+import { AdviceView, advise } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
@@ -10,8 +10,8 @@ import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
 import { openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from '../entity/EntityStateful';
 
 /** What the backend says about the course's Consul without volumes. */
 function recorded(): AdviceView {

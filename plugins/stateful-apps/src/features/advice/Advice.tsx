@@ -1,8 +1,8 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
-import { adviceCounts } from '../../viewModel/adviceCounts';
 import { Section } from '../../components/Section';
+import { useText } from '../../hooks/useText';
 import { AdviceList } from './AdviceList';
+import { adviceCounts } from './model';
 
 /** The app's recommendations, with their counts by severity. */
 export function Advice({ view }: { view: AppView }) {

@@ -1,14 +1,14 @@
 import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { useText } from '../../hooks/useText';
-import { AdviceEntryModel } from './model';
-import { ToneIcon } from '../../components/ToneIcon';
 import { Collapsible } from '../../components/Collapsible';
-import { toneColor, useToneStyles } from '../../components/useToneStyles';
-import { EvidenceTable } from '../../components/EvidenceTable';
 import { CopyBlock } from '../../components/Copy';
+import { EvidenceTable } from '../../components/EvidenceTable';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
+import { AdviceEntryModel } from './model';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,15 +1,26 @@
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import { AdviceView, AppView } from '@stateful-apps/backstage-plugin-common';
-import { useAdvice } from '../../hooks/useAdvice';
-import { useText } from '../../hooks/useText';
-import { adviceModel } from './model';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../model/text';
+import {
+  AdviceView,
+  AppRef,
+  AppView,
+} from '@stateful-apps/backstage-plugin-common';
+import { StatefulAppsApi } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
+import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
+import { visibleSentence, visibleText } from '../../model/text';
 import { AdviceEntry } from './AdviceEntry';
+import { adviceModel } from './model';
+
+const ask = (api: StatefulAppsApi, app: AppRef) => api.getAdvice(app);
+
+/** What is advised for an app, loaded again whenever `mark` changes. */
+function useAdvice(app: AppRef, mark: string): QueryResult<AdviceView> {
+  return useAppQuery(app, mark, ask);
+}
 
 const useStyles = makeStyles(
   theme => ({

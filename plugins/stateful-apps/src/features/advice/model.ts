@@ -2,12 +2,22 @@ import {
   AdviceItem,
   AdviceSeverity,
   AdviceView,
+  AppView,
 } from '@stateful-apps/backstage-plugin-common';
-import { commandBlock } from '../../viewModel/commandBlock';
-import { Tone } from '../../model/Fact';
-import { evidenceRows } from '../../viewModel/evidenceRows';
+import { evidenceRows, Tone } from '../../model/Fact';
+import { commandBlock, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { visibleText } from '../../model/text';
+
+/** How much is advised; what advice is, where it was not counted. */
+export function adviceCounts({ advice }: AppView, t: Translate): string {
+  if (!advice) return t('advice.description');
+  const { high, medium, low } = advice;
+  return t('advice.counts', {
+    high: String(high),
+    medium: String(medium),
+    low: String(low),
+  });
+}
 
 /** One piece of advice, ready to be shown. */
 export interface AdviceEntryModel {

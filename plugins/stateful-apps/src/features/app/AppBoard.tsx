@@ -1,36 +1,58 @@
 import Paper from '@material-ui/core/Paper';
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
 import {
   AppRef,
   AppView,
   offerRepairs,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useMemo } from 'react';
+import { BoardSkeleton } from '../../components/BoardSkeleton';
+import { LiveAge } from '../../components/LiveAge';
+import { LoadError } from '../../components/LoadError';
+import { toneColor } from '../../components/useToneStyles';
+import { ServerClock } from '../../hooks/useNow';
+import { useStatefulApp } from '../../hooks/useStatefulApp';
+import { useText } from '../../hooks/useText';
+import { headlineModel } from '../../model/headlineModel';
+import { visibleText } from '../../model/text';
+import { RecoveryOffer } from '../backups/RestoreOffers';
+import { OpenRepair } from '../repair/OpenRepair';
+import { RepairButton } from '../repair/RepairButton';
+import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
+import { useOpenRepair } from '../repair/useOpenRepair';
+import { runningRepair, useRepairs } from '../repair/useRepairs';
+import { Headline } from './Headline';
+import { noticesModel } from './model';
+import { Notices } from './Notices';
 import { SubTabBar } from './SubTabBar';
 import { SubTabPanel } from './SubTabPanel';
 import { useSubTabs } from './subTabs';
 import { SummaryStrip } from './SummaryStrip';
-import { RecoveryOffer } from '../backups/RestoreOffers';
-import { runningRepair } from '../../hooks/runningRepair';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
-import { useRepairs } from '../repair/useRepairs';
-import { useStatefulApp } from '../../hooks/useStatefulApp.part';
-import { useText } from '../../hooks/useText';
-import { headlineModel } from '../../model/headlineModel';
-import { noticesModel } from './model';
-import { Headline } from './Headline';
-import { LiveAge } from '../../components/LiveAge';
-import { Notices } from './Notices';
-import { OpenRepair } from '../repair/OpenRepair';
-import { RepairButton } from '../repair/RepairButton';
-import { RepairMenu } from '../repair/RepairMenu';
-import { RepairOffers } from '../../components/repair/RepairOffers';
-import { BoardSkeleton } from '../../components/BoardSkeleton';
-import { LoadError } from '../../components/LoadError';
-import { AppGone } from '../../components/states/Gone';
-import { toneColor } from '../../components/useToneStyles';
+
+/** The app is not there, be it that it is no more or that nobody saw it. */
+function AppGone(props: {
+  app: AppRef;
+  reason: string;
+  isLastSeenBelow: boolean;
+}) {
+  const t = useText();
+  return (
+    <Alert severity="warning" square>
+      <AlertTitle>
+        {t(props.isLastSeenBelow ? 'gone.title' : 'gone.neverSeen', {
+          app: props.app.name,
+        })}
+      </AlertTitle>
+      <Typography variant="body2">{visibleText(props.reason)}</Typography>
+      {props.isLastSeenBelow && (
+        <Typography variant="body2">{t('gone.description')}</Typography>
+      )}
+    </Alert>
+  );
+}
 
 const useStyles = makeStyles(
   theme => ({

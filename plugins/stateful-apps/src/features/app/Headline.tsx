@@ -1,17 +1,60 @@
+import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { ReactNode, useState } from 'react';
-import { useText } from '../../hooks/useText';
-import { HeadlineModel } from '../../model/headlineModel';
-import { NextStep } from '../../components/NextStep';
+import { CopyButton } from '../../components/Copy';
+import { EvidenceTable } from '../../components/EvidenceTable';
+import { StepTime } from '../../components/StepTime';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
-import { EvidenceTable } from '../../components/EvidenceTable';
+import { useText } from '../../hooks/useText';
+import { HeadlineModel } from '../../model/headlineModel';
+import { StepModel } from '../../model/step';
 import { GuideLinks } from '../manual/GuideLinks';
 import { ReasonLink } from '../manual/ReasonLink';
 
-const useStyles = makeStyles(
+const useNextStepStyles = makeStyles(
+  theme => ({
+    root: {
+      marginTop: theme.spacing(0.5),
+      fontSize: '0.875rem',
+      lineHeight: 1.5,
+      color: toneColor('quiet', theme),
+    },
+    label: { fontWeight: 600 },
+    // It wraps: a region that scrolls by itself could not be scrolled by keyboard.
+    command: { display: 'block', overflowWrap: 'anywhere' },
+  }),
+  { name: 'StatefulAppsNextStep' },
+);
+
+/** What is expected next: what it waits for and how long, or what a person has to do. */
+function NextStep(props: { step: StepModel }) {
+  const { step } = props;
+  const { sentence, link } = step;
+  const classes = useNextStepStyles();
+  const t = useText();
+  return (
+    <div className={classes.root}>
+      <span className={classes.label}>{t('diagnosis.next')}</span>{' '}
+      {link ? (
+        <Link to={link}>{sentence}</Link>
+      ) : (
+        <GuideLinks text={sentence} />
+      )}{' '}
+      <StepTime step={step} />
+      {step.command && (
+        <span className={classes.command}>
+          <code>{step.command}</code>
+          <CopyButton text={step.command} label={t('diagnosis.copyCommand')} />
+        </span>
+      )}
+    </div>
+  );
+}
+
+const useHeadlineStyles = makeStyles(
   theme => ({
     root: {
       display: 'flex',
@@ -81,7 +124,7 @@ export function Headline(props: {
   aside?: ReactNode;
 }) {
   const { word, tone, sentence, quorum, next, evidence } = props.headline;
-  const classes = useStyles();
+  const classes = useHeadlineStyles();
   const tones = useToneStyles();
   const t = useText();
   const [isWhyShown, setWhyShown] = useState(false);

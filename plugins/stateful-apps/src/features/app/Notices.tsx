@@ -1,8 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { useText } from '../../hooks/useText';
-import { Notice } from './model';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { Notice } from './model';
 
 const useStyles = makeStyles(
   theme => ({

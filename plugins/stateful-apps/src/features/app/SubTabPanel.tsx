@@ -1,26 +1,67 @@
 import { Progress } from '@backstage/core-components';
-import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  AppView,
+  pointBackCommand,
+  RepairsView,
+} from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useMemo } from 'react';
 import { useNavigate } from 'react-router-dom';
-import { Advice } from '../advice/Advice';
-import { Board } from '../board/Board';
-import { Logs } from '../logs/Logs';
-import { OtherMembers } from '../board/OtherMembers';
-import { MissingEntityLinkNotice } from '../../components/OwnersNotTold';
-import { Placement } from '../placement/Placement';
-import { PastRepairs } from '../repair/PastRepairs';
-import { ServerViews } from '../../components/serverViews/ServerViews';
-import { SetSection } from '../board/SetSection';
-import { Settings } from '../board/Settings';
-import { Timeline } from '../../components/timeline/Timeline';
-import { WhatIf } from '../../components/whatIf/WhatIf';
+import { CopyButton } from '../../components/Copy';
+import { toneColor } from '../../components/useToneStyles';
 import { QueryResult } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { Advice } from '../advice/Advice';
+import { BackupsSection } from '../backups/BackupsSection';
+import { Board } from '../board/Board';
 import { boardModel } from '../board/model/board';
 import { setFacts } from '../board/model/statefulSet';
-import { BackupsSection } from '../backups/BackupsSection';
+import { OtherMembers } from '../board/OtherMembers';
+import { SetSection } from '../board/SetSection';
+import { Settings } from '../board/Settings';
+import { WhatIf } from '../forecast/WhatIf';
+import { Logs } from '../logs/Logs';
+import { Placement } from '../placement/Placement';
+import { PastRepairs } from '../repair/PastRepairs';
+import { ServerViews } from '../serverViews/ServerViews';
+import { Timeline } from '../timeline/Timeline';
 import { Volumes } from '../volumes/Volumes';
 import { SubTabs } from './subTabs';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      padding: theme.spacing(1, 2),
+      borderBottom: `1px solid ${theme.palette.divider}`,
+      fontSize: '0.875rem',
+      color: toneColor('quiet', theme),
+      overflowWrap: 'anywhere',
+    },
+    text: { margin: 0 },
+    command: { color: theme.palette.text.primary },
+  }),
+  { name: 'StatefulAppsOwnersNotTold' },
+);
+
+/** That the owners of an entity hear nothing of its app, as the StatefulSet does not name the entity, and how to change that. */
+function MissingEntityLinkNotice(props: { view: AppView; entityRef: string }) {
+  const { view, entityRef } = props;
+  const classes = useStyles();
+  const t = useText();
+  const { ref, entityRefs, pointedAt = entityRefs } = view;
+  if (pointedAt.includes(entityRef)) return null;
+  const command = pointBackCommand(ref, [...pointedAt, entityRef]);
+  return (
+    <div className={classes.root}>
+      <p className={classes.text}>
+        {t('board.owners.notTold', { entity: entityRef })}
+      </p>
+      <code className={classes.command}>{visibleText(command)}</code>
+      <CopyButton text={command} label={t('board.owners.copy')} />
+    </div>
+  );
+}
 
 const HistoryLanes = lazy(() =>
   import('../history/HistoryLanes').then(it => ({ default: it.HistoryLanes })),

@@ -2,9 +2,9 @@ import {
   AppView,
   ResourceFreshness,
 } from '@stateful-apps/backstage-plugin-common';
-import { formatTime } from '../../viewModel/formatTime';
-import { Translate } from '../../translations/Translate';
+import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** One thing that could not be read, and why. */
 export interface Notice {

@@ -3,10 +3,10 @@ import {
   BackupStatus,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
-import { Tone } from '../../model/Fact';
-import { formatAge } from '../../viewModel/formatAge';
 import { survivalText } from '../../model/appearance';
+import { Tone } from '../../model/Fact';
+import { formatAge } from '../../model/format';
+import { Translate } from '../../translations/Translate';
 import { SURVIVAL_TONES } from '../board/model/volumes';
 import { SubTab } from './subTabs';
 

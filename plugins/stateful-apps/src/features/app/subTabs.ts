@@ -4,8 +4,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { writeOpenRepair } from '../repair/useOpenRepair';
 import { useSupportsBackups } from '../backups/useBackups';
+import { writeOpenRepair } from '../repair/useOpenRepair';
 
 const SUB_TABS = [
   'overview',

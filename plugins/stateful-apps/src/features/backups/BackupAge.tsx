@@ -4,8 +4,7 @@ import classNames from 'classnames';
 import { useContext } from 'react';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useNow } from '../../hooks/useNow';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { STATUS_TONES, statusText } from './model';
 

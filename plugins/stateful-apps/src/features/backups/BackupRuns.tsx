@@ -1,16 +1,13 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { BackupRun } from '@stateful-apps/backstage-plugin-common';
 import { useContext } from 'react';
-import { SmallTable } from '../../components/SmallTable';
 import { Collapsible } from '../../components/Collapsible';
+import { SmallTable } from '../../components/SmallTable';
 import { toneColor } from '../../components/useToneStyles';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useNow } from '../../hooks/useNow';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { formatAge } from '../../viewModel/formatAge';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
+import { formatAge, formatBytes, formatTime } from '../../model/format';
+import { visibleSentence } from '../../model/text';
 import { longestGapMs } from './model';
 import { useBackupStyles } from './useBackupStyles';
 

@@ -11,10 +11,8 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/Fact';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../model/text';
+import { formatBytes, formatTime } from '../../model/format';
+import { visibleSentence, visibleText } from '../../model/text';
 import { BackupActions } from './useBackupActions';
 import { useBackupStyles } from './useBackupStyles';
 

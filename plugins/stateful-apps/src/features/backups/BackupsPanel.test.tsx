@@ -9,12 +9,12 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FakeBackups } from '../../__testUtils__/FakeBackups';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
-import { Fleet } from '../fleet/Fleet';
-import { saveFile } from '../../components/saveFile';
-import { StatefulCard } from '../entity/StatefulCard';
-import { BackupsPanel } from './BackupsPanel';
 import { openTab } from '../../__testUtils__/subTabs';
+import { saveFile } from '../../components/saveFile';
+import { EntityStateful } from '../entity/EntityStateful';
+import { StatefulCard } from '../entity/StatefulCard';
+import { Fleet } from '../fleet/Fleet';
+import { BackupsPanel } from './BackupsPanel';
 
 jest.mock('../../components/saveFile');
 

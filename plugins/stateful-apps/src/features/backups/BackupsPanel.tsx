@@ -9,16 +9,12 @@ import {
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
 import { useContext, useRef, useState } from 'react';
-import { errorMessage } from '../../api/saidBy';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useNow } from '../../hooks/useNow';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { errorMessage } from '../../api/errors';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { formatAge } from '../../viewModel/formatAge';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../model/text';
+import { formatAge, formatBytes, formatTime } from '../../model/format';
+import { visibleSentence, visibleText } from '../../model/text';
+import { useOpenRepair } from '../repair/useOpenRepair';
 import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
 import { CompareDialog } from './CompareDialog';

@@ -18,7 +18,7 @@ import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
 import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
+import { formatTime } from '../../model/format';
 import { repairName } from '../repair/model/repairName';
 import { KeyChanges } from './KeyChanges';
 import { cleanPrefix, fitsOneRestore } from './model';

@@ -6,7 +6,7 @@ import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
+import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { decodeValue } from './model';
 import { useBackupStyles } from './useBackupStyles';

@@ -6,11 +6,11 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useId } from 'react';
-import { errorMessage } from '../../api/saidBy';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { errorMessage } from '../../api/errors';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
+import { formatTime } from '../../model/format';
+import { visibleSentence } from '../../model/text';
+import { useOpenRepair } from '../repair/useOpenRepair';
 import { canUndo, previousBackup } from './model';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';

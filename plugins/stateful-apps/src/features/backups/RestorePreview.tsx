@@ -10,7 +10,7 @@ import {
 import { useId } from 'react';
 import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
+import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { KeyChanges } from './KeyChanges';
 import { commonPrefix, narrowDiff } from './model';

@@ -7,9 +7,9 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { repairQuery } from '../../api/repairQuery';
-import { Translate } from '../../translations/Translate';
 import { Tone } from '../../model/Fact';
-import { formatAge } from '../../viewModel/formatAge';
+import { formatAge } from '../../model/format';
+import { Translate } from '../../translations/Translate';
 
 /** The keys travel in the page's URL and the plan's, and proxies commonly refuse more than 8 KiB. */
 const MAX_QUERY_LENGTH = 4_000;

@@ -13,8 +13,8 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FakeBackups } from '../../__testUtils__/FakeBackups';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
 import { openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from '../entity/EntityStateful';
 
 describe('a restore', () => {
   const server = setupServer();

@@ -7,11 +7,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { BackupsApi, statefulAppsApiRef } from '../../api';
-import { errorMessage } from '../../api/saidBy';
+import { errorMessage } from '../../api/errors';
 import { saveFile } from '../../components/saveFile';
 import { useText } from '../../hooks/useText';
+import { visibleSentence } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { visibleSentence } from '../../viewModel/visibleSentence';
 
 interface Attempt {
   operation: Exclude<BackupOperation, 'restore'>;

@@ -1,10 +1,10 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
-import { overviewModel } from './overviewModel';
 import { useText } from '../../hooks/useText';
-import { BoardModel, IdentityModel } from './model/board';
 import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
+import { BoardModel, IdentityModel } from './model/board';
+import { overviewModel } from './overviewModel';
 import { RowBoard } from './RowBoard';
 
 /** With more identities than this the columns would be too narrow to read. */

@@ -1,14 +1,13 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { InlineFacts } from './InlineFacts';
-import { OverviewModel } from './overviewModel';
-import { useText } from '../../hooks/useText';
-import { IdentityModel } from './model/board';
-
-import { IdentityHead } from './IdentityHead';
-import { Inspection, InspectButtons } from './InspectButtons';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { IdentityHead } from './IdentityHead';
+import { InlineFacts } from './InlineFacts';
+import { InspectButtons, Inspection } from './InspectButtons';
+import { IdentityModel } from './model/board';
+import { OverviewModel } from './overviewModel';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,11 +1,11 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { IdentityModel } from './model/board';
 import { ChangingText } from '../../components/ChangingText';
-import { RepairMenu } from '../repair/RepairMenu';
 import { StepTime } from '../../components/StepTime';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
+import { RepairMenu } from '../repair/RepairMenu';
+import { IdentityModel } from './model/board';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,5 +1,5 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { FactList } from '../../components/FactList';
+import { FactList } from '../../components/FactLine';
 import { toneColor } from '../../components/useToneStyles';
 import { Fact } from '../../model/Fact';
 

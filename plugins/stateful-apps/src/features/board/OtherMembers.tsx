@@ -1,8 +1,8 @@
 import { MemberView } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
-import { memberRows } from '../../viewModel/memberRows';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { useText } from '../../hooks/useText';
+import { memberRows } from './model/members';
 
 /** Members without an identity, as `consul members` lists them. */
 export function OtherMembers(props: { members: MemberView[] }) {

@@ -1,5 +1,5 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { FactList } from '../../components/FactList';
+import { FactList } from '../../components/FactLine';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { BoardModel, IdentityModel } from './model/board';

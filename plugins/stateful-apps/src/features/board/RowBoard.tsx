@@ -1,16 +1,70 @@
-import TableSortLabel from '@material-ui/core/TableSortLabel';
 import { makeStyles } from '@material-ui/core/styles';
+import TableSortLabel from '@material-ui/core/TableSortLabel';
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { useMemo, useRef, useState } from 'react';
-import { InlineFacts } from './InlineFacts';
-import { OverviewModel } from './overviewModel';
-import { useText } from '../../hooks/useText';
-import { IdentityModel } from './model/board';
-import { IdentityOrder, sortIdentities } from '../../viewModel/sortIdentities';
-import { Inspection } from './InspectButtons';
-import { BoardRow } from '../../components/TurnedRow';
+import classNames from 'classnames';
+import { forwardRef, useMemo, useRef, useState } from 'react';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { IdentityHead } from './IdentityHead';
+import { InlineFacts } from './InlineFacts';
+import { InspectButtons, Inspection } from './InspectButtons';
+import {
+  BoardModel,
+  IdentityModel,
+  IdentityOrder,
+  sortIdentities,
+} from './model/board';
+import { OverviewModel } from './overviewModel';
+
+const useBoardRowStyles = makeStyles(
+  theme => ({
+    absent: {
+      '& th, & td': { borderBottomStyle: 'dashed' },
+      backgroundImage: `repeating-linear-gradient(135deg, ${theme.palette.action.hover} 0 1px, transparent 1px 9px)`,
+    },
+  }),
+  { name: 'StatefulAppsTurnedRow' },
+);
+
+/** One identity of a turned board. */
+const BoardRow = forwardRef<
+  HTMLTableRowElement,
+  {
+    /** Its place in the current order. */
+    index: number;
+    identity: IdentityModel;
+    aspects: BoardModel['aspects'];
+    asOf: string;
+    onInspect: (identity: IdentityModel, inspection: Inspection) => void;
+  }
+>((props, ref) => {
+  const { index, identity, aspects, asOf, onInspect } = props;
+  const classes = useBoardRowStyles();
+  return (
+    <tr
+      ref={ref}
+      data-index={index}
+      // The head of the table is row 1.
+      aria-rowindex={index + 2}
+      className={classNames({ [classes.absent]: identity.absent })}
+    >
+      <th scope="row">
+        <IdentityHead identity={identity} />
+      </th>
+      {aspects.map(({ aspect }) => (
+        <td key={aspect}>
+          <InlineFacts facts={identity.cells[aspect]} asOf={asOf} />
+        </td>
+      ))}
+      <td>
+        <InspectButtons identity={identity} onInspect={onInspect} />
+      </td>
+    </tr>
+  );
+});
+
+BoardRow.displayName = 'TurnedRow';
 
 /** Before it is measured. */
 const ROW_HEIGHT = 40;
@@ -30,7 +84,7 @@ const WIDTHS = {
 /** The percentage of the width that the columns share. The buttons get the rest. */
 const SHARED_WIDTH = 80;
 
-const useStyles = makeStyles(
+const useRowBoardStyles = makeStyles(
   theme => ({
     scroll: { overflow: 'auto', maxHeight: 'max(420px, 60vh)' },
     table: {
@@ -92,7 +146,7 @@ export function RowBoard(props: {
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
   const { caption, board, asOf, onInspect } = props;
-  const classes = useStyles();
+  const classes = useRowBoardStyles();
   const t = useText();
   const navigation = useFactNavigation();
   const sharedNavigation = useFactNavigation<HTMLDListElement>();

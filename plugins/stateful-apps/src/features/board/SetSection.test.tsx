@@ -2,7 +2,7 @@ import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { NOW } from '../../__testUtils__/now';
-import { createFact } from '../../viewModel/createFact';
+import { createFact } from '../../model/Fact';
 import { SetSection } from './SetSection';
 
 describe('SetSection', () => {

@@ -1,10 +1,10 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { useText } from '../../hooks/useText';
-import { Fact } from '../../model/Fact';
-import { FactList } from '../../components/FactList';
+import { FactList } from '../../components/FactLine';
 import { Section } from '../../components/Section';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { Fact } from '../../model/Fact';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,8 +1,8 @@
 import { DetectedSetting } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
 
 /** The settings of the app, each with the place where it was found. */
 export function Settings(props: { settings: DetectedSetting[] }) {

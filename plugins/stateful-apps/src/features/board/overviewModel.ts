@@ -1,10 +1,6 @@
-import { Translate } from '../../translations/Translate';
-import {
-  BoardAspect,
-  BoardModel,
-  IdentityModel,
-} from './model/board';
 import { Fact } from '../../model/Fact';
+import { Translate } from '../../translations/Translate';
+import { BoardAspect, BoardModel, IdentityModel } from './model/board';
 
 const ROW_ORDER: BoardAspect[] = [
   'member',

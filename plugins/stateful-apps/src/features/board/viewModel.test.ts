@@ -8,18 +8,18 @@ import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { identityView } from '../../__testUtils__/identityView';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
-import { asTranslate } from '../../asTranslate';
+import { failureModel } from '../../model/failureModel';
+import { formatAge, formatBytes, formatTime } from '../../model/format';
+import { headlineModel } from '../../model/headlineModel';
+import {
+  sentenceAfter,
+  summarySentence,
+  visibleSentence,
+  visibleText,
+} from '../../model/text';
+import { asTranslate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
 import { boardModel } from './model/board';
-import { failureModel } from '../../model/failureModel';
-import { formatAge } from '../../viewModel/formatAge';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { formatTime } from '../../viewModel/formatTime';
-import { headlineModel } from '../../model/headlineModel';
-import { sentenceAfter } from '../../viewModel/sentenceAfter';
-import { summarySentence } from '../../viewModel/summarySentence';
-import { visibleSentence } from '../../viewModel/visibleSentence';
-import { visibleText } from '../../model/text';
 
 const snapshot = mockApis
   .translation()

@@ -2,14 +2,14 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
 import { ReactNode } from 'react';
-import { BackupAge } from '../backups/BackupAge';
-import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../viewModel/stateLook';
-import { summarySentence } from '../../viewModel/summarySentence';
 import { ChangingText } from '../../components/ChangingText';
 import { ReplicaSquares } from '../../components/ReplicaSquares';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { stateAppearance } from '../../model/appearance';
+import { summarySentence } from '../../model/text';
+import { BackupAge } from '../backups/BackupAge';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,16 +1,60 @@
-import Typography from '@material-ui/core/Typography';
+import Accordion from '@material-ui/core/Accordion';
+import AccordionDetails from '@material-ui/core/AccordionDetails';
+import AccordionSummary from '@material-ui/core/AccordionSummary';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import {
   AppListView,
+  AppSummary,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useState } from 'react';
-import { preserveOrder } from '../../hooks/keepPlaces';
+import { useSearchParams } from 'react-router-dom';
 import { useText } from '../../hooks/useText';
-import { AppAccordion } from '../../components/AppAccordion';
 import { AppBoard } from '../app/AppBoard';
+import { preserveOrder } from '../fleet/fleetData';
+import { AppLine } from './AppLine';
 
-const useStyles = makeStyles(
+const useAppAccordionStyles = makeStyles(
+  { details: { display: 'block', padding: 0 } },
+  { name: 'StatefulAppsAccordion' },
+);
+
+/** One of several apps; its board, and its stream, only while it is unfolded. */
+function AppAccordion(props: {
+  summary: AppSummary;
+  entityRef: string;
+  isFirst: boolean;
+}) {
+  const { summary, entityRef } = props;
+  const classes = useAppAccordionStyles();
+  const [parameters] = useSearchParams();
+  // An address may lead to something of this very app, as to one of its repairs.
+  const isMeant = parameters.get('app') === summary.id;
+  const [isOpen, setOpen] = useState(props.isFirst || isMeant);
+  return (
+    <Accordion
+      variant="outlined"
+      expanded={isOpen}
+      onChange={(_event, open) => setOpen(open)}
+      TransitionProps={{ unmountOnExit: true, timeout: 150 }}
+    >
+      <AccordionSummary expandIcon={<ExpandMoreIcon />}>
+        <AppLine summary={summary} />
+      </AccordionSummary>
+      <AccordionDetails className={classes.details}>
+        <AppBoard
+          app={parseAppId(summary.id)}
+          entityRef={entityRef}
+          isOneOfSeveral
+        />
+      </AccordionDetails>
+    </Accordion>
+  );
+}
+
+const useEntityAppsStyles = makeStyles(
   theme => ({
     head: { display: 'flex', justifyContent: 'space-between' },
     heading: {
@@ -29,7 +73,7 @@ export function EntityApps(props: {
   links?: ReactNode;
 }) {
   const { list, entityRef, links } = props;
-  const classes = useStyles();
+  const classes = useEntityAppsStyles();
   const t = useText();
   const [{ items, of }, setShown] = useState({ items: list.items, of: list });
   if (of !== list) {

@@ -10,8 +10,8 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost, webPartial } from '../../__testUtils__/scenes';
-import { EntityStateful } from './EntityStateful';
 import { detailsOf, openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from './EntityStateful';
 
 describe('EntityStateful', () => {
   const server = setupServer();

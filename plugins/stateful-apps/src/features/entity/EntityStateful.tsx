@@ -1,16 +1,45 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { Link } from '@backstage/core-components';
 import { useEntity } from '@backstage/plugin-catalog-react';
 import Box from '@material-ui/core/Box';
-import { OpenManual } from '../manual/ReasonLink';
-import { useEntityApps } from './useEntityApps';
-import { isStatefulAppsAvailable } from '../../isStatefulAppsAvailable';
-import { EntityApps } from './EntityApps';
-import { KubernetesTabLink } from '../../components/KubernetesTabLink';
-import { ListProblems } from '../../components/ListProblems';
+import { makeStyles } from '@material-ui/core/styles';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
+import { ListProblems } from '../../components/ListProblems';
 import { LoadError } from '../../components/LoadError';
-import { NotAnnotated } from '../../components/states/NotAnnotated';
-import { NotFound } from './NotFound';
+import { useEntityLink } from '../../components/useEntityLink';
+import { hasKubernetesTab } from '../../hasKubernetesTab';
+import { useText } from '../../hooks/useText';
+import { isStatefulAppsAvailable } from '../../isStatefulAppsAvailable';
+import { OpenManual } from '../manual/ReasonLink';
+import { EntityApps } from './EntityApps';
+import { NotAnnotated, NotFound } from './NotFound';
+import { useEntityApps } from './useEntityApps';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: {
+      fontSize: '0.8125rem',
+      fontFamily: theme.typography.fontFamily,
+    },
+  }),
+  { name: 'StatefulAppsKubernetesTabLink' },
+);
+
+/** The way from our tab of an entity to that of the Kubernetes plugin, where it has one. */
+function KubernetesTabLink(props: { entity: Entity }) {
+  const { entity } = props;
+  const classes = useStyles();
+  const t = useText();
+  const entityLink = useEntityLink();
+  if (!hasKubernetesTab(entity)) return <></>;
+  return (
+    <div className={classes.root}>
+      <Link to={entityLink(stringifyEntityRef(entity), '/kubernetes')}>
+        {t('board.kubernetesTab')}
+      </Link>
+    </div>
+  );
+}
 
 /** The tab of an entity: the board of each of its apps. */
 export function EntityStateful() {

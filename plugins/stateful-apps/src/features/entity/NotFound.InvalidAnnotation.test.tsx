@@ -1,8 +1,7 @@
 import { renderInTestApp } from '@backstage/test-utils';
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { screen } from '@testing-library/react';
-import { NotAnnotated } from '../../components/states/NotAnnotated';
-import { NotFound } from './NotFound';
+import { NotAnnotated, NotFound } from './NotFound';
 
 function entity(key: string, value: string) {
   const metadata = { name: 'shop', annotations: { [key]: value } };

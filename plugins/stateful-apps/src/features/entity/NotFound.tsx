@@ -1,20 +1,112 @@
-import { CodeSnippet, Link } from '@backstage/core-components';
 import { Entity } from '@backstage/catalog-model';
+import { CodeSnippet, Link } from '@backstage/core-components';
+import { useApiHolder } from '@backstage/core-plugin-api';
+import { routeResolutionApiRef } from '@backstage/frontend-plugin-api';
+import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import Typography from '@material-ui/core/Typography';
 import {
+  ANNOTATION_STATEFULSET,
   AppListView,
   findAnnotationErrors,
   statefulAppsAppReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { InvalidAnnotation } from './InvalidAnnotation';
-import { useText } from '../../hooks/useText';
-import { entityAnnotations } from './model';
-import { visibleText } from '../../model/text';
-import { useCreateLink } from '../../components/useCreateLink';
-import { useFleetLink } from '../../components/useFleetLink';
-import { useSnippetStyles } from '../../components/useSnippetStyles';
-import { useTemplateLink } from '../../components/useTemplateLink';
+import useAsync from 'react-use/esm/useAsync';
+import { useSnippetStyles } from '../../components/Copy';
 import { StateMessage } from '../../components/StateMessage';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import {
+  createAppRouteRef,
+  rootRouteRef,
+  templateRouteRef,
+} from '../../routes';
+import { entityAnnotations } from './model';
+
+/** Where apps are created from templates, if this Backstage has that; the old frontend system cannot tell. */
+function useCreateLink(): string | undefined {
+  const routes = useApiHolder().get(routeResolutionApiRef);
+  return routes?.resolve(createAppRouteRef)?.();
+}
+
+/** Where the fleet page is, if the app has it; the old frontend system cannot tell. */
+function useFleetLink(): string | undefined {
+  const routes = useApiHolder().get(routeResolutionApiRef);
+  return routes?.resolve(rootRouteRef)?.();
+}
+
+const NAMESPACE = 'default';
+
+/** Where the form of one of our templates is, if the catalog has it; the old frontend system cannot tell. */
+function useTemplateLink(templateName: string): string | undefined {
+  const apis = useApiHolder();
+  const catalogApi = apis.get(catalogApiRef);
+  const { value: template } = useAsync(
+    async () =>
+      catalogApi?.getEntityByRef({
+        kind: 'template',
+        namespace: NAMESPACE,
+        name: templateName,
+      }),
+    [catalogApi, templateName],
+  );
+  const route = apis.get(routeResolutionApiRef)?.resolve(templateRouteRef);
+  return template && route?.({ namespace: NAMESPACE, templateName });
+}
+
+/** Replaces the empty states if an annotation has an error, because no lookup could succeed. */
+function InvalidAnnotation(props: { entity: Entity; errors: string[] }) {
+  const { entity, errors } = props;
+  const t = useText();
+  const classes = useSnippetStyles();
+  const yaml = entityAnnotations(entity)
+    .map(([name, value]) => `${name}: ${visibleText(value)}`)
+    .join('\n');
+  return (
+    <StateMessage
+      tone="warn"
+      title={t('annotationError.title', { entity: entity.metadata.name })}
+    >
+      {errors.map(error => (
+        <Typography key={error} paragraph>
+          {visibleText(error)}
+        </Typography>
+      ))}
+      {yaml && (
+        <div className={classes.snippet}>
+          <CodeSnippet language="yaml" text={yaml} />
+        </div>
+      )}
+      <Typography>{t('annotationError.fix')}</Typography>
+    </StateMessage>
+  );
+}
+
+/** The entity names no StatefulSet: the line to add. */
+export function NotAnnotated(props: { entity: Entity }) {
+  const t = useText();
+  const classes = useSnippetStyles();
+  const errors = findAnnotationErrors(props.entity);
+  if (errors.length > 0) {
+    return <InvalidAnnotation entity={props.entity} errors={errors} />;
+  }
+  const { name } = props.entity.metadata;
+  const yaml = [
+    'metadata:',
+    '  annotations:',
+    `    ${ANNOTATION_STATEFULSET}: <namespace>/${name}`,
+  ].join('\n');
+  return (
+    <StateMessage
+      tone="unknown"
+      title={t('notAnnotated.title', { entity: name })}
+    >
+      <Typography paragraph>{t('notAnnotated.description')}</Typography>
+      <div className={classes.snippet}>
+        <CodeSnippet language="yaml" text={yaml} showCopyCodeButton />
+      </div>
+    </StateMessage>
+  );
+}
 
 /** The entity is annotated, but nothing was found: what was looked for, and where. */
 export function NotFound(props: { entity: Entity; list: AppListView }) {

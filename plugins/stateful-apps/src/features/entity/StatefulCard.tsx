@@ -1,17 +1,38 @@
-import { Link } from '@backstage/core-components';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { Link } from '@backstage/core-components';
 import { EntityInfoCard, useEntity } from '@backstage/plugin-catalog-react';
 import Typography from '@material-ui/core/Typography';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { useEntityApps } from './useEntityApps';
-import { useText } from '../../hooks/useText';
-import { ENTITY_TAB_PATH } from '../../routes';
-import { failureModel } from '../../model/failureModel';
-import { AppLine } from './AppLine';
-import { ClusterProblems } from '../fleet/ClusterProblems';
+import {
+  AppSummary,
+  parseAppId,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common';
 import { ListProblems } from '../../components/ListProblems';
-import { LiveAppLine } from '../../components/LiveAppLine';
+import { LiveAge } from '../../components/LiveAge';
 import { useEntityLink } from '../../components/useEntityLink';
+import { ServerClock } from '../../hooks/useNow';
+import { useStatefulApp } from '../../hooks/useStatefulApp';
+import { useText } from '../../hooks/useText';
+import { failureModel } from '../../model/failureModel';
+import { ENTITY_TAB_PATH } from '../../routes';
+import { ClusterProblems } from '../fleet/ClusterProblems';
+import { AppLine } from './AppLine';
+import { useEntityApps } from './useEntityApps';
+
+/** One app in a few words, live; shares its stream with the board. */
+function LiveAppLine(props: { summary: AppSummary }) {
+  const state = useStatefulApp(parseAppId(props.summary.id));
+  const view = 'data' in state ? state.data : undefined;
+  const ahead = 'data' in state ? state.ahead : undefined;
+  return (
+    <ServerClock.Provider value={ahead ?? 0}>
+      <AppLine summary={view ? summarizeApp(view) : props.summary}>
+        <LiveAge state={state} />
+      </AppLine>
+    </ServerClock.Provider>
+  );
+}
 
 /** Each live line holds a connection, of which a browser has six per host without HTTP/2. */
 const MOST_LIVE_LINES = 2;

@@ -2,9 +2,9 @@ import { Link } from '@backstage/core-components';
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { useEntity } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
+import { useEntityLink } from '../../components/useEntityLink';
 import { useText } from '../../hooks/useText';
 import { ENTITY_TAB_PATH } from '../../routes';
-import { useEntityLink } from '../../components/useEntityLink';
 
 const useStyles = makeStyles(
   theme => ({ root: { margin: theme.spacing(1, 3), textAlign: 'right' } }),

@@ -4,10 +4,9 @@ import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { useSyncExternalStore } from 'react';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
 import { listKnownApps } from '../../hooks/listKnownApps';
-import { LiveSource } from '../../live/LiveSource';
-import { LiveState } from '../../hooks/live/LiveState';
-import { sendTimeOf } from '../../hooks/live/sentOf';
-import { sharedStore } from '../../hooks/live/sharedStore';
+import { LiveSource, sendTimeOf } from '../../live/LiveSource';
+import { LiveState } from '../../live/LiveState';
+import { sharedStore } from '../../live/LiveStore';
 
 const POLL_MS = 10_000;
 

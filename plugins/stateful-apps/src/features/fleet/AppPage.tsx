@@ -1,3 +1,4 @@
+import { Content, ContentHeader, Link } from '@backstage/core-components';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
 import {
@@ -6,10 +7,14 @@ import {
   LABEL_ENTITY,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { useParams } from 'react-router-dom';
+import { CopyButton } from '../../components/Copy';
+import { toneColor } from '../../components/useToneStyles';
+import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { CopyButton } from '../../components/CopyButton';
-import { toneColor } from '../../components/useToneStyles';
+import { AppBoard } from '../app/AppBoard';
+import { OpenManual } from '../manual/ReasonLink';
 
 const useStyles = makeStyles(
   theme => ({
@@ -25,7 +30,7 @@ const useStyles = makeStyles(
 );
 
 /** The entities of an app, or the line by which one would claim it. */
-export function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
+function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
   const { app, entityRefs } = props;
   const classes = useStyles();
   const t = useText();
@@ -56,5 +61,25 @@ export function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
         </code>
       </div>
     </div>
+  );
+}
+
+/** The board of one app by its address, whether or not an entity claims it. */
+export function AppPage() {
+  const { cluster = '', namespace = '', name = '' } = useParams();
+  const app: AppRef = { cluster, namespace, name };
+  const t = useText();
+  const state = useStatefulApp(app);
+  const view = 'data' in state ? state.data : undefined;
+  return (
+    <Content>
+      <ContentHeader
+        titleComponent={<Link to="..">{t('fleet.backToAll')}</Link>}
+      >
+        {view && <AppOwner app={app} entityRefs={view.entityRefs} />}
+      </ContentHeader>
+      <AppBoard app={app} />
+      <OpenManual />
+    </Content>
   );
 }

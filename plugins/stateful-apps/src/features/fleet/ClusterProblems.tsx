@@ -1,10 +1,10 @@
 import Alert from '@material-ui/lab/Alert';
 import { makeStyles } from '@material-ui/core/styles';
 import { ClusterStatusView } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
-import { noticesModel } from '../app/model';
-import { visibleText } from '../../model/text';
 import { ListProblems } from '../../components/ListProblems';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { noticesModel } from '../app/model';
 
 const useStyles = makeStyles(
   theme => ({

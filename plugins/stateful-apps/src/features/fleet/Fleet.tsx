@@ -1,17 +1,74 @@
 import { Content, ContentHeader } from '@backstage/core-components';
+import Button from '@material-ui/core/Button';
+import Paper from '@material-ui/core/Paper';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useText } from '../../hooks/useText';
-import { useFleet } from './useFleet';
-import { useFleetFilters } from './useFleetFilters';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
+import { ServerClock } from '../../hooks/useNow';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
 import { ClusterProblems } from './ClusterProblems';
 import { FleetFilterBar } from './FleetFilterBar';
-import { FleetSkeleton } from '../../components/fleet/FleetSkeleton';
 import { FleetStrip } from './FleetStrip';
 import { FleetTable } from './FleetTable';
-import { UnknownFilters } from '../../components/fleet/UnknownFilters';
+import { useFleet } from './useFleet';
+import { UnknownFilter, useFleetFilters } from './useFleetFilters';
+
+const ROWS = [0, 1, 2, 3, 4, 5];
+
+const useFleetSkeletonStyles = makeStyles(
+  theme => ({ root: { padding: theme.spacing(2) } }),
+  { name: 'StatefulAppsFleetSkeleton' },
+);
+
+/** The table before anything is known. */
+function FleetSkeleton(props: { label: string }) {
+  const classes = useFleetSkeletonStyles();
+  return (
+    <Paper
+      variant="outlined"
+      className={classes.root}
+      role="status"
+      aria-label={props.label}
+    >
+      {ROWS.map(row => (
+        <Skeleton key={row} height={44} />
+      ))}
+    </Paper>
+  );
+}
+
+const useUnknownFiltersStyles = makeStyles(
+  theme => ({ root: { marginBottom: theme.spacing(1) } }),
+  { name: 'StatefulAppsUnknownFilters' },
+);
+
+/** What the address filters by and nobody knows, and the way to be rid of it. */
+function UnknownFilters(props: {
+  filters: UnknownFilter[];
+  onClear: () => void;
+}) {
+  const classes = useUnknownFiltersStyles();
+  const t = useText();
+  const named = props.filters.map(({ name, value }) => `${name}=${value}`);
+  return (
+    <Alert
+      severity="info"
+      variant="outlined"
+      className={classes.root}
+      action={
+        <Button size="small" color="inherit" onClick={props.onClear}>
+          {t('fleet.clearUnknown')}
+        </Button>
+      }
+    >
+      {t('fleet.unknownFilters', { filters: visibleText(named.join(', ')) })}
+    </Alert>
+  );
+}
 
 /** All stateful apps that the reader may see, the worst first. */
 export function Fleet() {

@@ -16,13 +16,12 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import useDebounce from 'react-use/esm/useDebounce';
-import { APP_KINDS, FleetFilters } from './useFleetFilters';
-import { useText } from '../../hooks/useText';
-import { useDebounced } from '../../hooks/useDebounced';
-import { stateAppearance } from '../../viewModel/stateLook';
 import { toneColor } from '../../components/useToneStyles';
-import { FilterSelect } from '../../components/fleet/FilterSelect';
-import { NamespaceFilter } from './filters';
+import { useDebounced } from '../../hooks/useDebounced';
+import { useText } from '../../hooks/useText';
+import { stateAppearance } from '../../model/appearance';
+import { FilterSelect, NamespaceFilter } from './filters';
+import { APP_KINDS, FleetFilters } from './useFleetFilters';
 
 const useStyles = makeStyles(
   theme => ({

@@ -2,19 +2,20 @@ import {
   AppListView,
   AppSummary,
   compareApps,
-  HEALTH_STATES,
   FleetStreamMessage,
+  HEALTH_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../../api';
-import { streamLimitMessage } from '../../api/refusalOf';
-import { applyFleetChanges } from './fleetData';
-import { FleetData } from '../../hooks/FleetData';
-import { matchesFleetQuery } from '../../hooks/isAskedFor';
-import { preserveOrder } from '../../hooks/keepPlaces';
+import { streamLimitMessage } from '../../api/errors';
 import { listKnownApps } from '../../hooks/listKnownApps';
-import { Clock, systemClock } from '../../hooks/live/Clock';
-import { LiveSource, LiveStep } from '../../live/LiveSource';
-import { sendTimeOf } from '../../hooks/live/sentOf';
+import { Clock, systemClock } from '../../live/browser';
+import { LiveSource, LiveStep, sendTimeOf } from '../../live/LiveSource';
+import {
+  applyFleetChanges,
+  FleetData,
+  matchesFleetQuery,
+  preserveOrder,
+} from './fleetData';
 import { StreamedRows } from './StreamedRows';
 
 /** How many rows are shown at first, and added when more are asked for. */

@@ -1,5 +1,5 @@
 import { Route, Routes } from 'react-router-dom';
-import { AppPage } from '../../components/fleet/AppPage';
+import { AppPage } from './AppPage';
 import { Fleet } from './Fleet';
 
 /** What is below the path of the page: all apps, and the board of each. */

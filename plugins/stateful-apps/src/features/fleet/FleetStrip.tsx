@@ -6,10 +6,10 @@ import {
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../viewModel/stateLook';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { stateAppearance } from '../../model/appearance';
 
 const useStyles = makeStyles(
   theme => ({

@@ -6,12 +6,12 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppSortKey } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
 import { AppListQuery } from '../../api';
-import { FleetData } from '../../hooks/FleetData';
-import { fleetOrder } from './FleetList';
-import { useText } from '../../hooks/useText';
-import { fleetRow } from './model';
 import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { FleetData } from './fleetData';
+import { fleetOrder } from './FleetList';
 import { FleetTableRow } from './FleetTableRow';
+import { fleetRow } from './model';
 
 const useStyles = makeStyles(
   theme => ({

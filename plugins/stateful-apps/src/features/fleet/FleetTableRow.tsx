@@ -2,17 +2,17 @@ import { Link } from '@backstage/core-components';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { BackupAge } from '../backups/BackupAge';
-import { useText } from '../../hooks/useText';
-import { ENTITY_TAB_PATH } from '../../routes';
-import { FleetRow } from './model';
 import { Age } from '../../components/Age';
-import { CopyButton } from '../../components/CopyButton';
 import { ChangingText } from '../../components/ChangingText';
+import { CopyButton } from '../../components/Copy';
 import { ReplicaSquares } from '../../components/ReplicaSquares';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useEntityLink } from '../../components/useEntityLink';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { ENTITY_TAB_PATH } from '../../routes';
+import { BackupAge } from '../backups/BackupAge';
+import { FleetRow } from './model';
 
 const useStyles = makeStyles(
   theme => ({

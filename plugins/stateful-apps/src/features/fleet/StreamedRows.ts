@@ -4,7 +4,7 @@ import {
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../hooks/live/Clock';
+import { Clock } from '../../live/browser';
 
 /** For so long another replica of the backend may not have noticed what one has told. */
 const BEHIND_MS = 2 * 60_000;

@@ -1,9 +1,21 @@
 import {
+  AppListView,
   AppSummary,
   FleetStreamMessage,
+  hasNoRecentBackup,
+  isDataAtRisk,
+  parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { FleetData } from '../../hooks/FleetData';
+import { AppListQuery } from '../../api';
+
+/** The list as it is shown. */
+export interface FleetData extends AppListView {
+  /** The first revision that the rows at hand cannot tell of: a new app, or one on a page that is not loaded. Loading again mends it. */
+  outdatedSince?: number;
+  /** What was told of apps that belong among the rows, while the replica that gave these has yet to notice. Each load answers it anew. */
+  awaited?: readonly AppSummary[];
+}
 
 type Changes = Extract<FleetStreamMessage, { type: 'changes' }>;
 
@@ -46,4 +58,39 @@ export function applyFleetChanges(
     outdatedSince:
       data.outdatedSince ?? (isBeyond ? message.revision : undefined),
   };
+}
+
+/** Whether an app is among those that a query asks for, as far as its row tells. */
+export function matchesFleetQuery(
+  row: AppSummary,
+  query: AppListQuery,
+  now: number,
+): boolean {
+  const { id, kind, state, sentence = '' } = row;
+  const { cluster, namespace } = parseAppId(id);
+  const text = `${id} ${sentence}`.toLowerCase();
+  return (
+    (query.cluster ?? cluster) === cluster &&
+    (query.namespace ?? namespace) === namespace &&
+    (query.kind ?? kind) === kind &&
+    (query.state ?? state) === state &&
+    (!query.dataAtRisk || isDataAtRisk(row)) &&
+    (!query.noRecentBackup || hasNoRecentBackup(row, now)) &&
+    text.includes((query.search ?? '').toLowerCase())
+  );
+}
+
+/** Apps in the places that they have on the page, new ones at the end: what somebody reads does not jump. */
+export function preserveOrder(
+  fresh: readonly AppSummary[],
+  placed: readonly AppSummary[],
+): AppSummary[] {
+  const unplaced = new Map(fresh.map(item => [item.id, item] as const));
+  const kept: AppSummary[] = [];
+  for (const { id } of placed) {
+    const item = unplaced.get(id);
+    if (item) kept.push(item);
+    unplaced.delete(id);
+  }
+  return [...kept, ...unplaced.values()];
 }

@@ -5,12 +5,10 @@ import {
   isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
+import { stateAppearance, survivalText } from '../../model/appearance';
 import { Tone } from '../../model/Fact';
-import { stateAppearance } from '../../viewModel/stateLook';
-import { summarySentence } from '../../viewModel/summarySentence';
-import { survivalText } from '../../model/appearance';
+import { summarySentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { visibleText } from '../../model/text';
 
 /** One row of the fleet page, ready to be shown. */
 export interface FleetRow {

@@ -1,10 +1,10 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { AppListQuery, statefulAppsApiRef } from '../../api';
-import { FleetData } from '../../hooks/FleetData';
-import { FleetList } from './FleetList';
-import { LiveState } from '../../hooks/live/LiveState';
+import { LiveState } from '../../live/LiveState';
 import { LiveStore } from '../../live/LiveStore';
+import { FleetData } from './fleetData';
+import { FleetList } from './FleetList';
 
 /** Changes come in bursts; the list is loaded again once for all of them. */
 const RELOAD_DELAY_MS = 1_500;

@@ -5,14 +5,14 @@ import {
   ForecastQuestion,
   ForecastView,
 } from '@stateful-apps/backstage-plugin-common';
-import { useForecast } from '../../hooks/useForecast';
-import { useText } from '../../hooks/useText';
-import { forecastModel } from './model';
-import { formatTime } from '../../viewModel/formatTime';
 import { AsyncContent } from '../../components/AsyncContent';
 import { SmallTable } from '../../components/SmallTable';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
+import { forecastModel } from './model';
+import { useForecast } from './useForecast';
 
 const useStyles = makeStyles(
   theme => ({

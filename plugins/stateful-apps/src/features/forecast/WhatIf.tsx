@@ -1,15 +1,19 @@
+import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { useDrainOrder } from '../../hooks/useDrainOrder';
-import { useText } from '../../hooks/useText';
-import { drainRows } from '../../viewModel/drainRows';
-import { formatTime } from '../../viewModel/formatTime';
-import { visibleSentence } from '../../viewModel/visibleSentence';
 import { AsyncContent } from '../../components/AsyncContent';
+import { Collapsible } from '../../components/Collapsible';
+import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
+import { visibleSentence } from '../../model/text';
+import { drainRows } from './model';
+import { ScenarioForm } from './ScenarioForm';
+import { useDrainOrder } from './useForecast';
 
 /** In which order to drain all nodes, for an upgrade of theirs. */
-export function DrainOrder({ view }: { view: AppView }) {
+function DrainOrder({ view }: { view: AppView }) {
   const t = useText();
   return (
     <AsyncContent answer={useDrainOrder(view)} of="whatIf">
@@ -41,5 +45,30 @@ export function DrainOrder({ view }: { view: AppView }) {
         </>
       )}
     </AsyncContent>
+  );
+}
+
+const useStyles = makeStyles(
+  theme => ({ order: { marginTop: theme.spacing(1) } }),
+  { name: 'StatefulAppsWhatIf' },
+);
+
+/** What a loss, a drain, another size or a roll-out would do; asked only when the reader asks. */
+export function WhatIf({ view }: { view: AppView }) {
+  const classes = useStyles();
+  const t = useText();
+  if (view.identities.length === 0) return null;
+  return (
+    <Section title={t('whatIf.title')} description={t('whatIf.description')}>
+      <ScenarioForm view={view} />
+      <div className={classes.order}>
+        <Collapsible
+          show={t('whatIf.drain.show')}
+          hide={t('whatIf.drain.hide')}
+        >
+          <DrainOrder view={view} />
+        </Collapsible>
+      </div>
+    </Section>
   );
 }

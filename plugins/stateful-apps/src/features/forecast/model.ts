@@ -1,8 +1,101 @@
-import { Forecast, ForecastStep } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppView,
+  DrainOrderView,
+  Forecast,
+  ForecastOutcome,
+  ForecastQuestion,
+  ForecastStep,
+} from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../model/Fact';
-import { outcomeAppearance } from '../../viewModel/outcomeLook';
+import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { visibleSentence } from '../../viewModel/visibleSentence';
+
+/** As many replicas as the backend looks at. */
+export const MAX_REPLICAS = 100;
+
+/** What the reader has chosen so far; parts of another question are kept. */
+export interface QuestionDraft {
+  type: ForecastQuestion['type'];
+  ordinals: readonly number[];
+  node: string;
+  /** As typed. */
+  replicas: string;
+}
+
+/** What is chosen before the reader chooses: the loss of the pod with the highest ordinal. */
+export function firstDraft({ identities, set }: AppView): QuestionDraft {
+  const last = identities.at(-1);
+  return {
+    type: 'lose-pods',
+    ordinals: last ? [last.ordinal] : [],
+    node: last?.place?.node ?? '',
+    replicas: String(Math.max(set.replicas - 1, 0)),
+  };
+}
+
+/** The question of a draft; `undefined` as long as something of it is missing. */
+export function draftQuestion(
+  draft: QuestionDraft,
+): ForecastQuestion | undefined {
+  const { type, ordinals, node, replicas } = draft;
+  switch (type) {
+    case 'lose-pods':
+    case 'delete-pods':
+      return ordinals.length > 0
+        ? { type, ordinals: [...ordinals] }
+        : undefined;
+    case 'lose-node':
+    case 'drain-node':
+      return node ? { type, node } : undefined;
+    case 'scale':
+      return /^\d{1,3}$/.test(replicas) && Number(replicas) <= MAX_REPLICAS
+        ? { type, replicas: Number(replicas) }
+        : undefined;
+    default:
+      return { type };
+  }
+}
+
+const TONES: Record<ForecastOutcome, Tone> = {
+  unaffected: 'good',
+  continues: 'good',
+  interrupted: 'busy',
+  reduced: 'warn',
+  'at-risk': 'warn',
+  blocked: 'warn',
+  unknown: 'unknown',
+  'quorum-lost': 'bad',
+  'data-lost': 'bad',
+};
+
+/** The word and the tone by which an outcome is shown. */
+function outcomeAppearance(
+  outcome: ForecastOutcome,
+  t: Translate,
+): { word: string; tone: Tone } {
+  return { word: t(`whatIf.outcome.${outcome}`), tone: TONES[outcome] };
+}
+
+/** The nodes to drain, the first one first. */
+export function drainRows(
+  { nodes }: DrainOrderView,
+  t: Translate,
+): Array<{ key: string; cells: string[] }> {
+  return nodes.map(({ node, zone, identities, leads, forecast }, index) => {
+    const { word } = outcomeAppearance(forecast.outcome, t);
+    const place = zone ? `, ${t('whatIf.drain.zone', { zone })}` : '';
+    const leader = leads ? ` (${t('whatIf.drain.leads')})` : '';
+    return {
+      key: node,
+      cells: [
+        String(index + 1),
+        visibleText(`${node}${place}`),
+        visibleText(`${identities.join(', ')}${leader}`),
+        visibleSentence(`${word}. ${forecast.sentence}`),
+      ],
+    };
+  });
+}
 
 /** A forecast as text: how it ends, and a table of what happens until then. */
 export interface ForecastModel {

@@ -5,11 +5,10 @@ import {
   TrendEvent,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
-import { formatAge } from '../../viewModel/formatAge';
-import { formatTime } from '../../viewModel/formatTime';
-import { stateAppearance } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../model/appearance';
+import { formatAge, formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** A period or an event that the cursor can stop at. A period without a state was not observed. */
 export interface LaneItem {

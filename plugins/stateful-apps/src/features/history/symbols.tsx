@@ -7,7 +7,7 @@ import {
 import { ReactNode } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../model/appearance';
 
 /** Each state has its own texture, so that colour is not needed to tell them apart. */
 const TEXTURES = {

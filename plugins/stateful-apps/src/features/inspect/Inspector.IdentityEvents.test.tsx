@@ -1,7 +1,7 @@
 import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { kubernetesApiRef } from '@backstage/plugin-kubernetes-react';
 import { screen } from '@testing-library/react';
-import { IdentityEvents } from '../../components/inspect/IdentityEvents';
+import { IdentityEvents } from './Inspector';
 
 function show(status: number, body: object) {
   const proxy = async () => new Response(JSON.stringify(body), { status });

@@ -1,20 +1,104 @@
+import { Progress } from '@backstage/core-components';
+import { useApiHolder } from '@backstage/core-plugin-api';
+import {
+  EventsContent,
+  EventsContentProps,
+  kubernetesApiRef,
+  ManifestYaml,
+} from '@backstage/plugin-kubernetes-react';
 import Drawer from '@material-ui/core/Drawer';
 import IconButton from '@material-ui/core/IconButton';
+import { makeStyles } from '@material-ui/core/styles';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
 import Typography from '@material-ui/core/Typography';
-import { makeStyles } from '@material-ui/core/styles';
 import CloseIcon from '@material-ui/icons/Close';
-import { useApiHolder } from '@backstage/core-plugin-api';
-import { kubernetesApiRef } from '@backstage/plugin-kubernetes-react';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { useSnippetStyles } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
-import { BoardModel, IdentityModel } from '../board/model/board';
+import { visibleText } from '../../model/text';
 import { Inspected } from '../board/InspectButtons';
-import { IdentityEvents } from '../../components/inspect/IdentityEvents';
-import { IdentityYaml } from '../../components/inspect/IdentityYaml';
+import { BoardModel, IdentityModel } from '../board/model/board';
 import { ReplicaDetails } from '../board/ReplicaDetails';
+import { eventsModel } from './model';
+import { useKubernetesRead } from './useKubernetesRead';
+
+/** What of a pod could not be read, why, and what it needs. */
+function InspectFailed(props: {
+  app: AppRef;
+  what: Inspected;
+  podName: string;
+  error: Error;
+}) {
+  const { app, what, podName, error } = props;
+  const t = useText();
+  return (
+    <Alert severity="error">
+      {t('board.inspect.failed', {
+        what: t(`board.inspect.${what}`),
+        name: `${app.namespace}/${podName}`,
+        cluster: app.cluster,
+        message: visibleText(error.message),
+      })}
+    </Alert>
+  );
+}
+
+/** The events of an identity's pod, also of one that is gone. */
+export function IdentityEvents(props: {
+  app: AppRef;
+  identity: Pick<IdentityModel, 'name' | 'hasPod'>;
+}) {
+  const { app, identity } = props;
+  const { name, hasPod } = identity;
+  const t = useText();
+  const { value, error } = useKubernetesRead<{
+    items: EventsContentProps['events'];
+  }>(
+    app.cluster,
+    `/api/v1/namespaces/${app.namespace}/events?fieldSelector=involvedObject.name=${name}`,
+  );
+
+  if (error) {
+    return (
+      <InspectFailed app={app} what="events" podName={name} error={error} />
+    );
+  }
+  if (!value) return <Progress />;
+  return (
+    <>
+      {!hasPod && (
+        <Typography variant="body2" paragraph>
+          {t('board.inspect.noPod', { pod: name })}
+        </Typography>
+      )}
+      <EventsContent events={eventsModel(value.items)} />
+    </>
+  );
+}
+
+/** The manifest of a pod, read when it is opened. */
+function IdentityYaml(props: { app: AppRef; podName: string }) {
+  const { app, podName } = props;
+  const classes = useSnippetStyles();
+  const { value, error } = useKubernetesRead(
+    app.cluster,
+    `/api/v1/namespaces/${app.namespace}/pods/${podName}`,
+  );
+
+  if (error) {
+    return (
+      <InspectFailed app={app} what="yaml" podName={podName} error={error} />
+    );
+  }
+  if (!value) return <Progress />;
+  return (
+    <div className={classes.snippet}>
+      <ManifestYaml object={value} />
+    </div>
+  );
+}
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,19 +1,45 @@
 import Button from '@material-ui/core/Button';
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import { ReactNode, useMemo } from 'react';
-import { LogData } from '../../hooks/logs/LogData';
-import { useText } from '../../hooks/useText';
-import { logProblems } from '../../viewModel/logProblems';
-import { logText } from '../../viewModel/logText';
-import {
-  LogSelection,
-  selectLogEntries,
-} from './model';
+import { ReactNode, useMemo, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
+import { useText } from '../../hooks/useText';
 import { LogList } from './LogList';
-import { usePausedLogs } from '../../components/logs/useHeldLogs';
+import { logProblems, LogSelection, logText, selectLogEntries } from './model';
+import { LogData, ShownLogEntry } from './useLogs';
+
+/** What is shown of lines that go on coming. */
+export interface PausedLogs {
+  entries: readonly ShownLogEntry[];
+  isHeld: boolean;
+  /** Lines that came since they are held. */
+  isNew: (entry: ShownLogEntry) => boolean;
+  hold: () => void;
+  follow: () => void;
+  /** A reader who scrolls back wants to read in peace; at the end the lines go on. */
+  onScroll: (isAtEnd: boolean) => void;
+}
+
+/** Lets the reader stop the lines while they go on coming. */
+function usePausedLogs(live: readonly ShownLogEntry[]): PausedLogs {
+  const [held, setHeld] = useState<{
+    entries: readonly ShownLogEntry[];
+    isByScrolling: boolean;
+  }>();
+  const last = held?.entries.at(-1)?.time ?? '';
+  return {
+    entries: held?.entries ?? live,
+    isHeld: held !== undefined,
+    isNew: ({ time }) => held !== undefined && time > last,
+    hold: () => setHeld({ entries: live, isByScrolling: false }),
+    follow: () => setHeld(undefined),
+    onScroll: isAtEnd => {
+      if (!isAtEnd && !held) setHeld({ entries: live, isByScrolling: true });
+      if (isAtEnd && held?.isByScrolling) setHeld(undefined);
+    },
+  };
+}
 
 const useStyles = makeStyles(
   theme => ({

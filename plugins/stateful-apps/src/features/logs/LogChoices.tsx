@@ -1,13 +1,56 @@
+import Chip from '@material-ui/core/Chip';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
+import { makeStyles } from '@material-ui/core/styles';
 import Switch from '@material-ui/core/Switch';
 import TextField from '@material-ui/core/TextField';
-import { makeStyles } from '@material-ui/core/styles';
+import DoneIcon from '@material-ui/icons/Done';
 import { useText } from '../../hooks/useText';
-import { LOG_TOPICS } from '../../viewModel/logTopicOf';
-import { LogSelection } from './model';
-import { ChoiceChips } from '../../components/logs/ChoiceChips';
+import { LOG_TOPICS, LogSelection } from './model';
 
-const useStyles = makeStyles(
+const useChoiceChipsStyles = makeStyles(
+  theme => ({
+    root: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0.5) },
+    chip: { margin: 0, fontWeight: 600 },
+    icon: { color: 'inherit' },
+  }),
+  { name: 'StatefulAppsChoiceChips' },
+);
+
+/** Names to choose from, any number of them. */
+function ChoiceChips<T extends string>(props: {
+  label: string;
+  names: readonly T[];
+  chosen: readonly T[];
+  colors?: ReadonlyMap<string, string>;
+  onChange: (chosen: T[]) => void;
+}) {
+  const { label, names, chosen, colors, onChange } = props;
+  const classes = useChoiceChipsStyles();
+  return (
+    <div role="group" aria-label={label} className={classes.root}>
+      {names.map(name => {
+        const isChosen = chosen.includes(name);
+        const others = chosen.filter(each => each !== name);
+        return (
+          <Chip
+            key={name}
+            size="small"
+            clickable
+            className={classes.chip}
+            style={{ color: colors?.get(name) }}
+            variant={isChosen ? 'default' : 'outlined'}
+            icon={isChosen ? <DoneIcon className={classes.icon} /> : undefined}
+            label={name}
+            aria-pressed={isChosen}
+            onClick={() => onChange(isChosen ? others : [...others, name])}
+          />
+        );
+      })}
+    </div>
+  );
+}
+
+const useLogChoicesStyles = makeStyles(
   theme => ({
     row: {
       display: 'flex',
@@ -38,7 +81,7 @@ export function LogChoices(props: {
   onWrap: (isWrapped: boolean) => void;
 }) {
   const { names, colors, selection, onSelect } = props;
-  const classes = useStyles();
+  const classes = useLogChoicesStyles();
   const t = useText();
   const switches = [
     ['logs.previous', props.isPrevious, props.onPrevious],

@@ -1,9 +1,55 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import classNames from 'classnames';
-import { CSSProperties, useLayoutEffect, useRef } from 'react';
-import { ShownLogEntry } from '../../hooks/logs/LogData';
-import { LogLine } from '../../components/logs/LogLine';
+import { CSSProperties, forwardRef, useLayoutEffect, useRef } from 'react';
+import { toneColor } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { formatLogTime, logNote, textAfterTime } from './model';
+import { ShownLogEntry } from './useLogs';
+
+const useLogLineStyles = makeStyles(
+  theme => ({
+    line: { display: 'flex', gap: '1ch' },
+    time: { flex: 'none', color: toneColor('quiet', theme) },
+    name: { flex: 'none', minWidth: 'var(--name-width)', fontWeight: 600 },
+    note: { fontStyle: 'italic', color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsLogLine' },
+);
+
+/** One entry of the logs: when, who and what. */
+const LogLine = forwardRef<
+  HTMLDivElement,
+  {
+    entry: ShownLogEntry;
+    /** Its place in the list. */
+    index: number;
+    color?: string;
+    isContainerShown: boolean;
+  }
+>((props, ref) => {
+  const { entry, index, color, isContainerShown } = props;
+  const { time, pod, container } = entry;
+  const classes = useLogLineStyles();
+  const t = useText();
+  const note = logNote(entry, t);
+  return (
+    <div ref={ref} data-index={index} className={classes.line}>
+      <span className={classes.time}>{formatLogTime(time)}</span>
+      <span className={classes.name} style={{ color }}>
+        {isContainerShown ? `${pod} ${container}` : pod}
+      </span>
+      {note ? (
+        <span className={classes.note}>{note}</span>
+      ) : (
+        <span>{visibleText(textAfterTime(entry))}</span>
+      )}
+    </div>
+  );
+});
+
+LogLine.displayName = 'LogLine';
 
 /** Before it is measured. */
 const LINE_HEIGHT = 20;
@@ -11,7 +57,7 @@ const LINE_HEIGHT = 20;
 /** So near to the end counts as the end. */
 const NEAR_PX = 30;
 
-const useStyles = makeStyles(
+const useLogListStyles = makeStyles(
   theme => ({
     root: {
       height: 'max(300px, 50vh)',
@@ -42,7 +88,7 @@ export function LogList(props: {
   onScroll: (isAtEnd: boolean) => void;
 }) {
   const { label, entries, colors, isWrapped, isFollowed, onScroll } = props;
-  const classes = useStyles();
+  const classes = useLogListStyles();
   const region = useRef<HTMLDivElement>(null);
   const lastTop = useRef(0);
   const virtualizer = useVirtualizer({

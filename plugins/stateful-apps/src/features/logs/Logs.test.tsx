@@ -14,8 +14,8 @@ import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
 import { openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from '../entity/EntityStateful';
 
 const PREFIX = '2026-11-22T10:00:00.000Z [INFO]  agent.server';
 

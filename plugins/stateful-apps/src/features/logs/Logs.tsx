@@ -1,8 +1,8 @@
 import { Progress } from '@backstage/core-components';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense } from 'react';
-import { useText } from '../../hooks/useText';
 import { Section } from '../../components/Section';
+import { useText } from '../../hooks/useText';
 
 const LogsPanel = lazy(() =>
   import('./LogsPanel').then(module => ({ default: module.LogsPanel })),

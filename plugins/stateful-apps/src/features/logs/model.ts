@@ -1,5 +1,96 @@
-import { ShownLogEntry } from '../../hooks/logs/LogData';
-import { LogTopic, logTopicOf } from '../../viewModel/logTopicOf';
+import {
+  LogEntry,
+  LogSourceView,
+} from '@stateful-apps/backstage-plugin-common';
+import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
+import { ShownLogEntry } from './useLogs';
+
+const two = (value: number) => String(value).padStart(2, '0');
+
+/** The instant of a line by the reader's clock, in milliseconds and always of one width; with the date unless it is today. */
+export function formatLogTime(instant: string, now = new Date()): string {
+  const date = new Date(instant);
+  if (Number.isNaN(date.getTime())) return '';
+  const time = [date.getHours(), date.getMinutes(), date.getSeconds()]
+    .map(two)
+    .join(':');
+  const milliseconds = String(date.getMilliseconds()).padStart(3, '0');
+  const day =
+    date.toDateString() === now.toDateString()
+      ? ''
+      : `${two(date.getMonth() + 1)}-${two(date.getDate())} `;
+  return `${day}${time}.${milliseconds}`;
+}
+
+/** What an entry says that is no line of a log; nothing for one that is. */
+export function logNote(
+  { note, container, text, leftOut }: ShownLogEntry,
+  t: Translate,
+): string | undefined {
+  if (leftOut) return t('logs.leftOut', { count: leftOut });
+  if (note === 'started') return t('logs.started', { container });
+  if (note !== 'ended') return undefined;
+  return text
+    ? t('logs.endedWhy', { container, why: visibleText(text) })
+    : t('logs.ended', { container });
+}
+
+const MOST_NAMES = 5;
+
+/** One sentence for each reason why logs cannot be read, with the containers concerned. */
+export function logProblems(
+  sources: readonly LogSourceView[],
+  t: Translate,
+): string[] {
+  const byMessage = new Map<string, string[]>();
+  for (const { pod, container, message } of sources) {
+    if (!message) continue;
+    const names = byMessage.get(message) ?? [];
+    byMessage.set(message, [...names, `${pod} (${container})`]);
+  }
+  return [...byMessage].map(([message, names]) => {
+    const shown = names.slice(0, MOST_NAMES).join(', ');
+    const rest = names.length > MOST_NAMES ? ', …' : '';
+    return t('logs.unreadable', {
+      names: visibleText(`${shown}${rest}`),
+      message: visibleText(message),
+    });
+  });
+}
+
+/** Entries as plain text, a line each that begins with its instant in UTC. */
+export function logText(
+  entries: readonly ShownLogEntry[],
+  t: Translate,
+): string {
+  return entries
+    .map(entry => {
+      const note = logNote(entry, t);
+      const parts = [entry.time, entry.pod, entry.container];
+      const text = note ? `--- ${note}` : entry.text;
+      return `${[...parts, text].filter(Boolean).join(' ')}\n`;
+    })
+    .join('');
+}
+
+/** Parts of Consul whose lines can be looked at by themselves. */
+export const LOG_TOPICS = ['raft', 'serf', 'autopilot'] as const;
+
+/** @see LOG_TOPICS */
+export type LogTopic = (typeof LOG_TOPICS)[number];
+
+/** Which logger wrote a line, in Consul's own format or its JSON. */
+const LOGGER = /^\S+ \[\w+\] +([\w.]+):|"@module":"([\w.]+)"/;
+
+/** The part of Consul that a line is about; nothing for every other line. */
+function logTopicOf(text: string): LogTopic | undefined {
+  const [, plain, json] = LOGGER.exec(text) ?? [];
+  const parts = (plain ?? json)?.split('.') ?? [];
+  // Gossip is serf's, and memberlist is what serf is made of.
+  if (parts.includes('memberlist')) return 'serf';
+  return LOG_TOPICS.find(topic => parts.includes(topic));
+}
 
 /** Which entries to show; an empty choice is no choice. */
 export interface LogSelection {
@@ -29,4 +120,21 @@ export function selectLogEntries(
       .toLowerCase()
       .includes(wanted);
   });
+}
+
+/** As Consul and most others begin a line. */
+const INSTANT = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*)\s+/;
+
+/** A line is on its way to the container's runtime for less than this. */
+const SAME_MS = 100;
+
+/** The text of a line, without an instant at its beginning that says what already stands beside it. */
+export function textAfterTime({
+  time,
+  text,
+}: Pick<LogEntry, 'time' | 'text'>): string {
+  const [start, own] = INSTANT.exec(text) ?? [];
+  if (!start || !own) return text;
+  const apart = Math.abs(Date.parse(own) - Date.parse(time));
+  return apart < SAME_MS ? text.slice(start.length) : text;
 }

@@ -6,7 +6,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import CloseIcon from '@material-ui/icons/Close';
 import Alert from '@material-ui/lab/Alert';
 import useAsync from 'react-use/esm/useAsync';
-import { useSnippetStyles } from '../../components/useSnippetStyles';
+import { useSnippetStyles } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import failureModes from './failure-modes.md';
 import { manualSection, resolveLinks } from './markdown';

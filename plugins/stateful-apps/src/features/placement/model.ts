@@ -1,7 +1,7 @@
 import { AppView, IdentityView } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../model/Fact';
-import { Translate } from '../../translations/Translate';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** What one identity has on one node. */
 export interface PlacedIdentity {

@@ -1,8 +1,7 @@
 import { useContext } from 'react';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useNow } from '../../hooks/useNow';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { formatAge } from '../../viewModel/formatAge';
+import { formatAge } from '../../model/format';
 
 /** How long something took, or has taken so far; instants by the backend's clock, in milliseconds. */
 export function Elapsed({ from, to }: { from: number; to?: number }) {

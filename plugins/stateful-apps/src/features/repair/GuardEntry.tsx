@@ -1,13 +1,13 @@
 import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
-import { useText } from '../../hooks/useText';
-import { RepairModel } from './model/plan';
-import { CopyBlock } from '../../components/Copy';
-import { ToneIcon } from '../../components/ToneIcon';
 import { Collapsible } from '../../components/Collapsible';
-import { useToneStyles } from '../../components/useToneStyles';
+import { CopyBlock } from '../../components/Copy';
 import { EvidenceTable } from '../../components/EvidenceTable';
+import { ToneIcon } from '../../components/ToneIcon';
+import { useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
+import { RepairModel } from './model/plan';
 
 const useStyles = makeStyles(
   theme => ({

@@ -2,15 +2,15 @@ import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
 import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
-import { errorMessage } from '../../api/saidBy';
-import { QueryResult } from '../../hooks/useAppQuery';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
-import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
-import { runModel } from './model/run';
-import { visibleText } from '../../model/text';
+import { errorMessage } from '../../api/errors';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { QueryResult } from '../../hooks/useAppQuery';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
+import { visibleText } from '../../model/text';
+import { runModel } from './model/run';
+import { useOpenRepair } from './useOpenRepair';
 
 const MOST = 5;
 

@@ -1,18 +1,72 @@
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { ReactNode, useId } from 'react';
+import { ReactNode, useId, useState } from 'react';
+import { Collapsible } from '../../components/Collapsible';
+import { CopyBlock } from '../../components/Copy';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { repairModel } from './model/plan';
 import { visibleText } from '../../model/text';
-import { toneColor } from '../../components/useToneStyles';
-import { GuardEntry } from './GuardEntry';
-import { StepEntry } from '../../components/repair/StepEntry';
 import { GuideLinks } from '../manual/GuideLinks';
+import { GuardEntry } from './GuardEntry';
+import { RepairModel, repairModel } from './model/plan';
 
-const useStyles = makeStyles(
+const useStepEntryStyles = makeStyles(
+  theme => ({
+    root: { marginBottom: theme.spacing(1), overflowWrap: 'anywhere' },
+    noReturn: {
+      display: 'flex',
+      alignItems: 'center',
+      gap: theme.spacing(0.5),
+      fontSize: '0.8125rem',
+    },
+    icon: { fontSize: '1rem' },
+    expects: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsStepEntry' },
+);
+
+/** One step of a plan; the commands that do it unfold below. */
+function StepEntry(props: {
+  step: RepairModel['steps'][number];
+  /** Whether a person has to do it. */
+  isByHand: boolean;
+}) {
+  const { number, sentence, commands, expects, isPointOfNoReturn } = props.step;
+  const classes = useStepEntryStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const [isOpen, setOpen] = useState(props.isByHand);
+  return (
+    <li className={classes.root}>
+      <Typography variant="body2">{sentence}</Typography>
+      {isPointOfNoReturn && (
+        <div className={`${classes.noReturn} ${tones.warn}`}>
+          <ToneIcon tone="warn" className={classes.icon} />
+          {t('repair.noReturn')}
+        </div>
+      )}
+      <Collapsible
+        show={t('repair.commands', { step: number })}
+        hide={t('repair.hideCommands', { step: number })}
+        isOpen={isOpen}
+        onToggle={setOpen}
+      >
+        <CopyBlock
+          title={t('repair.commands', { step: number })}
+          text={commands}
+          copyLabel={t('repair.copy', { step: number })}
+        />
+        <Typography className={classes.expects}>{expects}</Typography>
+      </Collapsible>
+    </li>
+  );
+}
+
+const usePlanDetailsStyles = makeStyles(
   theme => ({
     alert: { marginBottom: theme.spacing(2) },
     parts: { display: 'grid', gap: theme.spacing(2, 3) },
@@ -48,7 +102,7 @@ export function PlanDetails(props: {
   children?: ReactNode;
 }) {
   const { plan, off, isAnother, children } = props;
-  const classes = useStyles();
+  const classes = usePlanDetailsStyles();
   const t = useText();
   const model = repairModel(plan, t);
   const isByHand = off !== undefined;
@@ -120,7 +174,7 @@ function Part(props: {
   className?: string;
   children: ReactNode;
 }) {
-  const classes = useStyles();
+  const classes = usePlanDetailsStyles();
   const id = useId();
   return (
     <section aria-labelledby={id} className={props.className}>

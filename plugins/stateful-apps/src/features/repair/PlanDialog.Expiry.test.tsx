@@ -1,7 +1,7 @@
 import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { screen } from '@testing-library/react';
-import { ServerClock } from '../../hooks/ServerClock';
-import { Expiry } from '../../components/repair/Expiry';
+import { ServerClock } from '../../hooks/useNow';
+import { Expiry } from './PlanDialog';
 
 describe('Expiry', () => {
   it('gives a plan no longer than it was made for, though the clocks differ', async () => {

@@ -2,35 +2,102 @@ import { Link } from '@backstage/core-components';
 import Dialog from '@material-ui/core/Dialog';
 import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import TextField from '@material-ui/core/TextField';
+import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
+  RepairPlan,
   RepairRequest,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { useId, useState } from 'react';
-import { conflictingRepairId } from '../../api/errors';
-import { errorMessage } from '../../api/saidBy';
-import { RestorePreview } from '../backups/RestorePreview';
-import { useBackups } from '../backups/useBackups';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
-import { useDisplayedPlan } from './usePlan';
-import { useRepairPlan } from '../../hooks/useRepairPlan';
-import { useText } from '../../hooks/useText';
-import { repairName } from './model/repairName';
-import { visibleSentence } from '../../viewModel/visibleSentence';
+import { useContext, useId, useState } from 'react';
+import { conflictingRepairId, errorMessage } from '../../api/errors';
 import { AsyncContent } from '../../components/AsyncContent';
 import { toneColor } from '../../components/useToneStyles';
-import { Consent } from './Consent';
-import { Expiry } from '../../components/repair/Expiry';
-import { PlanActions } from '../../components/repair/PlanActions';
+import { ServerClock, useNow } from '../../hooks/useNow';
+import { useText } from '../../hooks/useText';
+import { formatCountdown } from '../../model/format';
+import { visibleSentence } from '../../model/text';
+import { RestorePreview } from '../backups/RestorePreview';
+import { useBackups } from '../backups/useBackups';
+import { MAX_REPLICAS } from '../forecast/model';
+import { Consent, PlanActions } from './Consent';
+import { repairName } from './model/repairName';
 import { PlanDetails } from './PlanDetails';
-import { ReplicasField } from '../../components/repair/ReplicasField';
 import { useApproval } from './useApproval';
+import { useOpenRepair } from './useOpenRepair';
+import { useDisplayedPlan, useRepairPlan } from './usePlan';
 
-const useStyles = makeStyles(
+const useReplicasFieldStyles = makeStyles(
+  theme => ({ root: { marginBottom: theme.spacing(2) } }),
+  { name: 'StatefulAppsReplicasField' },
+);
+
+/** The size that is wanted; `undefined` for what is none. */
+function ReplicasField(props: {
+  replicas: number;
+  onChange: (replicas: number | undefined) => void;
+}) {
+  const classes = useReplicasFieldStyles();
+  const t = useText();
+  const id = useId();
+  const [text, setText] = useState(String(props.replicas));
+  const isSize = (value: string) =>
+    /^\d+$/.test(value) && Number(value) <= MAX_REPLICAS;
+  return (
+    <TextField
+      id={id}
+      type="number"
+      margin="dense"
+      className={classes.root}
+      variant="outlined"
+      label={t('repair.replicas')}
+      value={text}
+      error={!isSize(text)}
+      helperText={t('repair.replicasHelp', { most: String(MAX_REPLICAS) })}
+      inputProps={{ min: 0, max: MAX_REPLICAS }}
+      onChange={({ target: { value } }) => {
+        setText(value);
+        props.onChange(isSize(value) ? Number(value) : undefined);
+      }}
+    />
+  );
+}
+
+const useExpiryStyles = makeStyles(
+  theme => ({
+    root: {
+      fontSize: '0.8125rem',
+      fontVariantNumeric: 'tabular-nums',
+      color: toneColor('quiet', theme),
+    },
+  }),
+  { name: 'StatefulAppsExpiry' },
+);
+
+/** For how long a plan is still valid, counting down. */
+export function Expiry(props: {
+  plan: Pick<RepairPlan, 'madeAt' | 'expiresAt'>;
+}) {
+  const { madeAt, expiresAt } = props.plan;
+  const classes = useExpiryStyles();
+  const t = useText();
+  const ahead = useContext(ServerClock);
+  const left = useNow(now => {
+    // The clocks are compared only roughly, and no plan is of the future.
+    const backendNow = Math.max(now + ahead, Date.parse(madeAt));
+    return formatCountdown(Date.parse(expiresAt) - backendNow);
+  });
+  return (
+    <span role="timer" className={classes.root}>
+      {t('repair.expires', { left })}
+    </span>
+  );
+}
+
+const usePlanDialogStyles = makeStyles(
   theme => ({
     // Outside of the board, whose font it has.
     paper: { fontFamily: theme.typography.fontFamily },
@@ -60,7 +127,7 @@ export function PlanDialog(props: {
 }) {
   const { view, request, onAsk, onClose } = props;
   const { ref } = view;
-  const classes = useStyles();
+  const classes = usePlanDialogStyles();
   const t = useText();
   const id = useId();
   const { value: backups } = useBackups(view, request.repair === 'restore');

@@ -5,11 +5,11 @@ import {
   RepairRequest,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { runningRepair } from '../../hooks/runningRepair';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
-import { useRepairPlan } from '../../hooks/useRepairPlan';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
+import { useOpenRepair } from './useOpenRepair';
+import { useRepairPlan } from './usePlan';
+import { runningRepair } from './useRepairs';
 
 /** What a plan can be made for, or can say what keeps it from being made. */
 const REPAIRED = ['QuorumLost', 'QuorumAway', 'AllLost'];

@@ -6,11 +6,16 @@ import ArrowDropDownIcon from '@material-ui/icons/ArrowDropDown';
 import MoreVertIcon from '@material-ui/icons/MoreVert';
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { useContext, useId, useState } from 'react';
-import { useOpenRepair } from '../../hooks/useOpenRepair';
+import { createContext, useContext, useId, useState } from 'react';
 import { useText } from '../../hooks/useText';
 import { repairName } from './model/repairName';
-import { RepairOffers } from '../../components/repair/RepairOffers';
+import { useOpenRepair } from './useOpenRepair';
+
+/** What can be asked for of the app whose board this is. */
+export const RepairOffers = createContext<{
+  app?: AppRef;
+  requests: readonly RepairRequest[];
+}>({ requests: [] });
 
 const useStyles = makeStyles(
   theme => ({

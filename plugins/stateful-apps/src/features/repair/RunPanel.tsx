@@ -1,18 +1,71 @@
 import { Progress } from '@backstage/core-components';
+import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  isForwardOnly,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useId, useRef } from 'react';
-import { errorMessage } from '../../api/saidBy';
-import { useRepairRun } from '../../hooks/useRepairRun';
+import useAsyncFn from 'react-use/esm/useAsyncFn';
+import { statefulAppsApiRef } from '../../api';
+import { errorMessage } from '../../api/errors';
+import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { toneColor } from '../../components/useToneStyles';
-import { CancelButton } from '../../components/repair/CancelButton';
 import { RunProgress } from './RunProgress';
+import { useRepairRun } from './useRepairRun';
 
-const useStyles = makeStyles(
+const useCancelButtonStyles = makeStyles(
+  { root: { textTransform: 'none' }, note: { fontSize: '0.8125rem' } },
+  { name: 'StatefulAppsCancelButton' },
+);
+
+/** Has a repair end where nothing is half done. */
+function CancelButton({ run }: { run: RepairRun }) {
+  const { ref, id } = run;
+  const classes = useCancelButtonStyles();
+  const t = useText();
+  const api = useApi(statefulAppsApiRef);
+  const [{ error, loading, value }, cancel] = useAsyncFn(
+    () => api.cancelRepair(ref, id),
+    [api, ref, id],
+  );
+  if (isForwardOnly(run)) {
+    return <span className={classes.note}>{t('repair.run.cannotCancel')}</span>;
+  }
+  if (run.isCancelled || value) {
+    return (
+      <span role="status" className={classes.note}>
+        {t('repair.run.cancelled')}
+      </span>
+    );
+  }
+  return (
+    <>
+      <Button
+        size="small"
+        variant="outlined"
+        className={classes.root}
+        disabled={loading}
+        onClick={cancel}
+      >
+        {t('repair.run.cancel')}
+      </Button>
+      {error && (
+        <Alert severity="error">
+          {t('repair.run.cancelFailed', {
+            message: visibleText(errorMessage(error)),
+          })}
+        </Alert>
+      )}
+    </>
+  );
+}
+
+const useRunPanelStyles = makeStyles(
   theme => ({
     root: {
       padding: theme.spacing(1.5, 2),
@@ -42,7 +95,7 @@ export function RunPanel(props: {
   id: string;
   onClose: () => void;
 }) {
-  const classes = useStyles();
+  const classes = useRunPanelStyles();
   const t = useText();
   const titleId = useId();
   const title = useRef<HTMLHeadingElement>(null);

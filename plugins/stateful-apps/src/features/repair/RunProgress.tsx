@@ -1,18 +1,72 @@
+import { MarkdownContent } from '@backstage/core-components';
 import LinearProgress from '@material-ui/core/LinearProgress';
 import { makeStyles } from '@material-ui/core/styles';
-import { RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { RestoreFollowUp } from '../backups/RestoreOffers';
-import { useText } from '../../hooks/useText';
-import { runModel } from './model/run';
+import { describeRun, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
+import { Collapsible } from '../../components/Collapsible';
+import { saveFile } from '../../components/saveFile';
+import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { RestoreFollowUp } from '../backups/RestoreOffers';
+import { GuideLinks } from '../manual/GuideLinks';
 import { Elapsed } from './Elapsed';
-import { RunReport } from '../../components/repair/RunReport';
+import { runModel } from './model/run';
 import { SavedFiles } from './SavedFiles';
 import { StepProgress } from './StepProgress';
-import { GuideLinks } from '../manual/GuideLinks';
 
-const useStyles = makeStyles(
+const useRunReportStyles = makeStyles(
+  theme => ({
+    root: { marginTop: theme.spacing(1) },
+    actions: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0, 2) },
+    note: { fontSize: '0.8125rem' },
+    report: {
+      maxWidth: 960,
+      overflowWrap: 'anywhere',
+      '& h3': { fontSize: '1.125rem' },
+      '& h4': { fontSize: '1rem' },
+    },
+  }),
+  { name: 'StatefulAppsRunReport' },
+);
+
+/** The report of a repair: to read, to copy and to save. */
+function RunReport({ run }: { run: RepairRun }) {
+  const classes = useRunReportStyles();
+  const t = useText();
+  const [{ error, value }, copy] = useCopyToClipboard();
+  const report = describeRun(run);
+  const fileName = `repair-${run.ref.namespace}-${run.ref.name}-${run.id}.md`;
+  return (
+    <div className={classes.root}>
+      <div className={classes.actions}>
+        <TextButton onClick={() => copy(report)}>
+          {t('repair.run.copyReport')}
+        </TextButton>
+        <TextButton onClick={() => saveFile(fileName, report)}>
+          {t('repair.run.saveReport')}
+        </TextButton>
+      </div>
+      <div role="status" className={classes.note}>
+        {error && t('repair.run.copyFailed')}
+        {!error && value === report && t('copy.done')}
+      </div>
+      <Collapsible
+        show={t('repair.run.showReport')}
+        hide={t('repair.run.hideReport')}
+      >
+        <MarkdownContent
+          className={classes.report}
+          // Its headings stand below that of the repair.
+          content={report.replace(/^(?=#)/gm, '##')}
+        />
+      </Collapsible>
+    </div>
+  );
+}
+
+const useRunProgressStyles = makeStyles(
   theme => ({
     state: {
       display: 'flex',
@@ -45,7 +99,7 @@ const useStyles = makeStyles(
 
 /** How far a repair is, step by step; once it is over, how it ended and its report. */
 export function RunProgress({ run }: { run: RepairRun }) {
-  const classes = useStyles();
+  const classes = useRunProgressStyles();
   const tones = useToneStyles();
   const t = useText();
   const { name, word, tone, why, approved, current, steps } = runModel(run, t);

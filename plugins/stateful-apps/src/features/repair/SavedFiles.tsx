@@ -5,14 +5,14 @@ import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { useCallback } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { errorMessage } from '../../api/saidBy';
-import { useAppQuery } from '../../hooks/useAppQuery';
-import { useText } from '../../hooks/useText';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { visibleText } from '../../model/text';
+import { errorMessage } from '../../api/errors';
 import { saveFile } from '../../components/saveFile';
 import { TextButton } from '../../components/TextButton';
 import { toneColor } from '../../components/useToneStyles';
+import { useAppQuery } from '../../hooks/useAppQuery';
+import { useText } from '../../hooks/useText';
+import { formatBytes } from '../../model/format';
+import { visibleText } from '../../model/text';
 
 const useStyles = makeStyles(
   theme => ({

@@ -1,11 +1,11 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { useText } from '../../hooks/useText';
-import { StepRunModel } from './model/run';
-import { ToneIcon } from '../../components/ToneIcon';
 import { Collapsible } from '../../components/Collapsible';
+import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
 import { Elapsed } from './Elapsed';
+import { StepRunModel } from './model/run';
 
 const MARKER = 22;
 

@@ -7,13 +7,20 @@ import {
 import { useContext, useRef, useState } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
-import { randomUuid } from '../../api/randomUuid';
-import { ServerClock } from '../../hooks/ServerClock';
-import { useNow } from '../../hooks/useNow';
-import { DisplayedPlan } from './usePlan';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { missingConsent } from '../../viewModel/missingConsent';
 import { ConsentDraft } from './Consent';
+import { missingConsent } from './model/plan';
+import { DisplayedPlan } from './usePlan';
+
+/** A random UUID. `crypto.randomUUID` is unavailable on pages served without TLS. */
+function randomUuid(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(30));
+  const digits = Array.from(bytes, byte => (byte % 16).toString(16));
+  // Version 4, in the variant of RFC 9562.
+  const form = 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx';
+  return form.replace(/x/g, () => digits.pop()!);
+}
 
 /** What is given so far for a plan to be carried out, what is missing, and how it begins. */
 export interface Approval {

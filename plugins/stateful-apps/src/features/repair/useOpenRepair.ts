@@ -4,10 +4,12 @@ import {
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { useMemo } from 'react';
+import { useSearchParams } from 'react-router-dom';
 import { repairQuery } from '../../api/repairQuery';
 
 /** What is open of an app's repairs: the plan of one that is asked for, or one that was approved. */
-export type OpenRepair = { request: RepairRequest } | { id: string };
+type OpenRepair = { request: RepairRequest } | { id: string };
 
 /** What each kind of repair has to know beside its kind. */
 const ABOUT: Record<
@@ -102,4 +104,28 @@ export function writeOpenRepair(
       next.append(name, value),
     );
   return next;
+}
+
+/** What is open of an app's repairs. It stands in the address, so that it can be sent to somebody else. */
+export function useOpenRepair(app: AppRef): {
+  open?: OpenRepair;
+  show(open: OpenRepair | undefined): void;
+  /** The address that shows something. */
+  linkTo(open: OpenRepair): string;
+} {
+  const [parameters, setParameters] = useSearchParams();
+  const { cluster, namespace, name } = app;
+  const open = useMemo(
+    () => readOpenRepair(parameters, { cluster, namespace, name }),
+    [parameters, cluster, namespace, name],
+  );
+  return {
+    open,
+    show: next =>
+      setParameters(before => writeOpenRepair(before, app, next), {
+        // One step back leads to the board, whatever was open in between.
+        replace: open !== undefined,
+      }),
+    linkTo: next => `?${writeOpenRepair(parameters, app, next)}`,
+  };
 }

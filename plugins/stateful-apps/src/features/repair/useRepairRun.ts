@@ -1,14 +1,22 @@
-import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsApi } from '../../api';
-import { errorMessage } from '../../api/saidBy';
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  AppRef,
+  RepairRun,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { useSyncExternalStore } from 'react';
+import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
+import { errorMessage } from '../../api/errors';
 import { LiveSource } from '../../live/LiveSource';
+import { LiveState } from '../../live/LiveState';
+import { sharedStore } from '../../live/LiveStore';
 
 const RUNNING_MS = 1_000;
 /** One that has ended stays as it is; a page is not open for longer. */
 const ENDED_MS = 24 * 60 * 60_000;
 
 /** One repair, asked for each second while it runs. */
-export function repairSource(
+function repairSource(
   api: StatefulAppsApi,
   ref: AppRef,
   id: string,
@@ -28,4 +36,17 @@ export function repairSource(
       return isRunning ? RUNNING_MS : ENDED_MS;
     },
   };
+}
+
+/** One repair, followed for as long as it runs. */
+export function useRepairRun(ref: AppRef, id: string): LiveState<RepairRun> {
+  const api = useApi(statefulAppsApiRef);
+  const store = sharedStore(
+    api,
+    `repair:${stringifyAppRef(ref)}/${id}`,
+    () => ({
+      source: repairSource(api, ref, id),
+    }),
+  );
+  return useSyncExternalStore(store.subscribe, store.getState);
 }

@@ -1,8 +1,18 @@
-import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppView,
+  RepairRun,
+  RepairsView,
+} from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
 import { StatefulAppsApi } from '../../api';
-import { runningRepair } from '../../hooks/runningRepair';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+
+/** The repair that runs, of which an app has one at a time. */
+export function runningRepair(
+  repairs: RepairsView | undefined,
+): RepairRun | undefined {
+  return repairs?.repairs.find(({ state }) => state === 'running');
+}
 
 /** While one runs; another replica of the backend may be the one that knows when it ends. */
 const AGAIN_MS = 10_000;

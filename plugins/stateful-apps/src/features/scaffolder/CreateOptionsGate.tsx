@@ -1,13 +1,29 @@
-import LinearProgress from '@material-ui/core/LinearProgress';
+import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
+import LinearProgress from '@material-ui/core/LinearProgress';
 import Typography from '@material-ui/core/Typography';
-import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
+import {
+  ClusterChoice,
+  CreateOptionsView,
+} from '@stateful-apps/backstage-plugin-common';
 import { ReactNode } from 'react';
+import useAsyncRetry from 'react-use/esm/useAsyncRetry';
+import { statefulAppsApiRef } from '../../api';
 import { StateMessage } from '../../components/StateMessage';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
-import { useCreateOptions } from '../../scaffolder/useCreateOptions';
+
+/** Where the reader may create apps; asked once for each field that is shown. */
+function useCreateOptions(): {
+  value?: CreateOptionsView;
+  error?: Error;
+  loading: boolean;
+  retry: () => void;
+} {
+  const api = useApi(statefulAppsApiRef);
+  return useAsyncRetry(() => api.getCreateOptions(), [api]);
+}
 
 /** Shows a field once it is known where apps may be created, and until then why not. */
 export function CreateOptionsGate(props: {

@@ -1,7 +1,7 @@
 import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { InlinePages } from '../../scaffolder/InlinePages';
+import { InlinePages } from './IdentityPagesPicker';
 
 it('shows the page of an identity that there is no more, to be taken away', async () => {
   const onChange = jest.fn();

@@ -2,13 +2,97 @@ import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react
 import FormControl from '@material-ui/core/FormControl';
 import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
+import TextField from '@material-ui/core/TextField';
+import { checkGitRepository } from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useRef } from 'react';
-import { useText } from '../../hooks/useText';
-import { InlinePages } from '../../scaffolder/InlinePages';
-import { PagesOptions, PagesValue } from '../../scaffolder/PagesValue';
 import { RadioChoice } from '../../components/RadioChoice';
+import { useText } from '../../hooks/useText';
 import { readPath } from './readPath';
-import { RepositoryFields } from '../../scaffolder/RepositoryFields';
+import { PagesOptions, PagesValue } from './values';
+
+/** More would make the form endless; the others get generated pages. */
+const MAX_SHOWN = 10;
+
+/** One text for the page of each identity. */
+export function InlinePages(props: {
+  id: string;
+  replicas: number;
+  pages: Record<string, string>;
+  onChange: (pages: Record<string, string>) => void;
+}) {
+  const { id, replicas, pages, onChange } = props;
+  const t = useText();
+  const count = Math.max(1, Math.min(replicas, MAX_SHOWN));
+  const ordinals = Array.from({ length: count }, (_, ordinal) => `${ordinal}`);
+  // Written for more identities than there are by now: it has to be seen to be taken away.
+  const beyond = Object.keys(pages).filter(it => !ordinals.includes(it));
+  return (
+    <>
+      {[...ordinals, ...beyond].map(ordinal => (
+        <TextField
+          key={ordinal}
+          fullWidth
+          multiline
+          minRows={3}
+          maxRows={12}
+          margin="normal"
+          variant="outlined"
+          id={`${id}_page_${ordinal}`}
+          label={t('create.pages.page', { ordinal })}
+          placeholder={t('create.pages.pageHelp')}
+          value={pages[ordinal] ?? ''}
+          onChange={event => {
+            const { [ordinal]: _replaced, ...others } = pages;
+            const html = event.target.value;
+            onChange(html ? { ...others, [ordinal]: html } : others);
+          }}
+        />
+      ))}
+    </>
+  );
+}
+
+type RepositoryValue = Pick<PagesValue, 'repository' | 'ref'>;
+
+/** Which repository the pages are cloned from. */
+function RepositoryFields(props: {
+  id: string;
+  value: RepositoryValue;
+  onChange: (change: RepositoryValue) => void;
+}) {
+  const { id, value, onChange } = props;
+  const t = useText();
+  const { repository } = value;
+  const problem = repository ? checkGitRepository(repository) : undefined;
+  return (
+    <>
+      <TextField
+        fullWidth
+        required
+        margin="normal"
+        id={`${id}_repository`}
+        label={t('create.pages.repository')}
+        value={repository ?? ''}
+        error={problem !== undefined}
+        helperText={problem ?? t('create.pages.repositoryHelp')}
+        FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
+        onChange={event =>
+          onChange({ repository: event.target.value || undefined })
+        }
+      />
+      <TextField
+        fullWidth
+        margin="normal"
+        id={`${id}_ref`}
+        label={t('create.pages.ref')}
+        value={value.ref ?? ''}
+        helperText={t('create.pages.refHelp')}
+        FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
+        onChange={event => onChange({ ref: event.target.value || undefined })}
+      />
+    </>
+  );
+}
 
 const SOURCES = ['generated', 'inline', 'git'] as const;
 

@@ -5,8 +5,8 @@ import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { FieldHarness } from '../../__testUtils__/FieldHarness';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { ClaimFields } from '../../scaffolder/ClaimFields';
-import { ClusterNamespacePicker } from '../../scaffolder/ClusterNamespacePicker';
+import { ClusterNamespacePicker } from './ClusterNamespacePicker';
+import { ClaimFields } from './StorageClassPicker';
 
 jest.setTimeout(60_000);
 

@@ -1,11 +1,70 @@
+import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import Button from '@material-ui/core/Button';
 import LinearProgress from '@material-ui/core/LinearProgress';
+import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
+import { PreflightFinding } from '@stateful-apps/backstage-plugin-common';
+import { useEffect } from 'react';
 import { StateMessage } from '../../components/StateMessage';
+import { ToneIcon } from '../../components/ToneIcon';
+import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
+import { Tone } from '../../model/Fact';
+import { visibleSentence, visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
-import { PreflightFindings } from '../../scaffolder/PreflightFindings';
-import { PreflightState } from './usePreflight';
+import { PreflightState, usePreflight } from './usePreflight';
+import { PreflightOptions, PreflightValue } from './values';
+
+const TONES: Record<PreflightFinding['level'], Tone> = {
+  pass: 'good',
+  warning: 'warn',
+  unknown: 'unknown',
+  refusal: 'bad',
+};
+
+const usePreflightFindingsStyles = makeStyles(
+  theme => ({
+    list: { listStyle: 'none', margin: 0, padding: 0 },
+    finding: {
+      display: 'grid',
+      gridTemplateColumns: '24px 76px minmax(0, 1fr)',
+      gap: theme.spacing(1),
+      padding: theme.spacing(0.75, 0),
+    },
+    icon: { fontSize: '1.25rem' },
+    level: { fontWeight: 600 },
+  }),
+  { name: 'StatefulAppsPreflightFindings' },
+);
+
+/** Every finding with its sign, its word, and what to do about it. */
+function PreflightFindings(props: { findings: PreflightFinding[] }) {
+  const t = useText();
+  const classes = usePreflightFindingsStyles();
+  const tones = useToneStyles();
+  return (
+    <ul className={classes.list} aria-label={t('create.preflight.findings')}>
+      {props.findings.map(({ check, level, sentence, next }) => (
+        <li key={`${check} ${sentence}`} className={classes.finding}>
+          <ToneIcon
+            tone={TONES[level]}
+            className={`${classes.icon} ${tones[TONES[level]]}`}
+          />
+          <Typography
+            variant="body2"
+            className={`${classes.level} ${tones[TONES[level]]}`}
+          >
+            {t(`create.preflight.level.${level}`)}
+          </Typography>
+          <Typography variant="body2" component="div">
+            {visibleSentence(sentence)}
+            {next && <div>{visibleSentence(next)}</div>}
+          </Typography>
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 /** What looking at the cluster has shown, in one message with all findings. */
 export function PreflightResult({ state }: { state: PreflightState }) {
@@ -85,4 +144,56 @@ export function PreflightResult({ state }: { state: PreflightState }) {
       <PreflightFindings findings={findings} />
     </StateMessage>
   );
+}
+
+const usePreflightReviewStyles = makeStyles(
+  theme => ({ again: { marginTop: theme.spacing(2), textTransform: 'none' } }),
+  { name: 'StatefulAppsPreflightReview' },
+);
+
+/** Whether what the form asks for can be created, before anything is written. */
+export function PreflightReview(
+  props: FieldExtensionComponentProps<PreflightValue, PreflightOptions>,
+) {
+  const { formContext, formData, onChange, uiSchema, name } = props;
+  const t = useText();
+  const classes = usePreflightReviewStyles();
+  // Its own answer is no part of what is asked.
+  const { [name]: _own, ...data } = formContext?.formData ?? {};
+  const { action, input, unless } = uiSchema['ui:options'] ?? {};
+  const { state, again } = usePreflight({ action, input, unless }, data);
+  const value = valueOf(state);
+
+  useEffect(() => {
+    if (value !== formData) onChange(value);
+  }, [value, formData, onChange]);
+
+  return (
+    <div>
+      <PreflightResult state={state} />
+      {state.status !== 'running' && (
+        <Button
+          variant="outlined"
+          color="primary"
+          className={classes.again}
+          onClick={again}
+        >
+          {t('create.preflight.again')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function valueOf(state: PreflightState): PreflightValue | undefined {
+  switch (state.status) {
+    case 'running':
+      return undefined;
+    case 'invalid':
+      return 'refused';
+    case 'failed':
+      return 'unknown';
+    default:
+      return state.report.allowed ? 'allowed' : 'refused';
+  }
 }

@@ -9,13 +9,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useState } from 'react';
 import { statefulAppsApiRef } from '../../api';
-import { errorMessage } from '../../api/saidBy';
+import { errorMessage } from '../../api/errors';
+import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { listKnownApps } from '../../hooks/listKnownApps';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../viewModel/stateLook';
-import { summarySentence } from '../../viewModel/summarySentence';
-import { visibleText } from '../../model/text';
-import { ChoiceSelect } from '../../components/ChoiceSelect';
+import { stateAppearance } from '../../model/appearance';
+import { summarySentence, visibleText } from '../../model/text';
 
 /** As many as the backend gives at once; whoever looks for one that is ill finds it among the first. */
 const MOST = 200;

@@ -3,14 +3,71 @@ import FormControl from '@material-ui/core/FormControl';
 import FormHelperText from '@material-ui/core/FormHelperText';
 import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
-import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
+import TextField from '@material-ui/core/TextField';
+import Typography from '@material-ui/core/Typography';
+import {
+  checkQuantity,
+  ClusterChoice,
+  normalizeQuantity,
+} from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
+import { ChoiceSelect } from '../../components/ChoiceSelect';
+import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { ClaimFields } from '../../scaffolder/ClaimFields';
-import { RadioChoice } from '../../components/RadioChoice';
+import { CreateOptionsGate } from './CreateOptionsGate';
+import { readPath } from './readPath';
 import { StorageChoice, storageChoices, storageKey } from './storageChoices';
-import { StorageOptions, StorageValue } from '../../scaffolder/StorageValue';
+import { StorageOptions, StorageValue } from './values';
+
+/** How large each claim is, and who may use it at once. */
+export function ClaimFields(props: {
+  id: string;
+  value: StorageValue;
+  onChange: (change: Pick<StorageValue, 'size' | 'accessMode'>) => void;
+}) {
+  const { id, value, onChange } = props;
+  const t = useText();
+  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
+  return (
+    <>
+      <TextField
+        fullWidth
+        margin="normal"
+        id={`${id}_size`}
+        label={t('create.storage.size')}
+        value={value.size ?? ''}
+        error={problem !== undefined}
+        helperText={problem ?? t('create.storage.sizeHelp')}
+        FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
+        onChange={event => onChange({ size: event.target.value })}
+      />
+      <ChoiceSelect
+        id={`${id}_accessMode`}
+        label={t('create.storage.accessMode')}
+        help=""
+        value={value.accessMode}
+        choices={[
+          {
+            value: 'ReadWriteOnce',
+            label: t('create.storage.readWriteOnce'),
+          },
+          {
+            value: 'ReadWriteOncePod',
+            label: t('create.storage.readWriteOncePod'),
+          },
+          {
+            value: 'ReadWriteMany',
+            label: t('create.storage.readWriteMany'),
+          },
+        ]}
+        onChange={accessMode =>
+          onChange({ accessMode: accessMode as StorageValue['accessMode'] })
+        }
+      />
+    </>
+  );
+}
 
 const ALL_TYPES = ['claim', 'emptyDir', 'none'] as const;
 
@@ -83,5 +140,35 @@ export function StorageFields(
         />
       )}
     </FormControl>
+  );
+}
+
+/** Where the data of each identity shall lie, with what each way means for them. */
+export function StorageClassPicker(
+  props: FieldExtensionComponentProps<StorageValue, StorageOptions>,
+) {
+  const t = useText();
+  const options = props.uiSchema['ui:options'];
+  const path = options?.clusterField ?? 'place.cluster';
+  const name = readPath(props.formContext?.formData, path);
+  if (typeof name !== 'string') {
+    return (
+      <Typography variant="body2">{t('create.storage.pickPlace')}</Typography>
+    );
+  }
+  return (
+    <CreateOptionsGate>
+      {clusters => {
+        const cluster = clusters.find(it => it.name === name);
+        if (!cluster) {
+          return (
+            <Typography variant="body2" role="alert">
+              {t('create.storage.otherPlace', { name: visibleText(name) })}
+            </Typography>
+          );
+        }
+        return <StorageFields {...props} cluster={cluster} />;
+      }}
+    </CreateOptionsGate>
   );
 }

@@ -1,5 +1,5 @@
 import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
-import { appSchema } from '../../scaffolder/appSchema';
+import { appSchema } from './schemas';
 import { StatefulAppPicker } from './StatefulAppPicker';
 import { validateApp } from './validate';
 

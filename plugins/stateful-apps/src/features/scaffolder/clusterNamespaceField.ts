@@ -1,6 +1,6 @@
 import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
-import { ClusterNamespacePicker } from '../../scaffolder/ClusterNamespacePicker';
-import { placeSchema } from '../../scaffolder/placeSchema';
+import { ClusterNamespacePicker } from './ClusterNamespacePicker';
+import { placeSchema } from './schemas';
 import { validatePlace } from './validate';
 
 /** ClusterNamespacePicker with its rules. */

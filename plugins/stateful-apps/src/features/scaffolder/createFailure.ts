@@ -1,6 +1,6 @@
 import { statefulAppsAppCreatePermission } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
 import { failureModel } from '../../model/failureModel';
+import { Translate } from '../../translations/Translate';
 
 /** What an error means to a person who is about to create an app. */
 export function createFailure(

@@ -8,16 +8,16 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { delay, http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
+import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FieldHarness } from '../../__testUtils__/FieldHarness';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { consulView } from '../../__testUtils__/appView';
-import { FakeBackend } from '../../__testUtils__/FakeBackend';
-import { ClusterNamespacePicker } from '../../scaffolder/ClusterNamespacePicker';
+import { ClusterNamespacePicker } from './ClusterNamespacePicker';
 import { IdentityPagesPicker } from './IdentityPagesPicker';
-import { PreflightReview } from '../../scaffolder/PreflightReview';
+import { PreflightReview } from './PreflightReview';
 import { StatefulAppPicker } from './StatefulAppPicker';
-import { StorageClassPicker } from '../../scaffolder/StorageClassPicker';
+import { StorageClassPicker } from './StorageClassPicker';
 
 const BASE = 'http://localhost:7007/api/stateful-apps';
 

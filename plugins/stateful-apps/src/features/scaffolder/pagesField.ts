@@ -1,6 +1,6 @@
 import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
 import { IdentityPagesPicker } from './IdentityPagesPicker';
-import { pagesSchema } from '../../scaffolder/pagesSchema';
+import { pagesSchema } from './schemas';
 import { validatePages } from './validate';
 
 /** IdentityPagesPicker with its rules. */

@@ -1,6 +1,6 @@
 import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
-import { PreflightReview } from '../../scaffolder/PreflightReview';
-import { preflightSchema } from '../../scaffolder/preflightSchema';
+import { PreflightReview } from './PreflightReview';
+import { preflightSchema } from './schemas';
 import { validatePreflight } from './validate';
 
 /** PreflightReview with its rules. */

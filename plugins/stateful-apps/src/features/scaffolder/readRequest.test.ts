@@ -1,4 +1,4 @@
-import { readRequest } from '../../scaffolder/readRequest';
+import { readRequest } from './readRequest';
 
 const OPTIONS = {
   action: 'stateful-apps:nginx:create' as const,

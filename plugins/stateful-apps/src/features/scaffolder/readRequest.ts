@@ -1,5 +1,10 @@
-import { InputTemplate } from './values';
+import {
+  CreateAppRequest,
+  parseConsulInput,
+  parseNginxInput,
+} from '@stateful-apps/backstage-plugin-common';
 import { readPath } from './readPath';
+import { InputTemplate, PreflightOptions } from './values';
 
 const WHOLE = /^\{([^{}]+)\}$/;
 const PART = /\{([^{}]+)\}/g;
@@ -8,7 +13,7 @@ const PART = /\{([^{}]+)\}/g;
  * The input of an action as the template makes it of the form's data. What the
  * form leaves open is left out.
  */
-export function readInput(
+function readInput(
   template: InputTemplate,
   data: unknown,
 ): Record<string, unknown> {
@@ -38,4 +43,29 @@ function fillIn(text: string, data: unknown): unknown {
 function isGiven(value: unknown): boolean {
   if (value === undefined || value === null || value === '') return false;
   return typeof value !== 'object' || Object.keys(value).length > 0;
+}
+
+/**
+ * What the form asks for, read as the action will read it.
+ *
+ * @throws InputError with all that is wrong, field by field.
+ */
+export function readRequest(
+  { action, input = {}, unless = {} }: PreflightOptions,
+  data: unknown,
+): CreateAppRequest {
+  const read = readInput(input, data);
+  for (const field of Object.keys(readInput(unless, data))) delete read[field];
+  switch (action) {
+    case 'stateful-apps:consul:create':
+      return parseConsulInput(read);
+    case 'stateful-apps:nginx:create':
+      return parseNginxInput(read);
+    default:
+      throw new TypeError(
+        `PreflightReview knows no action ${JSON.stringify(
+          action,
+        )}: name stateful-apps:nginx:create or stateful-apps:consul:create in its ui:options.`,
+      );
+  }
 }

@@ -3,8 +3,8 @@ import {
   PersistenceOptions,
   StorageClassChoice,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** One way to keep data, with what it means. */
 export interface StorageChoice {

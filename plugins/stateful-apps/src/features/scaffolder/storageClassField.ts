@@ -1,6 +1,6 @@
 import { createFormField } from '@backstage/plugin-scaffolder-react/alpha';
-import { StorageClassPicker } from '../../scaffolder/StorageClassPicker';
 import { storageSchema } from './schemas';
+import { StorageClassPicker } from './StorageClassPicker';
 import { validateStorage } from './validate';
 
 /** StorageClassPicker with its rules. */

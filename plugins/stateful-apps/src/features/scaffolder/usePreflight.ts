@@ -2,8 +2,8 @@ import { useApi } from '@backstage/core-plugin-api';
 import { PreflightReport } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useEffect, useState } from 'react';
 import { statefulAppsApiRef } from '../../api';
+import { readRequest } from './readRequest';
 import { PreflightOptions } from './values';
-import { readRequest } from '../../scaffolder/readRequest';
 
 /** How far looking at the cluster has come. */
 export type PreflightState =

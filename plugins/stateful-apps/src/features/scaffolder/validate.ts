@@ -1,3 +1,5 @@
+import { ApiHolder } from '@backstage/core-plugin-api';
+import { translationApiRef } from '@backstage/core-plugin-api/alpha';
 import { CustomFieldValidator } from '@backstage/plugin-scaffolder-react';
 import {
   AppRef,
@@ -5,11 +7,32 @@ import {
   checkQuantity,
   normalizeQuantity,
 } from '@stateful-apps/backstage-plugin-common';
-import { PagesOptions, PagesValue } from '../../scaffolder/PagesValue';
-import { Place } from '../../scaffolder/Place';
-import { PreflightOptions, PreflightValue } from './values';
-import { StorageOptions, StorageValue } from '../../scaffolder/StorageValue';
-import { translatorOf } from '../../scaffolder/textOf';
+import { asTranslate, Translate } from '../../translations/Translate';
+import { statefulAppsTranslationRef } from '../../translations/translationRef';
+import {
+  PagesOptions,
+  PagesValue,
+  Place,
+  PreflightOptions,
+  PreflightValue,
+  StorageOptions,
+  StorageValue,
+} from './values';
+
+/**
+ * The text of the plugin outside of components.
+ *
+ * @throws Error while the reader's language is still being loaded.
+ */
+function translatorOf(apis: ApiHolder): Translate {
+  const snapshot = apis
+    .get(translationApiRef)
+    ?.getTranslation(statefulAppsTranslationRef);
+  if (!snapshot?.ready) {
+    throw new Error('The texts of the plugin are not loaded. Try again.');
+  }
+  return asTranslate(snapshot.t);
+}
 
 /** Whether a cluster and a namespace are chosen. */
 export const validatePlace: CustomFieldValidator<Place> = (

@@ -1,9 +1,9 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
-import { useText } from '../../hooks/useText';
-import { AnswerCell, AnswerTable } from './model';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { AnswerCell, AnswerTable } from './model';
 
 const useStyles = makeStyles(
   theme => ({

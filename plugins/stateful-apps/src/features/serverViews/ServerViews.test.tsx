@@ -17,8 +17,8 @@ import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
 import { openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from '../entity/EntityStateful';
 
 /** What the backend says about a recorded cluster. */
 function recorded(

@@ -1,12 +1,30 @@
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
-import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
-import { formatTime } from '../../viewModel/formatTime';
-import { serverViewsModel } from './model';
+import Typography from '@material-ui/core/Typography';
+import {
+  AppRef,
+  AppView,
+  ServerViewsView,
+} from '@stateful-apps/backstage-plugin-common';
+import { StatefulAppsApi } from '../../api';
+import { AsyncContent } from '../../components/AsyncContent';
+import { Section } from '../../components/Section';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
 import { AnswersTable } from './AnswersTable';
+import { serverViewsModel } from './model';
+
+const ask = (api: StatefulAppsApi, app: AppRef) => api.getServerViews(app);
+
+/** What each server of an app says for itself, loaded again with each revision of the app. */
+function useServerViews(
+  app: AppRef,
+  revision: number,
+): QueryResult<ServerViewsView> {
+  return useAppQuery(app, revision, ask);
+}
 
 const useStyles = makeStyles(
   theme => ({
@@ -32,7 +50,7 @@ const useStyles = makeStyles(
 );
 
 /** The differences first, then everything that was said. */
-export function ServerComparison({ views }: { views: ServerViewsView }) {
+function ServerComparison({ views }: { views: ServerViewsView }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -88,5 +106,30 @@ export function ServerComparison({ views }: { views: ServerViewsView }) {
         </>
       )}
     </>
+  );
+}
+
+/** What each Consul server says for itself. */
+export function ServerViews({ view }: { view: AppView }) {
+  const t = useText();
+  if (view.kind !== 'consul') return null;
+  return (
+    <Section
+      title={t('serverViews.title')}
+      description={t('serverViews.description')}
+    >
+      <LoadedViews view={view} />
+    </Section>
+  );
+}
+
+function LoadedViews({ view }: { view: AppView }) {
+  return (
+    <AsyncContent
+      answer={useServerViews(view.ref, view.revision)}
+      of="serverViews"
+    >
+      {views => <ServerComparison views={views} />}
+    </AsyncContent>
   );
 }

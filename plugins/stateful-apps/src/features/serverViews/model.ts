@@ -4,10 +4,10 @@ import {
   ServerViewField,
   ServerViewsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
 import { Tone } from '../../model/Fact';
-import { formatTime } from '../../viewModel/formatTime';
+import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** One answer of one server. */
 export interface AnswerCell {

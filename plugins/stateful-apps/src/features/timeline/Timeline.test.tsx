@@ -10,8 +10,8 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { recordedTimeline } from '../../__testUtils__/recordedTimeline';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { EntityStateful } from '../entity/EntityStateful';
 import { openTab } from '../../__testUtils__/subTabs';
+import { EntityStateful } from '../entity/EntityStateful';
 
 /** A Consul of which two servers were lost, as the backend tells it. */
 const story = recordedTimeline(

@@ -1,16 +1,61 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
-import { AppView, TimelineView } from '@stateful-apps/backstage-plugin-common';
+import Alert from '@material-ui/lab/Alert';
+import {
+  AppRef,
+  AppView,
+  TimelineView,
+} from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
-import { useText } from '../../hooks/useText';
-import { useTimeline } from '../../hooks/useTimeline';
-import { timelineModel } from './model';
+import useAsyncFn from 'react-use/esm/useAsyncFn';
+import { statefulAppsApiRef } from '../../api';
+import { errorMessage } from '../../api/errors';
 import { AsyncContent } from '../../components/AsyncContent';
+import { saveFile } from '../../components/saveFile';
+import { Section } from '../../components/Section';
 import { TextButton } from '../../components/TextButton';
-import { SaveTimeline } from '../../components/timeline/SaveTimeline';
-import { TimelineTable } from '../../components/timeline/TimelineTable';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { timelineMarkdown, timelineModel } from './model';
+import { TimelineTable } from './TimelineTable';
+import { loadTimeline, useTimeline } from './useTimeline';
+
+const useStyles = makeStyles(
+  theme => ({ button: { marginLeft: theme.spacing(2) } }),
+  { name: 'StatefulAppsSaveTimeline' },
+);
+
+/** Saves all that is kept of a timeline, also what is not shown, for a post-mortem. */
+function SaveTimeline({ app }: { app: AppRef }) {
+  const api = useApi(statefulAppsApiRef);
+  const classes = useStyles();
+  const t = useText();
+  const [{ error, loading }, save] = useAsyncFn(async () => {
+    const { items } = await loadTimeline(api, app, Infinity);
+    const text = timelineMarkdown(app, items, t);
+    saveFile(`timeline-${app.namespace}-${app.name}.md`, text);
+  }, [api, app, t]);
+  return (
+    <>
+      <span className={classes.button}>
+        <TextButton disabled={loading} onClick={save}>
+          {t('timeline.export')}
+        </TextButton>
+      </span>
+      {error && (
+        <Alert severity="error">
+          {t('timeline.exportFailed', {
+            message: visibleText(errorMessage(error)),
+          })}
+        </Alert>
+      )}
+    </>
+  );
+}
 
 /** The entries, with what keeps them from being whole. */
-export function TimelineList({ view }: { view: AppView }) {
+function TimelineList({ view }: { view: AppView }) {
   const t = useText();
   const { ref, notLive, timeline } = view;
   const { showOlder, ...answer } = useTimeline(ref, timeline);
@@ -53,5 +98,18 @@ function Entries(props: { view: AppView; timeline: TimelineView }) {
       <SaveTimeline app={ref} />
       <TimelineTable timeline={model} />
     </>
+  );
+}
+
+/** What happened to the app. */
+export function Timeline({ view }: { view: AppView }) {
+  const t = useText();
+  return (
+    <Section
+      title={t('timeline.title')}
+      description={t('timeline.description')}
+    >
+      <TimelineList view={view} />
+    </Section>
   );
 }

@@ -1,13 +1,61 @@
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { memo } from 'react';
-import { TimelineRowModel } from './model';
 import { FactLine } from '../../components/FactLine';
 import { ToneIcon } from '../../components/ToneIcon';
-import { useToneStyles } from '../../components/useToneStyles';
-import { Lanes } from '../../components/timeline/Lanes';
+import { useFactNavigation } from '../../components/useFactNavigation';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { TimelineModel, TimelineRowModel } from './model';
 
-const useStyles = makeStyles(
+/** Of one lane, in pixels. */
+const LANE_WIDTH = 12;
+const RADIUS = 4;
+
+const useLanesStyles = makeStyles(
+  theme => ({
+    root: {
+      display: 'inline-block',
+      height: 1,
+      marginRight: theme.spacing(1),
+      // The words beside them say the same in less room.
+      [theme.breakpoints.down('sm')]: { display: 'none' },
+    },
+    lanes: { position: 'absolute', top: 0, height: '100%' },
+    line: { stroke: theme.palette.divider, strokeWidth: 1 },
+    dot: { fill: toneColor('busy', theme) },
+  }),
+  { name: 'StatefulAppsLanes' },
+);
+
+/** The lanes of a timeline as they pass one entry, whose dot is on one of them. The word beside it says the same. */
+function Lanes(props: { count: number; dot?: number }) {
+  const { count, dot } = props;
+  const classes = useLanesStyles();
+  const width = count * LANE_WIDTH;
+  const middle = (lane: number) => (lane + 0.5) * LANE_WIDTH;
+  return (
+    <span className={classes.root} style={{ width }} aria-hidden>
+      <svg className={classes.lanes} width={width}>
+        {Array.from({ length: count }, (_, lane) => (
+          <line
+            key={lane}
+            className={classes.line}
+            x1={middle(lane)}
+            x2={middle(lane)}
+            y1="0"
+            y2="100%"
+          />
+        ))}
+        {dot !== undefined && (
+          <circle className={classes.dot} cx={middle(dot)} cy="14" r={RADIUS} />
+        )}
+      </svg>
+    </span>
+  );
+}
+
+const useTimelineRowStyles = makeStyles(
   theme => ({
     time: {
       whiteSpace: 'nowrap',
@@ -25,41 +73,96 @@ const useStyles = makeStyles(
 );
 
 /** One entry of a timeline. */
-export const TimelineRow = memo(
-  (props: { row: TimelineRowModel; lanes: number }) => {
-    const { time, at, state, lane, about, what } = props.row;
-    const { lanes } = props;
-    const classes = useStyles();
-    const tones = useToneStyles();
-    return (
-      <tr>
-        <td className={classes.time}>
-          <time dateTime={at}>{time}</time>
-        </td>
-        <td className={classNames(state && [classes.band, tones[state.tone]])}>
-          {state && (
-            <span
-              className={classNames(classes.state, {
-                [classes.isNew]: state.isNew,
-              })}
-            >
-              {state.isNew && (
-                <ToneIcon tone={state.tone} className={classes.icon} />
-              )}
-              {state.word}
-            </span>
-          )}
-        </td>
-        <td className={classes.lane}>
-          <Lanes count={lanes} dot={lane} />
-          {about}
-        </td>
-        <td className={classes.what}>
-          <FactLine fact={what} asOf={at} />
-        </td>
-      </tr>
-    );
-  },
-);
+const TimelineRow = memo((props: { row: TimelineRowModel; lanes: number }) => {
+  const { time, at, state, lane, about, what } = props.row;
+  const { lanes } = props;
+  const classes = useTimelineRowStyles();
+  const tones = useToneStyles();
+  return (
+    <tr>
+      <td className={classes.time}>
+        <time dateTime={at}>{time}</time>
+      </td>
+      <td className={classNames(state && [classes.band, tones[state.tone]])}>
+        {state && (
+          <span
+            className={classNames(classes.state, {
+              [classes.isNew]: state.isNew,
+            })}
+          >
+            {state.isNew && (
+              <ToneIcon tone={state.tone} className={classes.icon} />
+            )}
+            {state.word}
+          </span>
+        )}
+      </td>
+      <td className={classes.lane}>
+        <Lanes count={lanes} dot={lane} />
+        {about}
+      </td>
+      <td className={classes.what}>
+        <FactLine fact={what} asOf={at} />
+      </td>
+    </tr>
+  );
+});
 
 TimelineRow.displayName = 'TimelineRow';
+
+const useTimelineTableStyles = makeStyles(
+  theme => ({
+    scroll: { overflowX: 'auto' },
+    table: {
+      width: '100%',
+      borderCollapse: 'collapse',
+      fontSize: '0.875rem',
+      lineHeight: 1.45,
+      '& th, & td': {
+        padding: theme.spacing(0.5, 1.5),
+        textAlign: 'left',
+        verticalAlign: 'top',
+      },
+      '& th': {
+        fontWeight: 600,
+        color: toneColor('quiet', theme),
+        whiteSpace: 'nowrap',
+      },
+    },
+  }),
+  { name: 'StatefulAppsTimelineTable' },
+);
+
+/** One axis from the newest entry down, with the verdict as a band and a lane for each thing that entries are about. */
+export function TimelineTable({ timeline }: { timeline: TimelineModel }) {
+  const classes = useTimelineTableStyles();
+  const t = useText();
+  const navigation = useFactNavigation();
+  return (
+    <div className={classes.scroll}>
+      <table
+        {...navigation}
+        className={classes.table}
+        aria-label={t('timeline.title')}
+      >
+        <thead>
+          <tr>
+            <th scope="col">{t('timeline.when')}</th>
+            <th scope="col">{t('timeline.state')}</th>
+            <th scope="col">{t('timeline.lane')}</th>
+            <th scope="col">{t('timeline.what')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {timeline.rows.map(({ key, ...row }) => (
+            <TimelineRow
+              key={key}
+              row={{ key, ...row }}
+              lanes={timeline.lanes}
+            />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

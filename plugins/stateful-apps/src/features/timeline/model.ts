@@ -1,15 +1,16 @@
 import {
+  AppRef,
   AppView,
+  escapeMarkdown,
   HealthState,
   TimelineEntry,
   TimelineLane,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
-import { createFact } from '../../viewModel/createFact';
-import { Fact, Tone } from '../../model/Fact';
-import { formatTime } from '../../viewModel/formatTime';
-import { stateAppearance } from '../../viewModel/stateLook';
+import { stateAppearance } from '../../model/appearance';
+import { createFact, Fact, Tone } from '../../model/Fact';
+import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 
 /** With more identities than this they share a lane: single ones could not be told apart. */
 const MOST_IDENTITIES = 8;
@@ -70,7 +71,7 @@ export function timelineModel(
 }
 
 /** What an entry says, with who did it. */
-export function entrySentence(
+function entrySentence(
   { sentence, initiator }: TimelineEntry,
   t: Translate,
 ): string {
@@ -78,7 +79,7 @@ export function entrySentence(
 }
 
 /** The identity that it is about, or else the word for its lane. */
-export function entrySubject(
+function entrySubject(
   setName: string,
   { lane, ordinal }: TimelineEntry,
   t: Translate,
@@ -123,4 +124,65 @@ function statesAt(
     states[index] = state;
   }
   return states;
+}
+
+/** A timeline as a document, the oldest first, as a post-mortem tells it. */
+export function timelineMarkdown(
+  app: AppRef,
+  entries: readonly TimelineEntry[],
+  t: Translate,
+): string {
+  const rows = entries.map(entry => {
+    const { at, state, was, evidence } = entry;
+    const about = entrySubject(app.name, entry, t);
+    const word = state && stateAppearance(state, t).word;
+    const change =
+      word && was && was !== state
+        ? t('timeline.markdown.change', {
+            was: stateAppearance(was, t).word,
+            state: word,
+          })
+        : word;
+    return [
+      utc(at),
+      about,
+      [change && `**${change}.** `, literal(entrySentence(entry, t))].join(''),
+      evidence
+        .map(({ object, field, value }) =>
+          literal(`${object} ${field}: ${value}`),
+        )
+        .join('; '),
+    ];
+  });
+  const head = [
+    t('timeline.markdown.whenUtc'),
+    t('timeline.lane'),
+    t('timeline.what'),
+    t('timeline.markdown.source'),
+  ];
+  const title = t('timeline.markdown.title', {
+    app: t('board.subtitle', { ...app }),
+  });
+  return [
+    `# ${literal(title)}`,
+    '',
+    t('timeline.markdown.note'),
+    '',
+    line(head),
+    line(head.map(() => '---')),
+    ...rows.reverse().map(line),
+    '',
+  ].join('\n');
+}
+
+function line(cells: string[]): string {
+  return `| ${cells.join(' | ')} |`;
+}
+
+function utc(instant: string): string {
+  return instant.replace('T', ' ').replace(/(\.\d+)?Z$/, '');
+}
+
+function literal(text: string): string {
+  return escapeMarkdown(visibleText(text));
 }

@@ -7,8 +7,7 @@ import { line } from 'd3-shape';
 import { KeyboardEvent, useId, useState } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { formatBytes } from '../../viewModel/formatBytes';
-import { formatTime } from '../../viewModel/formatTime';
+import { formatBytes, formatTime } from '../../model/format';
 import { axisMax, gapsOf, stepsWithData } from './chartModel';
 import { indexAfterKey, TimeAxis, timeScale } from './TimeAxis';
 

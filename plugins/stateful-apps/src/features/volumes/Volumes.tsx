@@ -1,14 +1,38 @@
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
-import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { FactList } from '../../components/FactList';
-import { LeftoverClaims } from '../../components/LeftoverClaims';
+import Typography from '@material-ui/core/Typography';
+import { AppView, ClaimView } from '@stateful-apps/backstage-plugin-common';
+import { FactList } from '../../components/FactLine';
 import { Section } from '../../components/Section';
+import { SmallTable } from '../../components/SmallTable';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Fact } from '../../model/Fact';
-import { retentionFacts, VolumeRow, volumeRows } from './model';
+import { claimRows, retentionFacts, VolumeRow, volumeRows } from './model';
+
+/** Claims of ordinals that no longer exist. */
+function LeftoverClaims(props: { claims: ClaimView[] }) {
+  const t = useText();
+  if (props.claims.length === 0) return null;
+  return (
+    <Section
+      title={t('board.leftovers.title')}
+      description={t('board.leftovers.description')}
+    >
+      <SmallTable
+        label={t('board.leftovers.title')}
+        columns={[
+          t('board.leftovers.claim'),
+          t('board.leftovers.phase'),
+          t('board.leftovers.size'),
+          t('board.leftovers.storageClass'),
+          t('board.leftovers.pinned'),
+        ]}
+        rows={claimRows(props.claims, t)}
+      />
+    </Section>
+  );
+}
 
 const COLUMNS = [
   'volume',

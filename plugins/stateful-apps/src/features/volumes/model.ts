@@ -1,12 +1,13 @@
 import {
   AppView,
+  ClaimView,
   IdentityView,
   VolumeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../translations/Translate';
-import { claimSize } from '../../model/format';
 import { Fact } from '../../model/Fact';
+import { claimSize } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { Translate } from '../../translations/Translate';
 import { volumeFacts } from '../board/model/volumes';
 
 /** One row of the Volumes table. */
@@ -105,4 +106,21 @@ export function retentionFacts(view: AppView, t: Translate): Fact[] {
       ],
     };
   });
+}
+
+/** Claims as rows of text: name, phase, size, class, where. */
+export function claimRows(
+  claims: ClaimView[],
+  t: Translate,
+): Array<{ key: string; cells: string[] }> {
+  return claims.map(claim => ({
+    key: claim.name,
+    cells: [
+      visibleText(claim.name),
+      claim.phase,
+      claimSize(claim, t) ?? '–',
+      visibleText(claim.storageClass ?? t('board.volumes.noClass')),
+      visibleText(claim.pinnedTo?.join(', ') || '–'),
+    ],
+  }));
 }

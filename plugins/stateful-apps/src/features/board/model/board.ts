@@ -2,18 +2,17 @@ import {
   AppView,
   HealthState,
   IdentityView,
+  isWorse,
 } from '@stateful-apps/backstage-plugin-common';
+import { stateAppearance } from '../../../model/appearance';
 import { Fact, Tone } from '../../../model/Fact';
-import { memberFacts } from './members';
-import { nameFacts } from '../../../viewModel/nameFacts';
-import { pageFacts } from './page';
-import { placeFacts } from './placement';
-import { podFacts } from './pod';
-import { seenAliveFacts } from '../../../viewModel/seenAliveFacts';
-import { stateAppearance } from '../../../viewModel/stateLook';
 import { StepModel, stepModel } from '../../../model/step';
+import { visibleSentence } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
-import { visibleSentence } from '../../../viewModel/visibleSentence';
+import { memberFacts, seenAliveFacts } from './members';
+import { pageFacts } from './page';
+import { nameFacts, placeFacts } from './placement';
+import { podFacts } from './pod';
 import { volumeFacts } from './volumes';
 
 /** The rows of the board, which are its columns once it is turned. */
@@ -123,4 +122,39 @@ function serversThatAnswered(view: AppView): Map<number, string> {
     if (seeing.has(ordinal)) answered.set(ordinal, name);
   }
   return answered;
+}
+
+/** What a turned board can be sorted by. */
+export type IdentityOrder = 'identity' | 'state' | BoardAspect;
+
+/** The identities in an order; equal ones stay in that of their ordinals. */
+export function sortIdentities(
+  identities: readonly IdentityModel[],
+  order: IdentityOrder,
+  descending: boolean,
+): IdentityModel[] {
+  const sign = descending ? -1 : 1;
+  return [...identities].sort(
+    (a, b) => sign * compare(a, b, order) || a.ordinal - b.ordinal,
+  );
+}
+
+function compare(
+  a: IdentityModel,
+  b: IdentityModel,
+  order: IdentityOrder,
+): number {
+  if (order === 'identity') return a.ordinal - b.ordinal;
+  if (order === 'state') {
+    // The worst first: what is asked for by sorting by state.
+    if (isWorse(a.state, b.state)) return -1;
+    return isWorse(b.state, a.state) ? 1 : 0;
+  }
+  return textOf(a, order).localeCompare(textOf(b, order), undefined, {
+    numeric: true,
+  });
+}
+
+function textOf(identity: IdentityModel, aspect: BoardAspect): string {
+  return (identity.cells[aspect] ?? []).map(({ text }) => text).join(' ');
 }

@@ -2,8 +2,8 @@ import {
   IdentityView,
   MemberView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Fact, Tone } from '../../../model/Fact';
-import { createFact } from '../../../viewModel/createFact';
+import { createFact, Fact, Tone } from '../../../model/Fact';
+import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
 /** What the Consul server of an identity is in raft and in gossip. */
@@ -115,4 +115,78 @@ function raftFact(member: MemberView, object: string, t: Translate): Fact {
 function gossipTone(gossip: MemberView['gossip']): Tone {
   if (gossip === 'failed') return 'bad';
   return gossip === 'unknown' ? 'unknown' : 'warn';
+}
+
+/** Which servers see the member of an identity alive; servers that were not asked are left out. */
+export function seenAliveFacts(
+  identity: IdentityView,
+  askedNames: ReadonlyMap<number, string>,
+  t: Translate,
+): Fact[] {
+  const { member } = identity;
+  const source = {
+    object: 'Consul',
+    field: 'GET /v1/agent/members of each server',
+    at: member?.probedAt,
+  };
+  if (!member?.seenAliveBy || askedNames.size === 0) {
+    return [
+      createFact('none', t('board.seenAlive.none'), source, {
+        tone: 'unknown',
+      }),
+    ];
+  }
+  const seeing = new Set(member.seenAliveBy);
+  const asked = [...askedNames];
+  const by = asked.filter(([ordinal]) => seeing.has(ordinal));
+  const notBy = asked.filter(([ordinal]) => !seeing.has(ordinal));
+  const names = (some: typeof asked) => some.map(([, name]) => name).join(', ');
+  const facts = [
+    createFact(
+      'seen',
+      t('board.seenAlive.summary', {
+        seen: String(by.length),
+        total: String(asked.length),
+      }),
+      source,
+      {
+        tone: notBy.length === 0 ? 'good' : 'warn',
+        detail: by.length
+          ? t('board.seenAlive.by', { names: names(by) })
+          : t('board.seenAlive.byNobody'),
+      },
+    ),
+  ];
+  if (notBy.length) {
+    const text = t('board.seenAlive.notBy', { names: names(notBy) });
+    facts.push(createFact('notSeen', text, source, { tone: 'quiet' }));
+  }
+  return facts;
+}
+
+/** Members as rows of text, in the order of the columns of `consul members`. */
+export function memberRows(
+  members: MemberView[],
+  t: Translate,
+): Array<{ key: string; cells: string[] }> {
+  return members.map(member => ({
+    key: `${member.name}/${member.nodeId ?? member.address ?? ''}`,
+    cells: [
+      visibleText(member.name),
+      visibleText(member.address ?? '–'),
+      t(`board.member.gossipState.${member.gossip}`),
+      t(`board.others.${member.role}`),
+      visibleText(member.build ?? '–'),
+      raftText(member, t),
+    ],
+  }));
+}
+
+function raftText(member: MemberView, t: Translate): string {
+  if (member.role === 'client') return '–';
+  const raft = t(`board.member.raft.${member.raft ?? 'unknown'}`);
+  if (member.voter === undefined) return raft;
+  return member.voter
+    ? t('board.member.voter', { raft })
+    : t('board.member.nonVoter', { raft });
 }

@@ -1,7 +1,6 @@
 import { IdentityView } from '@stateful-apps/backstage-plugin-common';
-import { Fact } from '../../../model/Fact';
-import { createFact } from '../../../viewModel/createFact';
-import { formatBytes } from '../../../viewModel/formatBytes';
+import { createFact, Fact } from '../../../model/Fact';
+import { formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 
 /** A server that wants a login first is well, as the assessment has it. */

@@ -4,8 +4,7 @@ import {
   PodView,
   ReplacementView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Fact, Tone } from '../../../model/Fact';
-import { createFact } from '../../../viewModel/createFact';
+import { createFact, Fact, Tone } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
 /** What the pod of an identity is doing. */

@@ -1,6 +1,5 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { Fact } from '../../../model/Fact';
-import { createFact } from '../../../viewModel/createFact';
+import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
 /** What the StatefulSet itself says, each with its label. */

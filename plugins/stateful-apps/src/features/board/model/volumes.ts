@@ -5,11 +5,9 @@ import {
   Survival,
   VolumeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { claimSize } from '../../../model/format';
-import { Fact, Tone } from '../../../model/Fact';
-import { createFact } from '../../../viewModel/createFact';
-import { formatBytes } from '../../../viewModel/formatBytes';
 import { survivalText } from '../../../model/appearance';
+import { createFact, Fact, Tone } from '../../../model/Fact';
+import { claimSize, formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 
 /** From this share on a full disk is near. */

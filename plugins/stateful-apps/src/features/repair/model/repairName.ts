@@ -1,6 +1,6 @@
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../../translations/Translate';
 import { visibleText } from '../../../model/text';
+import { Translate } from '../../../translations/Translate';
 
 /** As much of Consul's id of a server as tells two of them apart. */
 const SHORT_ID = 8;

@@ -1,10 +1,9 @@
 import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
-import { Translate } from '../../../translations/Translate';
 import { Tone } from '../../../model/Fact';
-import { formatTime } from '../../../viewModel/formatTime';
+import { formatTime } from '../../../model/format';
+import { visibleSentence, visibleText } from '../../../model/text';
+import { Translate } from '../../../translations/Translate';
 import { repairName } from './repairName';
-import { visibleSentence } from '../../../viewModel/visibleSentence';
-import { visibleText } from '../../../model/text';
 
 const STATES: Record<RepairState, Tone> = {
   running: 'busy',
