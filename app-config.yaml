@@ -1,20 +1,20 @@
-# What every way to run this workspace shares. `npm start` adds ports, database
-# and clusters in a file of its own. docs/configuration.md describes all of it.
+# Base configuration of this workspace. `npm start` adds ports, database and
+# clusters in a generated file. See docs/configuration.md for the plugin's keys.
 app:
   title: Stateful Apps
   baseUrl: http://localhost:3000
   listen:
     host: 127.0.0.1
     port: 3000
-  # Every plugin among packages/app's dependencies is part of the app.
+  # Load every plugin that packages/app depends on.
   packages: all
-  # Old assets are kept for browsers that outlive a deployment; there is none here.
+  # The cache serves the assets of earlier deployments, which a local run lacks.
   disableStaticFallbackCache: true
   extensions:
     - page:catalog:
         config:
           path: /
-    # Tabs of their own, and the card above all others on the overview.
+    # Show both as top-level tabs, and put the card first on the overview.
     - entity-content:stateful-apps:
         config:
           group: false
@@ -42,7 +42,7 @@ backend:
     methods: [GET, HEAD, PATCH, POST, PUT, DELETE]
     credentials: true
   logger:
-    # One line for each request would drown all others: members are asked every few seconds.
+    # Pods are probed every few seconds, so request logs would hide everything else.
     overrides:
       - matchers: { service: rootHttpRouter }
         level: warn
@@ -54,7 +54,7 @@ backend:
     client: better-sqlite3
     connection: ':memory:'
   actions:
-    # Templates, and assistants by MCP, may ask what these plugins offer.
+    # Expose the plugin's actions to templates and MCP clients.
     pluginSources: [stateful-apps]
 
 auth:
@@ -73,7 +73,7 @@ catalog:
   rules:
     - allow: [Component, System, Resource, Location]
   providers:
-    # Apps that the templates create have a page as soon as they run, without a git host.
+    # Add apps that templates create to the catalog, without a Git host.
     statefulApps:
       schedule:
         frequency: { seconds: 5 }
@@ -96,7 +96,7 @@ catalog:
 search:
   collators:
     catalog:
-      # The first index may be made before the catalog has anything, and search fails until the next one.
+      # Index often: if the first run finds an empty catalog, search fails until the next.
       schedule:
         frequency: { seconds: 30 }
         timeout: { minutes: 1 }

@@ -1,9 +1,9 @@
-# The apps of the practice cluster's first world.
+# Catalog entities for the sample apps of the practice cluster.
 apiVersion: backstage.io/v1alpha1
 kind: System
 metadata:
   name: course
-  description: Stateful apps to practise on
+  description: Sample stateful apps on the practice cluster
 spec:
   owner: guests
 ---
@@ -12,7 +12,7 @@ kind: Component
 metadata:
   name: web
   title: Web
-  description: nginx with two identities, each with pages of its own
+  description: Two nginx replicas, each with its own pages
   annotations:
     stateful-apps.io/statefulset: course/web
     backstage.io/kubernetes-namespace: course
@@ -28,7 +28,7 @@ kind: Component
 metadata:
   name: consul
   title: Consul
-  description: Three Consul servers without volumes; their data die with their containers
+  description: Three Consul servers without volumes; their data is lost with their containers
   annotations:
     stateful-apps.io/statefulset: course/consul
     backstage.io/kubernetes-namespace: course
@@ -44,7 +44,7 @@ kind: Component
 metadata:
   name: consul-persistent
   title: Consul with volumes
-  description: Three Consul servers with a claim each; their data outlive their pods
+  description: Three Consul servers with a PVC each; their data outlives their pods
   annotations:
     stateful-apps.io/statefulset: course/consul-persistent
     backstage.io/kubernetes-namespace: course

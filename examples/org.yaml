@@ -19,7 +19,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: maintainers
-  description: Those who look after this project
+  description: Maintainers of this project
 spec:
   type: team
   children: []

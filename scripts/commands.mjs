@@ -4,74 +4,78 @@ async function loadTier(tier) {
 }
 
 /**
- * What `node scripts/run.js` can do. `load` brings a module whose default
- * export takes the arguments and answers the exit code.
+ * The commands of `node scripts/run.js`. `load` imports a module whose default
+ * export takes the arguments and returns the exit code.
  */
 export const commands = new Map([
   [
     'start',
     {
-      summary: 'app, backend and practice cluster, for looking and developing',
+      summary:
+        'start the app, the backend and the practice cluster for development',
       load: () => import('./commands/start.mjs'),
     },
   ],
   [
     'practice-cluster',
     {
-      summary: 'the practice cluster alone, with a kubeconfig',
+      summary:
+        'start only the simulated practice cluster and write a kubeconfig',
       load: () => import('./commands/practiceCluster.mjs'),
     },
   ],
   [
     'serve',
     {
-      summary: 'the built app, its backend and a practice cluster, for tests',
+      summary: 'serve the built app with a practice cluster, for browser tests',
       load: () => import('./commands/serve.mjs'),
     },
   ],
   [
     'test',
     {
-      summary: 'types, lint, unit and integration tests, main browser flows',
+      summary:
+        'run type checks, lint, unit and integration tests, main browser flows',
       load: () => import('./commands/test.mjs'),
     },
   ],
   [
     'test:quick',
-    { summary: 'the pure unit tests', load: () => loadTier('quick') },
+    { summary: 'run the pure unit tests', load: () => loadTier('quick') },
   ],
   [
     'test:slow',
     {
-      summary: 'model checks, all scenarios and the remaining browser tests',
+      summary:
+        'run model checks, all scenarios and the remaining browser tests',
       load: () => loadTier('slow'),
     },
   ],
   [
     'test:cluster',
     {
-      summary: 'the API against the tools of a real cluster: --smoke or --full',
+      summary: 'test against a real cluster: --smoke or --full',
       load: () => import('./commands/testCluster.mjs'),
     },
   ],
   [
     'test:contract',
     {
-      summary: 'the practice cluster against recordings of a real one',
+      summary: 'compare the practice cluster with recordings of a real cluster',
       load: () => import('./commands/testContract.mjs'),
     },
   ],
   [
     'bench',
     {
-      summary: 'the benchmark of live status; with "backup", that of backups',
+      summary: 'benchmark live status, or backups with "backup"',
       load: () => import('./commands/bench.mjs'),
     },
   ],
   [
     'pack',
     {
-      summary: 'the published packages as files, for a Backstage of your own',
+      summary: 'pack the plugins as tarballs to install in your own Backstage',
       load: () => import('./commands/pack.mjs'),
     },
   ],

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Behind every npm script of the root. Needs nothing but Node.js and npm, and
-// is written so that Node.js versions far too old for the project can still
-// read it and say so.
+// Entry point of every root npm script. It needs only Node.js and npm, and uses
+// old syntax so that unsupported Node.js versions can still print the error
+// below.
 const version = process.versions.node;
 
 if (Number(version.split('.')[0]) < 18) {
@@ -9,6 +9,6 @@ if (Number(version.split('.')[0]) < 18) {
   process.stderr.write('Node.js ' + version + ' is too old: ' + advice + '\n');
   process.exitCode = 1;
 } else {
-  // Some of them could not even read a file that has an import() in it.
+  // A separate file, because old versions cannot parse import().
   require('./lib/importMain.js');
 }

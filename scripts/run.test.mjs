@@ -22,7 +22,7 @@ test('a taken port is one sentence on the screen, and a failure', async t => {
   const { status, stderr } = start({ args: [`--port=${port}`] });
   assert.match(
     stderr.trim(),
-    new RegExp(`^Port ${port} is taken by another program: .*\\.$`),
+    new RegExp(`^Port ${port} is already in use\\. .*\\.$`),
   );
   assert.equal(status, 1);
 });

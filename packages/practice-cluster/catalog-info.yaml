@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: practice-cluster
   title: 'practice-cluster'
-  description: 'A Kubernetes cluster to practise on: API server, controllers, kubelets, Consul and nginx, simulated in one process'
+  description: 'A simulated Kubernetes cluster in one process: API server, controllers, kubelets, Consul and nginx'
 spec:
   type: backstage-node-library
   lifecycle: experimental

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** How many tests passed, failed and were skipped. */
+/** The counts of a run without tests. */
 export const NONE = Object.freeze({ passed: 0, failed: 0, skipped: 0 });
 
 /** The sum of two counts. */
@@ -17,7 +17,10 @@ export function describeCounts({ passed, failed, skipped }) {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`;
 }
 
-/** From a report that jest wrote with `--json`. A file of tests that does not even load counts as one failed. */
+/**
+ * Counts a `jest --json` report. A test file that fails to load counts as one
+ * failed test.
+ */
 export function countJest(file) {
   const report = JSON.parse(readFileSync(file, 'utf8'));
   return {
@@ -27,7 +30,10 @@ export function countJest(file) {
   };
 }
 
-/** Names of the tests that jest left out, which tell why, each once with what it stands in. */
+/**
+ * The names of the skipped Jest tests, which state the reason. Tests in one
+ * outermost `describe` are listed once, under its name.
+ */
 export function skippedByJest(file) {
   const { testResults } = JSON.parse(readFileSync(file, 'utf8'));
   const titles = testResults
@@ -37,7 +43,7 @@ export function skippedByJest(file) {
   return [...new Set(titles)];
 }
 
-/** From a report of Playwright's `json` reporter. */
+/** Counts a report of Playwright's `json` reporter. */
 export function countPlaywright(file) {
   const { stats, errors } = JSON.parse(readFileSync(file, 'utf8'));
   return {
@@ -51,12 +57,18 @@ function specsOf({ specs = [], suites = [] }) {
   return [...specs, ...suites.flatMap(specsOf)];
 }
 
-/** The tests in a report of Playwright's `json` reporter, also where it only lists them. */
+/**
+ * The tests in a report of Playwright's `json` reporter, including a `--list`
+ * report.
+ */
 export function listPlaywright(file) {
   return specsOf(JSON.parse(readFileSync(file, 'utf8')));
 }
 
-/** Why Playwright left tests out, each reason once; a test that does not say why is named. */
+/**
+ * The distinct reasons for skipped Playwright tests. A test without a reason is
+ * listed by name.
+ */
 export function skippedByPlaywright(file) {
   const reasons = listPlaywright(file).flatMap(({ title, tests }) =>
     tests
@@ -69,7 +81,7 @@ export function skippedByPlaywright(file) {
   return [...new Set(reasons)];
 }
 
-/** From what Node.js' own test runner printed last with its `tap` reporter. */
+/** Counts the summary of the `node --test` TAP reporter. */
 export function countTap(text) {
   const number = name => {
     const [, digits] = new RegExp(`^# ${name} (\\d+)$`, 'm').exec(text) ?? [];
@@ -82,12 +94,15 @@ export function countTap(text) {
   };
 }
 
-/** Why that runner left tests out, each reason once; a test that does not say why is named. */
+/**
+ * The distinct reasons for skipped `node --test` tests. A test without a reason
+ * is listed by name.
+ */
 export function skippedByTap(text) {
   const skipped = /^ *(?:not )?ok \d+ - (.+?) # (?:SKIP|TODO) ?(.*)$/gm;
   const reasons = Array.from(
     text.matchAll(skipped),
-    // It escapes what has a meaning in its format.
+    // TAP escapes backslashes and `#`.
     ([, name, reason]) => (reason || name).replace(/\\([\\#])/g, '$1'),
   );
   return [...new Set(reasons)];

@@ -7,7 +7,8 @@ import { run } from '../lib/run.mjs';
 import { say } from '../lib/say.mjs';
 
 const NAMES = [
-  // It is what Playwright downloads, too, and builds no window for each test.
+  // Preferred: Playwright downloads this build too, and it opens no window per
+  // test.
   'chromium-headless-shell',
   'chromium',
   'chromium-browser',
@@ -22,9 +23,12 @@ const MAC_APPS = [
 const LIMIT_MS = 20_000;
 
 const INSTALL =
-  'install Chromium or Chrome (Debian: apt-get install chromium), or name one in PLAYWRIGHT_CHROMIUM';
+  'install Chromium or Chrome (Debian: apt-get install chromium), or set PLAYWRIGHT_CHROMIUM to its path';
 
-/** A file by this name may only ask for a snap, and a browser may lack its libraries. */
+/**
+ * Existing is not enough: the file may be a stub for a snap, or lack its shared
+ * libraries.
+ */
 function doesRun(file) {
   if (!existsSync(file)) return false;
   const { status } = spawnSync(file, ['--version'], {
@@ -41,8 +45,8 @@ function ofSystem() {
 }
 
 /**
- * A Chromium for the browser tests: what `PLAYWRIGHT_CHROMIUM` names, one of
- * the system's, or the one that Playwright downloads. Where none runs, why.
+ * Finds a Chromium for the browser tests: `PLAYWRIGHT_CHROMIUM`, then the
+ * system's, then Playwright's download. Returns a reason if none runs.
  */
 export async function findChromium() {
   const named = process.env.PLAYWRIGHT_CHROMIUM;
@@ -50,7 +54,7 @@ export async function findChromium() {
     return doesRun(named)
       ? { executable: named }
       : {
-          reason: `PLAYWRIGHT_CHROMIUM names ${named}, which is no program that runs here`,
+          reason: `PLAYWRIGHT_CHROMIUM is ${named}, which cannot be run`,
         };
   }
   const system = ofSystem();
@@ -59,20 +63,20 @@ export async function findChromium() {
   const { chromium } = require('@playwright/test');
   const executable = chromium.executablePath();
   if (!existsSync(executable)) {
-    say('no Chromium runs here; Playwright tries to download its own');
+    say('no working Chromium found; downloading one with Playwright');
     const { code } = await run('yarn', ['playwright', 'install', 'chromium'], {
       cwd: root,
       quiet: true,
     });
     if (code !== 0) {
       return {
-        reason: `no Chromium runs here and none could be downloaded; ${INSTALL}`,
+        reason: `no working Chromium was found and none could be downloaded; ${INSTALL}`,
       };
     }
   }
   return doesRun(executable)
     ? { executable }
     : {
-        reason: `the Chromium that Playwright downloaded does not run here; install the libraries that it needs (npx playwright install-deps chromium), or ${INSTALL}`,
+        reason: `the Chromium that Playwright downloaded does not run; install its libraries (npx playwright install-deps chromium), or ${INSTALL}`,
       };
 }

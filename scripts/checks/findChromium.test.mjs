@@ -41,7 +41,7 @@ test('the one that a person names is taken, or it says that it does not run', as
   assert.deepEqual(await findChromium(), { executable: named });
   writeProgram(named, 1);
   assert.deepEqual(await findChromium(), {
-    reason: `PLAYWRIGHT_CHROMIUM names ${named}, which is no program that runs here`,
+    reason: `PLAYWRIGHT_CHROMIUM is ${named}, which cannot be run`,
   });
 });
 

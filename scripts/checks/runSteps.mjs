@@ -22,10 +22,11 @@ async function execute(step) {
 }
 
 /**
- * Runs the steps of each `lane` one after the other, and the lanes beside each
- * other. A step waits for the one that it `needs`, which has to stand before it.
- * None that fails stops the rest. Answers `{ name, seconds, state, reason,
- * reasons, counts }` for each, in the order of `steps`.
+ * Runs the steps of each `lane` in order, and the lanes in parallel. A step
+ * waits for the step that it `needs`, which must be listed before it. A failure
+ * skips only the steps that need the failed one. Returns
+ * `{ name, seconds, state, reason, reasons, counts }` for each step, in the
+ * order of `steps`.
  */
 export function runSteps(steps, say) {
   const results = new Map();

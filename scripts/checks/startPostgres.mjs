@@ -14,7 +14,7 @@ import { freePort } from '../lib/ports.mjs';
 import { Problem } from '../lib/Problem.mjs';
 import { runQuietly } from '../lib/runQuietly.mjs';
 
-/** Where Debian has it, each version in a folder of its own. */
+/** Debian installs each version in a subfolder of this one. */
 const VERSIONS = '/usr/lib/postgresql';
 
 const LIMIT_MS = 60_000;
@@ -33,7 +33,7 @@ function identity() {
   return { uid: id('-u'), gid: id('-g') };
 }
 
-/** Makes the files of an empty server, whatever locales this machine has. */
+/** Creates an empty data directory, independent of the installed locales. */
 function initialize(initdb, data, options) {
   return runQuietly(
     initdb,
@@ -42,14 +42,14 @@ function initialize(initdb, data, options) {
       ...['--no-locale', '--encoding=UTF8'],
     ],
     options,
-    'PostgreSQL could not make the files of a server',
+    'PostgreSQL could not create its data directory',
   );
 }
 
 /**
- * Starts a PostgreSQL of its own, empty and on loopback, for tests that run on
- * each database that there is. Answers with what they are told by the
- * environment, and how it ends; `undefined` where none is installed.
+ * Starts an empty PostgreSQL on loopback, for tests that run on every supported
+ * database. Returns their environment variables and a `stop` function, or
+ * `undefined` if PostgreSQL is not installed.
  */
 export async function startPostgres() {
   const version = newestVersion();
@@ -57,7 +57,7 @@ export async function startPostgres() {
   const bin = name => join(VERSIONS, version, 'bin', name);
   const folder = mkdtempSync(join(tmpdir(), 'stateful-apps-postgres-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
-  // Also where a Ctrl-C ends the tests.
+  // Also cleans up after Ctrl-C.
   process.once('exit', remove);
   const user = identity();
   if (user.uid) chownSync(folder, user.uid, user.gid);
@@ -89,7 +89,7 @@ export async function startPostgres() {
     const failed = Date.now() > deadline || child.exitCode !== null;
     if (failed && !isStopping()) {
       throw new Problem(
-        'PostgreSQL did not start; npm test needs it to answer on loopback.',
+        'PostgreSQL did not start. The tests need it to accept connections on loopback.',
       );
     }
     await sleep(200);

@@ -78,7 +78,7 @@ async function unitTests(tier) {
       'test:unit',
       // Sized for two cores. Tests with servers often wait, so they get a third worker.
       `--maxWorkers=${isQuick ? 2 : 3}`,
-      // A worker that is started anew reads and compiles every module again.
+      // A restarted worker loads and compiles every module again.
       '--workerIdleMemoryLimit=1500M',
       '--json',
       `--outputFile=${file}`,
@@ -116,7 +116,10 @@ async function browserTests(tier) {
   };
 }
 
-/** What it prints is shown at its end, so that it is not taken for another's. */
+/**
+ * A check prints its output when it ends, so that parallel steps do not
+ * interleave.
+ */
 const check = (runner, name, args, needs) => ({
   name,
   lane: 'checks',

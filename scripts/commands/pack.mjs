@@ -12,14 +12,20 @@ function yarn(args, cwd = root) {
   return runQuietly('yarn', args, { cwd }, failure);
 }
 
-/** While yarn packs a package, its manifest is the one for publishing; a Ctrl-C must not leave it so. */
+/**
+ * Packing replaces each package.json with its published form. Restore them even
+ * after Ctrl-C.
+ */
 function keepManifests(packages) {
   process.once('exit', () =>
     packages.forEach(({ folder }) => restoreManifest(folder)),
   );
 }
 
-/** The published packages as files, for a Backstage that cannot take them from npm. */
+/**
+ * Packs the published packages as tarballs, for a Backstage that cannot install
+ * them from npm.
+ */
 export default async function pack(args) {
   readOptions(args, {});
   const packages = publishedPackages();
@@ -38,6 +44,6 @@ export default async function pack(args) {
     .map(({ manifest, file }) => `  ${file.padEnd(64)}${manifest.version}\n`)
     .join('');
   process.stdout.write(
-    `\n${packages.length} packages are in ${target}:\n\n${list}\ndocs/install.md says how your Backstage takes them.\n`,
+    `\nPacked ${packages.length} packages into ${target}:\n\n${list}\nTo install them in your Backstage, see docs/install.md.\n`,
   );
 }

@@ -10,7 +10,10 @@ import { SUBJECTS } from '../practice/parseFailure.mjs';
 import { startPracticeCluster } from '../stack/startPracticeCluster.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 
-/** The practice cluster alone, until somebody ends it; or something that fails in the one that runs. */
+/**
+ * Runs only the practice cluster until interrupted, or injects a failure into a
+ * running one.
+ */
 export default async function practiceCluster(args) {
   if (SUBJECTS.includes(args[0])) return makeFail(args);
   const { port: text, ...others } = readOptions(args, {
@@ -21,7 +24,7 @@ export default async function practiceCluster(args) {
   });
   const port = text === undefined ? await freePort() : readPort(text, '--port');
   await checkPorts('npm run practice-cluster --', { '--port': port });
-  // Each of several that run at once has its own, of no use once it has ended.
+  // One folder per port, so that several clusters can run at once.
   const folder = join(cache, 'practice-cluster', String(port));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   say('starting the practice cluster');

@@ -14,8 +14,8 @@ import { writeConfig } from '../stack/writeConfig.mjs';
 const LIMIT_MS = 280_000;
 
 /**
- * The built app, its backend and a practice cluster of their own, with a fresh
- * database, until somebody ends them. For the browser tests.
+ * Serves the built app, a backend with a fresh database and a practice cluster
+ * until interrupted. Used by the browser tests.
  */
 export default async function serve(args) {
   const options = readOptions(args, {
@@ -23,7 +23,9 @@ export default async function serve(args) {
     port: { type: 'string', default: '7117' },
   });
   if (!/^[a-z]+$/.test(options.name)) {
-    throw new Problem('--name is that of a folder: take small letters alone.');
+    throw new Problem(
+      '--name is used as a folder name. Use only lower-case letters.',
+    );
   }
   const port = readPort(options.port, '--port');
   await checkPorts('node scripts/run.js serve', { '--port': port });

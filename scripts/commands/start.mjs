@@ -27,9 +27,9 @@ async function bothAnswer({ appUrl, backendUrl }) {
     ]);
   } catch (cause) {
     throw new Problem(
-      `App and backend did not both answer within ${
+      `The app or the backend did not respond within ${
         LIMIT_MS / 60_000
-      } minutes; their lines above say why.`,
+      } minutes. See the output above.`,
       { cause },
     );
   }
@@ -37,10 +37,10 @@ async function bothAnswer({ appUrl, backendUrl }) {
 
 async function crashOf(backend) {
   await once(backend, 'crash');
-  throw new Problem('The backend could not start; its lines above say why.');
+  throw new Problem('The backend could not start. See the output above.');
 }
 
-/** App, backend and clusters, until somebody ends them. */
+/** Runs the app, the backend and the clusters until interrupted. */
 export default async function start(args) {
   const options = readOptions(args, {
     port: { type: 'string', default: '3000' },
@@ -55,7 +55,7 @@ export default async function start(args) {
     '--backend-port': backendPort,
   });
 
-  // Each of several that run at once from one clone has its own.
+  // One folder per backend port, so that several runs can share a checkout.
   const folder = join(cache, 'run', String(backendPort));
   const { clusters, programs } = options.kubeconfig
     ? await kubeconfigClusters(
@@ -64,7 +64,8 @@ export default async function start(args) {
     : await practiceClusters({
         folder,
         port: 0,
-        // The database remembers apps by the UIDs of their StatefulSets: another cluster has others.
+        // The database identifies apps by StatefulSet UID. A new seed gives
+        // each run new UIDs.
         options: [`--seed=${Date.now()}`],
       });
   const configFile = join(folder, 'app-config.local-clusters.yaml');
@@ -82,9 +83,10 @@ export default async function start(args) {
     'The app': startApp({ configFile }),
   });
   const crashed = crashOf(backend);
-  // Later crashes are for the developer to see; a change of the code mends them.
+  // A crash after startup is not fatal: the backend restarts on the next code
+  // change.
   crashed.catch(() => {});
-  // Nothing else is done here until it answers: both start meanwhile.
+  // This check blocks, so run it while the app and the backend are starting.
   const lack = whatDocsLack();
   if (lack) say(lack);
   try {

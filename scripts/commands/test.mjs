@@ -13,7 +13,7 @@ export function chooseSteps(all, { only, skip }) {
     const unknown = names.find(name => !known.includes(name));
     if (unknown === undefined) return names;
     throw new Problem(
-      `There is no step "${unknown}"; there are ${known.join(', ')}.`,
+      `Unknown step "${unknown}". Use one of: ${known.join(', ')}.`,
     );
   };
   const wanted = only === undefined ? known : namesIn(only);
@@ -23,7 +23,9 @@ export function chooseSteps(all, { only, skip }) {
   );
 }
 
-/** A failed step whose tests do not say so, as lint's, counts as one failed test. */
+/**
+ * A failed step without failed tests, such as lint, counts as one failed test.
+ */
 function countsOf({ state, counts = NONE }) {
   return state === 'failed' && counts.failed === 0
     ? { ...counts, failed: 1 }

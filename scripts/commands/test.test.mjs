@@ -24,6 +24,6 @@ test('--skip leaves all other steps', () => {
 test('a step that the tier lacks is refused with those that it has', () => {
   assert.throws(
     () => chosen('quick', { only: 'lint' }),
-    /no step "lint"; there are unit\./,
+    /Unknown step "lint"\. Use one of: unit\./,
   );
 });

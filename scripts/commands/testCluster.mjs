@@ -4,14 +4,17 @@ import { startPostgres } from '../checks/startPostgres.mjs';
 import { root } from '../lib/paths.mjs';
 import { runTypeScript } from '../lib/runTypeScript.mjs';
 
-/** Time to put nodes and storage right, and to take away what the run made in the cluster. */
+/**
+ * Time to restore nodes and storage, and to delete what the run created in the
+ * cluster.
+ */
 const PATIENCE_MS = 120_000;
 
-/** What the API says on a real cluster, against what the cluster's own tools say. */
+/** Compares the API with `kubectl` and the `consul` CLI on a real cluster. */
 export default async function testCluster(args) {
   const { executable } = await findChromium();
   if (executable) process.env.PLAYWRIGHT_CHROMIUM = executable;
-  // Two backends share it, in a full run alone.
+  // Only the full run has a stage in which two backends share a database.
   const postgres = args.includes('--full') ? await startPostgres() : undefined;
   Object.assign(process.env, postgres?.env);
   const code = await runTypeScript(

@@ -2,9 +2,8 @@ import { root } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
 
 /**
- * Tests that hold the practice cluster to what it stands in for: recordings of
- * a real cluster, the Kubernetes API with its own clients, and what our API
- * says of both.
+ * Tests that check the practice cluster against recordings of a real cluster,
+ * against Kubernetes clients, and through this plugin's API.
  */
 const TESTS = [
   'packages/practice-cluster/src/(scenarios|http)/',
@@ -12,7 +11,7 @@ const TESTS = [
   'plugins/stateful-apps-backend/src/apps/api.test.ts',
 ];
 
-/** The practice cluster against what was recorded from a real one, and against the APIs; arguments are Jest's. */
+/** Runs the contract tests. Arguments are passed to Jest. */
 export default async function testContract(args) {
   const { code } = await run(
     'yarn',

@@ -1,4 +1,7 @@
-/** Names that can stand in URLs and annotations, in the order of the contexts, each once. */
+/**
+ * A unique name for each context, in order, that is safe in URLs and
+ * annotations.
+ */
 export function clusterNames(contexts) {
   const taken = new Set();
   return contexts.map(context => {

@@ -3,7 +3,10 @@ import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { pluginInfo } from './pluginInfo.mjs';
 
-/** Time for a login in the browser. All requests wait for it, also for one that was abandoned. */
+/**
+ * Time for a browser login. All requests wait for it, even if the login was
+ * abandoned.
+ */
 const LOGIN_MS = 120_000;
 
 async function runPlugin(folder, exec, cluster) {
@@ -19,29 +22,29 @@ async function runPlugin(folder, exec, cluster) {
       KUBERNETES_EXEC_INFO: pluginInfo(folder, exec, cluster),
     },
   });
-  // Nobody would answer a prompt.
+  // Close stdin, so that a prompt fails instead of hanging.
   running.child.stdin.end();
   const { stdout } = await running.catch(({ stderr, code, killed }) => {
     if (killed)
-      throw new Error(`${command} did not end in ${LOGIN_MS / 1000} s`);
-    // The error's own message has the arguments, which may be secrets.
+      throw new Error(`${command} timed out after ${LOGIN_MS / 1000} s`);
+    // The original message includes the arguments, which may be secrets.
     throw new Error(stderr?.trim() || `${command} failed with ${code}`);
   });
   try {
     const { status } = JSON.parse(stdout);
     return { ...status, expires: Date.parse(status.expirationTimestamp) };
   } catch {
-    // That of the parser quotes what was printed.
+    // The parser's message would quote the output, which may be a secret.
     throw new Error(`${command} printed no ExecCredential`);
   }
 }
 
 /**
- * An authenticator for client-node that treats a credential plugin as kubectl
- * does: it runs once for all who wait, and what it gives is kept until that
- * expires or is refused. client-node's own may run it for each request.
+ * A client-node authenticator that runs a credential plugin as kubectl does:
+ * once for all waiting requests, caching the result until it expires or is
+ * rejected. client-node's own authenticator may run it for every request.
  *
- * @param folder - of the kubeconfig, to which its paths are relative.
+ * @param folder - the kubeconfig's folder, for relative paths.
  */
 export function credentialPlugin(folder, exec, cluster) {
   let kept;

@@ -85,7 +85,7 @@ test('a plugin that fails is named, without its arguments and what it printed', 
   for (const script of ['exit 3', 'echo planted', 'read code']) {
     const { ask } = await start(t, script);
     const answer = await ask();
-    assert.match(answer, /gives no credential: \.\/login /);
+    assert.match(answer, /Cannot get a credential for .*: \.\/login /);
     assert.doesNotMatch(answer, /planted/);
   }
 });

@@ -1,7 +1,7 @@
 /**
- * The groups, uid and extras with which a user of a kubeconfig acts as somebody
- * else. client-node sends the name and nothing else of them. Without a name
- * they count for nothing, as for kubectl.
+ * Headers for the impersonated groups, UID and extras of a kubeconfig user.
+ * client-node sends only the user name. As in kubectl, they are ignored without
+ * that name.
  */
 export function impersonationHeaders(user) {
   if (!user?.as) return {};

@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto';
 
-/** What makes one connection another: whom it trusts and who shows itself. */
+/**
+ * The TLS options that distinguish connections: the trusted CA and the client
+ * identity.
+ */
 const TLS_OPTIONS = [
   'ca',
   'cert',
@@ -20,14 +23,14 @@ function keyOf(options) {
 }
 
 /**
- * client-node makes an agent for each request, so that no connection would be
- * used twice. Here the first one stays, until certificates change; what the old
- * ones opened ends with them.
+ * client-node creates an agent per request, so no connection would be reused.
+ * This keeps the first agent until the certificates change, and then closes its
+ * connections.
  */
 export function keptAgents() {
   let kept;
   return {
-    /** The agent for options as client-node has filled them. */
+    /** Returns the agent for options that client-node has filled in. */
     get(options) {
       const key = keyOf(options);
       if (kept?.key !== key) {

@@ -33,7 +33,10 @@ function tokenFromFile(folder, files) {
   };
 }
 
-/** What client-node makes of a kubeconfig, and token files, which it leaves out. */
+/**
+ * Loads a kubeconfig with client-node and adds support for `tokenFile`, which
+ * it ignores.
+ */
 function readKubeConfig(source, folder) {
   const tokenFiles = new Map();
   const users = (source.users ?? []).map(({ name, user }) => {
@@ -54,19 +57,19 @@ function readContext(file, source, context) {
   kubeConfig.setCurrentContext(context);
   const cluster = kubeConfig.getCurrentCluster();
   if (!cluster) return undefined;
-  // client-node wants to be told that plain HTTP is meant.
+  // client-node allows plain HTTP only with this flag.
   if (cluster.server.startsWith('http:')) cluster.skipTLSVerify = true;
   const current = kubeConfig.getCurrentUser();
   const described = source.clusters.find(({ name }) => name === cluster.name);
   const plugin =
     current?.exec && credentialPlugin(folder, current.exec, described.cluster);
   if (plugin) {
-    // client-node's own authenticators come first.
+    // Otherwise client-node's own exec authenticator would take precedence.
     delete current.exec;
     kubeConfig.addAuthenticator(plugin);
   }
   if (!current) {
-    // Without any user it would leave out the cluster's certificate, too.
+    // Without a user, client-node would also omit the cluster's CA.
     kubeConfig.users = [...kubeConfig.users, { name: '' }];
     kubeConfig.getCurrentContextObject().user = '';
   }
@@ -76,9 +79,9 @@ function readContext(file, source, context) {
 }
 
 /**
- * All contexts of a kubeconfig, each with what connects to it as the context
- * says. A context whose cluster the file does not describe is left out and
- * told to `onLeftOut`, in one sentence; at least one must remain.
+ * Loads every context of a kubeconfig with its connection settings. A context
+ * whose cluster is not defined is skipped and reported to `onLeftOut`. At least
+ * one context must remain.
  */
 export function loadContexts(file, onLeftOut) {
   const text = readText(file);
@@ -93,13 +96,13 @@ export function loadContexts(file, onLeftOut) {
       const found = readContext(file, source, context);
       if (found) return [{ context, name: names[i], ...found }];
       onLeftOut(
-        `context "${context}" is left out: ${file} does not describe its cluster`,
+        `skipping context "${context}": ${file} does not define its cluster`,
       );
       return [];
     });
     if (read.length > 0) return read;
     throw new Problem(
-      `The kubeconfig ${file} describes the cluster of none of its contexts.`,
+      `No context in the kubeconfig ${file} refers to a defined cluster.`,
     );
   } catch (cause) {
     if (cause instanceof Problem) throw cause;

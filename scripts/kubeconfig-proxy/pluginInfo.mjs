@@ -4,7 +4,10 @@ import { resolve } from 'node:path';
 /** The extension of a cluster that is meant for credential plugins. */
 const EXTENSION = 'client.authentication.k8s.io/exec';
 
-/** A cluster as plugins are told of it: all but its files and extensions, under the kubeconfig's own names. */
+/**
+ * The cluster as passed to a credential plugin: the kubeconfig's fields, with
+ * the CA file inlined and only the exec extension.
+ */
 function clusterInfo(folder, cluster) {
   const {
     extensions,
@@ -21,9 +24,10 @@ function clusterInfo(folder, cluster) {
 }
 
 /**
- * What kubectl tells a credential plugin in `KUBERNETES_EXEC_INFO`.
+ * The value of `KUBERNETES_EXEC_INFO` that kubectl passes to a credential
+ * plugin.
  *
- * @param folder - of the kubeconfig, to which its paths are relative.
+ * @param folder - the kubeconfig's folder, for relative paths.
  */
 export function pluginInfo(
   folder,

@@ -13,7 +13,7 @@ const DROPPED_ANSWER_HEADERS = new Set([
   'transfer-encoding',
 ]);
 
-/** Faults of a certificate that no other authority would mend. */
+/** Certificate errors that a different CA would not fix. */
 const OWN_FAULTS = new Set([
   'CERT_HAS_EXPIRED',
   'ERR_TLS_CERT_ALTNAME_INVALID',
@@ -21,15 +21,15 @@ const OWN_FAULTS = new Set([
 
 const digest = text => createHash('sha256').update(text).digest();
 
-function bears(request, token) {
+function hasToken(request, token) {
   const given = request.headers.authorization ?? '';
   return timingSafeEqual(digest(given), digest(`Bearer ${token}`));
 }
 
-/** What the caller may do, by the token that it bears; `undefined` for none. */
+/** The caller's role, by its token, or `undefined` for an unknown token. */
 function roleOf(request, tokens) {
-  if (bears(request, tokens.probe)) return 'probe';
-  return bears(request, tokens.read) ? 'read' : undefined;
+  if (hasToken(request, tokens.probe)) return 'probe';
+  return hasToken(request, tokens.read) ? 'read' : undefined;
 }
 
 function refuse(response, code, reason, message) {
@@ -47,7 +47,7 @@ function refuse(response, code, reason, message) {
   );
 }
 
-/** Why the API server gave no answer. */
+/** Explains why the API server did not respond. */
 function whyNoAnswer({ context, server }, { socket }, { code, message }) {
   // A socket keeps the code of the error for which it refused a certificate.
   const isUntrusted = Boolean(code) && socket?.authorizationError === code;
@@ -114,15 +114,15 @@ function forwardOrRefuse(target, request, response, isRepeat = false) {
       response,
       401,
       'Unauthorized',
-      `The kubeconfig's context "${target.context.context}" gives no credential: ${error.message}`,
+      `Cannot get a credential for the kubeconfig context "${target.context.context}": ${error.message}`,
     ),
   );
 }
 
 /**
- * A loopback server in front of one context. Who bears `tokens.read` may read
- * objects with the context's rights, who bears `tokens.probe` may ask members
- * as well; nobody can write. Answers its URL.
+ * Starts a read-only loopback proxy for one context and returns its URL.
+ * `tokens.read` reads objects with the context's permissions. `tokens.probe`
+ * can also query pods.
  */
 export function startProxy(context, tokens) {
   const target = { context, agents: keptAgents() };
@@ -150,7 +150,7 @@ export function startProxy(context, tokens) {
   });
   server.on('upgrade', (_, socket) => {
     const sentence =
-      'This proxy only reads: commands and connections into containers are not offered.';
+      'This proxy is read-only: exec, attach and port-forward are not allowed.';
     socket.end(
       `HTTP/1.1 405 Method Not Allowed\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: ${sentence.length}\r\n\r\n${sentence}`,
     );

@@ -250,7 +250,7 @@ test('writes and Secrets are refused with a sentence, and never reach the cluste
     method: 'DELETE',
   });
   assert.equal(write.status, 405);
-  assert.match((await write.json()).message, /DELETE is refused/);
+  assert.match((await write.json()).message, /DELETE is not allowed/);
   assert.equal((await ask('token', '/api/v1/secrets')).status, 405);
   assert.equal(seen.length, 0);
 });
@@ -289,7 +289,10 @@ test('a connection into a container is refused', async () => {
   const [response] = await once(request, 'response');
   assert.equal(response.statusCode, 405);
   response.setEncoding('utf8');
-  assert.match((await response.toArray()).join(''), /not offered/);
+  assert.match(
+    (await response.toArray()).join(''),
+    /exec, attach and port-forward are not allowed/,
+  );
   assert.equal(seen.length, 0);
 });
 
@@ -317,7 +320,7 @@ test('what cannot be reached or authenticated says so', async () => {
   assert.equal(broken.status, 401);
   assert.match(
     (await broken.json()).message,
-    /"broken" gives no credential: .*no-such-program-anywhere/,
+    /Cannot get a credential for .* "broken": .*no-such-program-anywhere/,
   );
 });
 
@@ -328,7 +331,7 @@ test('a file that is no kubeconfig is refused in one sentence', () => {
     ['kind: Config', /has no contexts/],
     [
       'contexts: [{name: a, context: {cluster: lost, user: u}}]',
-      /describes the cluster of none of its contexts/,
+      /No context in .* refers to a defined cluster/,
     ],
   ]) {
     writeFileSync(file, text);
@@ -359,5 +362,5 @@ clusters: [{name: here, cluster: {server: 'http://127.0.0.1:1'}}]
     contexts.map(({ context }) => context),
     ['kept'],
   );
-  assert.match(said.join(), /^context "stale" is left out: .* its cluster$/);
+  assert.match(said.join(), /^skipping context "stale": .* its cluster$/);
 });

@@ -1,68 +1,73 @@
 const CORE = '/api/v1';
 const NAMESPACED = `${CORE}/namespaces/[^/]+`;
 
-/** Reads by which more than reading could be done, or which Backstage has no use for. */
+/**
+ * GET requests that allow more than reading, or that Backstage does not need.
+ */
 const REFUSED_PATHS = [
   [
     new RegExp(
       `^${NAMESPACED}/pods/[^/]+/(exec|attach|portforward|ephemeralcontainers)(/|$)`,
     ),
-    'commands and connections into containers are not offered',
+    'exec, attach and port-forward are not allowed',
   ],
   [
     new RegExp(
       `^(${CORE}|${NAMESPACED})(/watch)?(/namespaces/[^/]+)?/secrets(/|$)`,
     ),
-    'Secrets are not read',
+    'Secrets are not allowed',
   ],
   [
     new RegExp(`^${NAMESPACED}/services/[^/]+/proxy(/|$)`),
-    'Services are not asked',
+    'services/proxy is not allowed',
   ],
   [
     new RegExp(`^${CORE}/nodes/[^/]+/proxy(?!/stats/summary$)`),
-    'of a kubelet only stats/summary is read',
+    'only stats/summary of a kubelet is allowed',
   ],
 ];
 
-/** Whatever goes through the API server to a pod or a kubelet. */
+/** Requests that the API server proxies to a pod or a kubelet. */
 const PROXIED = new RegExp(
   `^(${NAMESPACED}/pods|${CORE}/nodes)/[^/]+/proxy(/|$)`,
 );
 
-/** What members are asked, and nothing else of theirs: a web server's page, and of Consul no keys and no values. */
+/**
+ * The proxied requests that probes need: kubelet stats, a web server's page and
+ * Consul's status, but no keys or values.
+ */
 const ASKED = new RegExp(
   `^${CORE}/nodes/[^/]+/proxy/stats/summary$|^${NAMESPACED}/pods/[^/]+/proxy/(v1/(status/(leader|peers)|agent/(members|self)|operator/(raft/configuration|autopilot/(health|configuration))))?$`,
 );
 
 /**
- * Why a request is refused, in one sentence; `undefined` when it is passed on.
- * Only the role `probe`, which is the gateway's alone, gets through to members.
+ * Returns why a request is refused, or `undefined` to forward it. Only the
+ * gateway's role, `probe`, can reach pods and kubelets.
  *
  * @param {{ role: 'read' | 'probe', method: string, pathname: string }} request
  */
 export function whyRefused({ role, method, pathname }) {
   if (method !== 'GET' && method !== 'HEAD') {
-    return `This proxy only reads: ${method} is refused, so that nothing in the cluster is changed.`;
+    return `This proxy is read-only: ${method} is not allowed.`;
   }
   let path;
   try {
     path = decodeURIComponent(pathname);
   } catch {
-    return 'This proxy only reads: the path is not well-formed.';
+    return 'This proxy is read-only: the path is malformed.';
   }
   if (/(^|\/)\.\.?(\/|$)|\/\/|[\\%]/.test(path)) {
-    return 'This proxy only reads: the path is not in its normal form.';
+    return 'This proxy is read-only: the path is not normalized.';
   }
   for (const [pattern, reason] of REFUSED_PATHS) {
-    if (pattern.test(path)) return `This proxy only reads: ${reason}.`;
+    if (pattern.test(path)) return `This proxy is read-only: ${reason}.`;
   }
   if (PROXIED.test(path)) {
     if (role !== 'probe') {
-      return 'This proxy only reads: members are asked by the gateway of stateful apps alone.';
+      return 'This proxy is read-only: only the gateway of stateful apps can query pods and kubelets.';
     }
     if (!ASKED.test(path)) {
-      return 'This proxy only reads: of members only their state and their page are asked.';
+      return 'This proxy is read-only: only the status endpoints and the index page of a pod are allowed.';
     }
   }
   return undefined;

@@ -24,7 +24,7 @@ test('every write is refused with a sentence that names it', () => {
   for (const method of ['POST', 'PUT', 'PATCH', 'DELETE', 'CONNECT']) {
     assert.match(
       ask('/api/v1/pods', method),
-      new RegExp(`${method} is refused`),
+      new RegExp(`${method} is not allowed`),
     );
   }
 });
@@ -33,7 +33,7 @@ test('ways into containers are refused', () => {
   for (const way of ['exec', 'attach', 'portforward']) {
     assert.match(
       ask(`/api/v1/namespaces/course/pods/consul-0/${way}`),
-      /connections into containers/,
+      /exec, attach and port-forward are not allowed/,
     );
   }
 });
@@ -47,7 +47,7 @@ test('Secrets are refused in every spelling of their path', () => {
     '/api/v1/watch/namespaces/course/secrets',
     '/api/v1/namespaces/course/%73ecrets',
   ]) {
-    assert.match(ask(path), /Secrets are not read/, path);
+    assert.match(ask(path), /Secrets are not allowed/, path);
   }
 });
 
@@ -57,7 +57,7 @@ test('kubelets and Services are no way around', () => {
   }
   assert.match(
     ask('/api/v1/namespaces/course/services/consul/proxy/v1/kv/x'),
-    /Services are not asked/,
+    /services\/proxy is not allowed/,
   );
 });
 
@@ -70,7 +70,7 @@ test('a path that is not in its normal form is refused', () => {
     '/api/v1/%zz',
     '/api\\v1\\secrets',
   ]) {
-    assert.match(ask(path), /This proxy only reads/, path);
+    assert.match(ask(path), /This proxy is read-only/, path);
   }
 });
 
@@ -85,6 +85,6 @@ test('members are for the gateway, and it asks them for nothing but their state 
     assert.match(ask(path, 'GET', 'read'), /gateway of stateful apps/, path);
   }
   for (const path of ['/v1/kv/', '/v1/kv/secret', '/v1/snapshot', '/admin']) {
-    assert.match(ask(member + path), /only their state/, path);
+    assert.match(ask(member + path), /only the status endpoints/, path);
   }
 });

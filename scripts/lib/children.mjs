@@ -2,13 +2,18 @@ import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { whenParentEnds } from './whenParentEnds.mjs';
 
-/** Time for programs to end by themselves before they are killed. */
+/** Grace period between SIGTERM and SIGKILL. */
 const PATIENCE_MS = 8_000;
 
-/** Then nothing but zombies is left: some containers have nobody who takes those away. */
+/**
+ * After this long, only zombies remain. Some containers have no init process to
+ * reap them.
+ */
 const KILLED_MS = 1_000;
 
-/** Every program that runs, each the head of a process group of its own, and how long it may take to end. */
+/**
+ * Each running child, which leads its own process group, with its grace period.
+ */
 const running = new Map();
 let watched = false;
 let stopping = false;
@@ -22,14 +27,17 @@ function signalGroup(child, signal) {
   }
 }
 
-/** How long a program's group may take to end. What a program has left behind gets no more than others. */
+/**
+ * The grace period of a child's group. Once the child has exited, its leftovers
+ * get at most the default.
+ */
 function patienceWith(child) {
   const patience = running.get(child) ?? PATIENCE_MS;
   const hasEnded = child.exitCode !== null || child.signalCode !== null;
   return hasEnded ? Math.min(patience, PATIENCE_MS) : patience;
 }
 
-/** Ends one program with everything that it started. */
+/** Stops a child and its process group. */
 export async function stopChild(child) {
   const asked = Date.now();
   signalGroup(child, 'SIGTERM');
@@ -43,7 +51,10 @@ export async function stopChild(child) {
   running.delete(child);
 }
 
-/** Ends all programs with everything that they started, also those that are started meanwhile. */
+/**
+ * Stops all children and their process groups, including any that start
+ * meanwhile.
+ */
 export async function stopAll() {
   while (running.size > 0) {
     await Promise.all([...running.keys()].map(stopChild));
@@ -67,7 +78,7 @@ function watchForTheEnd() {
   process.on('SIGINT', () => end(130));
   process.on('SIGTERM', () => end(143));
   process.on('SIGHUP', () => end(129));
-  // Nobody reads what we print any more, as after a Ctrl-C that ended `tee` first.
+  // The output pipe was closed, for example because Ctrl-C stopped `tee` first.
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', () => end(141));
   }
@@ -75,9 +86,9 @@ function watchForTheEnd() {
 }
 
 /**
- * Starts a program in a process group of its own, so that it can be ended with
- * everything that it started, however this process ends. `patienceMs` is for
- * one that has much to put in order before it ends.
+ * Starts a program in its own process group, so that it and its descendants are
+ * stopped however this process exits. `patienceMs` extends the grace period for
+ * a program with a long cleanup.
  */
 export function startChild(
   command,
@@ -92,7 +103,7 @@ export function startChild(
   });
   if (child.pid !== undefined) running.set(child, patienceMs);
   child.on('exit', () => {
-    // What the program leaves running in its group is ended with it.
+    // Stop whatever the program left running in its group.
     if (!stopping) stopChild(child);
   });
   return child;

@@ -1,6 +1,8 @@
 import { root } from './paths.mjs';
 
-/** Where errors of the system name the file that they are about: in npm's own lines, and in the words of Node.js. */
+/**
+ * Patterns for the path in a system error, in the formats of npm and Node.js.
+ */
 const PATHS = [
   /^npm \S+ path (.+)$/m,
   /(?:ENOSPC|EDQUOT|EACCES|EPERM|EROFS): .*?'(.+?)'/,
@@ -14,16 +16,20 @@ function findPath(output) {
   return root;
 }
 
-/** Yarn's crash where an answer comes while its question is asked again (yarnpkg/berry#7245). */
+/**
+ * Yarn crashes if a response arrives while it retries the request
+ * (yarnpkg/berry#7245).
+ */
 export const YARN_CRASH = /^Error: The `onCancel` handler was attached/m;
 
-/** What errors look like, and what they say of the path that they are about. */
+/** Error patterns, each with an explanation that takes the affected path. */
 const CAUSES = [
-  // The first one: above it stands a line of yarn's code, with the names of other errors.
+  // Must be first: the crash prints a line of yarn's source that contains other
+  // error codes.
   [
     YARN_CRASH,
     () =>
-      'yarn has crashed while it fetched them, which late answers and some versions of Node.js bring about; try again, with Node.js 24.19 if you have another',
+      'yarn crashed while fetching them, which happens with a slow registry and some versions of Node.js; try again, with Node.js 24.19 if you use another version',
   ],
   [
     /ENOSPC|no space left on device/i,
@@ -31,11 +37,11 @@ const CAUSES = [
   ],
   [
     /EDQUOT|disk quota exceeded/i,
-    path => `your disk quota is used up where ${path} is`,
+    path => `your disk quota is exceeded in ${path}`,
   ],
   [
     /EACCES|EPERM|EROFS|permission denied|read-only file system/i,
-    path => `${path} may not be written to`,
+    path => `${path} is not writable`,
   ],
   [
     /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|ERR_SOCKET|network request failed|RequestError|socket hang up/i,
@@ -45,25 +51,24 @@ const CAUSES = [
   [
     /YN0028|lockfile would have been modified/i,
     () =>
-      'yarn.lock does not fit the package.json files; run "yarn install" and commit yarn.lock',
+      'yarn.lock does not match the package.json files; run "yarn install" and commit yarn.lock',
   ],
   [
     /YN0041|YN0033/,
     () =>
-      'the npm registry asks for a token, and yarn reads none from npm settings; set YARN_NPM_AUTH_TOKEN to it, and YARN_NPM_ALWAYS_AUTH=true',
+      'the npm registry requires a token, and yarn does not read it from your npm settings; set YARN_NPM_AUTH_TOKEN and YARN_NPM_ALWAYS_AUTH=true',
   ],
   [
     /E401|E403/,
     () =>
-      'the npm registry refuses the credentials; check the token in your npm settings (npm config list)',
+      'the npm registry rejected the credentials; check the token in your npm settings (npm config list)',
   ],
-  [
-    /E404|YN0035/,
-    () => 'the npm registry that npm is set to use lacks a package',
-  ],
+  [/E404|YN0035/, () => 'the configured npm registry lacks a package'],
 ];
 
-/** The cause that an error of the system has, as one clause; `undefined` for what is no such error. */
+/**
+ * The cause of a system error as a clause, or `undefined` for any other error.
+ */
 export function explainSystemError(error) {
   if (typeof error?.syscall !== 'string') return undefined;
   const cause = CAUSES.find(([pattern]) => pattern.test(error.code));
@@ -71,13 +76,13 @@ export function explainSystemError(error) {
 }
 
 /**
- * The cause of a failed fetch or install as one clause, read from what the
- * program printed. Its last line where none of the known causes is in it.
+ * The cause of a failed fetch or install as a clause, from the program's
+ * output. Falls back to the last line of the output.
  */
 export function explainFailure(output) {
   for (const [pattern, explain] of CAUSES) {
     if (pattern.test(output)) return explain(findPath(output));
   }
   const lines = output.split('\n').filter(line => line.trim() !== '');
-  return lines.at(-1)?.trim() ?? 'it said nothing';
+  return lines.at(-1)?.trim() ?? 'there was no output';
 }

@@ -12,22 +12,25 @@ for (const [output, expected] of [
   ],
   [
     "yarn.js:141\nif(e.code==='ENOTFOUND'||e.code==='EACCES')throw e\n\nError: The `onCancel` handler was attached after the promise settled.\n    at c (yarn.js:141:21119)\n\nNode.js v24.19.0",
-    /^yarn has crashed .* Node\.js 24\.19/,
+    /^yarn crashed .* Node\.js 24\.19/,
   ],
-  ['YN0028: The lockfile would have been modified', /yarn\.lock does not fit/],
+  [
+    'YN0028: The lockfile would have been modified',
+    /yarn\.lock does not match/,
+  ],
   ['npm error code E404', /lacks a package/],
   [
     'npm error code EACCES\nnpm error path /home/her/.npm/tmp\nnpm error errno -13',
-    /^\/home\/her\/\.npm\/tmp may not be written to$/,
+    /^\/home\/her\/\.npm\/tmp is not writable$/,
   ],
   [
     "➤ YN0001: │ Error: EROFS: read-only file system, mkdir '/home/her/.yarn'",
-    /^\/home\/her\/\.yarn may not be written to$/,
+    /^\/home\/her\/\.yarn is not writable$/,
   ],
   ['npm error code E401', /npm config list/],
   ['YN0041: Invalid authentication', /YARN_NPM_AUTH_TOKEN/],
   ['first\nsomething unheard of\n\n', /^something unheard of$/],
-  ['', /^it said nothing$/],
+  ['', /^there was no output$/],
 ]) {
   test(`"${output.split('\n')[0].slice(0, 40)}" is explained`, () => {
     assert.match(explainFailure(output), expected);
@@ -35,22 +38,16 @@ for (const [output, expected] of [
 }
 
 test('what names no path is about the checkout', () => {
-  assert.equal(
-    explainFailure('permission denied'),
-    `${root} may not be written to`,
-  );
+  assert.equal(explainFailure('permission denied'), `${root} is not writable`);
 });
 
 test('an error of the system is one clause; any other is none', () => {
   const refused = code =>
     Object.assign(new Error(code), { code, syscall: 'mkdir' });
-  assert.match(explainSystemError(refused('EROFS')), /may not be written to/);
+  assert.match(explainSystemError(refused('EROFS')), /is not writable/);
   const elsewhere = Object.assign(refused('EACCES'), { path: '/elsewhere' });
-  assert.equal(
-    explainSystemError(elsewhere),
-    '/elsewhere may not be written to',
-  );
-  assert.match(explainSystemError(refused('EDQUOT')), /quota is used up/);
+  assert.equal(explainSystemError(elsewhere), '/elsewhere is not writable');
+  assert.match(explainSystemError(refused('EDQUOT')), /quota is exceeded/);
   assert.match(explainSystemError(refused('ENOSPC')), /no space left/);
   assert.equal(explainSystemError(new TypeError('EACCES')), undefined);
   assert.throws(

@@ -16,7 +16,7 @@ export async function fetchTool(name, version) {
   if (existsSync(join(folder, 'package.json'))) return folder;
   say(`fetching ${name} ${version} through npm`);
   const fresh = `${home}.${process.pid}`;
-  // Whatever comes in between, a Ctrl-C as well.
+  // Removes a partial download, even after Ctrl-C.
   process.once('exit', () => rmSync(fresh, { recursive: true, force: true }));
   mkdirSync(fresh, { recursive: true });
   const { code, output } = await npm([

@@ -36,6 +36,6 @@ test('each system gets its own Node.js, and one without any is told what to do',
   assert.throws(() => nodePackageFor(on('22.11.0', 'freebsd')), {
     name: 'Problem',
     message:
-      'Node.js 22.11.0 does not fit and none can be fetched for freebsd on x64: install Node.js 24.19.0 and try again.',
+      'Node.js 22.11.0 is not supported, and no other version can be fetched for freebsd on x64. Install Node.js 24.19.0 and try again.',
   });
 });

@@ -37,9 +37,12 @@ function hashOfManifests() {
   return hash.digest('hex');
 }
 
-/** Installs the packages when they are missing or what they are made from has changed. */
+/**
+ * Installs the packages if they are missing, or if a manifest or the lockfile
+ * has changed.
+ */
 export async function install() {
-  // An `npm run pack` that was killed has left those for publishing.
+  // A killed `npm run pack` leaves the published form of package.json behind.
   for (const file of manifests()) restoreManifest(dirname(join(root, file)));
   const mark = join(cache, 'installed');
   const hash = hashOfManifests();

@@ -14,15 +14,15 @@ function findCommand(name) {
   const known = [...commands].map(
     ([each, { summary }]) => `  ${each.padEnd(18)}${summary}`,
   );
-  const question = name ? `There is no command "${name}".` : 'Which command?';
-  throw new Problem(`${question} There are:\n${known.join('\n')}`);
+  const question = name ? `Unknown command "${name}".` : 'Missing command.';
+  throw new Problem(`${question} Commands:\n${known.join('\n')}`);
 }
 
 async function execute([name, ...args]) {
   const command = findCommand(name);
   if (process.platform === 'win32') {
     throw new Problem(
-      'On Windows this works in the Windows Subsystem for Linux only: run this command there.',
+      'Windows is not supported. Run this command in the Windows Subsystem for Linux.',
     );
   }
   checkSpace();
@@ -37,7 +37,7 @@ async function execute([name, ...args]) {
 function explain(error) {
   if (error instanceof Problem) return error.message;
   const cause = explainSystemError(error);
-  if (cause) return `This cannot go on: ${cause}.`;
+  if (cause) return `Cannot continue: ${cause}.`;
   return error?.stack ?? String(error);
 }
 

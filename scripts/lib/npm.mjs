@@ -2,7 +2,10 @@ import { isMissing } from './isMissing.mjs';
 import { Problem } from './Problem.mjs';
 import { run } from './run.mjs';
 
-/** What npm tells its scripts, and what would mislead another npm or yarn. */
+/**
+ * Drops the variables that npm sets for its scripts, which would mislead a
+ * nested npm or yarn.
+ */
 function cleanEnvironment() {
   const env = { ...process.env };
   for (const name of Object.keys(env)) {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 /** The checkout. */
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** Everything that the scripts make and nobody needs to keep. */
+/** Generated files, all safe to delete. */
 export const cache = join(root, '.cache');
 
 /** Programs that the scripts fetched. */

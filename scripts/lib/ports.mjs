@@ -1,10 +1,13 @@
 import { createServer } from 'node:net';
 import { Problem } from './Problem.mjs';
 
-/** Both are asked, as `localhost` can mean either. */
+/** Both are checked, because `localhost` can mean either. */
 const LOOPBACK = ['127.0.0.1', '::1'];
 
-/** On a Mac one can listen on loopback beside who listens on every address. */
+/**
+ * macOS allows listening on loopback while another process listens on all
+ * addresses.
+ */
 const HOSTS =
   process.platform === 'darwin' ? [...LOOPBACK, '0.0.0.0', '::'] : LOOPBACK;
 
@@ -19,7 +22,7 @@ function listenOn(host, port) {
   });
 }
 
-/** The command as a person types it to take other ports. */
+/** The command line that uses other ports. */
 function withOthers(command, ports, distance) {
   const flags = Object.entries(ports).map(
     ([flag, port]) => `${flag} ${port + distance}`,
@@ -28,8 +31,8 @@ function withOthers(command, ports, distance) {
 }
 
 /**
- * Refuses ports that another program has. `ports` has each by the flag with
- * which `command` takes another one.
+ * Throws if a port is unavailable. `ports` maps each flag of `command` to its
+ * port.
  */
 export async function checkPorts(command, ports) {
   for (const port of Object.values(ports)) {
@@ -38,20 +41,20 @@ export async function checkPorts(command, ports) {
       if (error?.code === 'EADDRINUSE') {
         const others = withOthers(command, ports, 1000);
         throw new Problem(
-          `Port ${port} is taken by another program: stop that program, or run "${others}".`,
+          `Port ${port} is already in use. Stop the program that uses it, or run "${others}".`,
         );
       }
       if (error?.code === 'EACCES') {
         const others = withOthers(command, ports, 3000);
         throw new Problem(
-          `Port ${port} may not be used by you: take ports above 1023, as with "${others}".`,
+          `Permission denied for port ${port}. Use ports above 1023, for example "${others}".`,
         );
       }
     }
   }
 }
 
-/** A port that nobody uses at this moment. */
+/** A port that is free right now. */
 export async function freePort() {
   const { port, error } = await listenOn('127.0.0.1', 0);
   if (error) throw error;

@@ -19,7 +19,9 @@ for (const [where, host] of [
     try {
       await assert.rejects(checkPorts('npm start --', ports), {
         name: 'Problem',
-        message: new RegExp(`^Port ${port} is taken .* "${others}"\\.$`),
+        message: new RegExp(
+          `^Port ${port} is already in use.* "${others}"\\.$`,
+        ),
       });
     } finally {
       server.close();

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { whenParentEnds } from './whenParentEnds.mjs';
 
 /**
- * Runs this very command under another Node.js, passes signals on, and answers
- * its exit code.
+ * Reruns this command with another Node.js, forwards signals, and returns its
+ * exit code.
  */
 export function reRun(node) {
   return new Promise((resolve, reject) => {
@@ -11,7 +11,8 @@ export function reRun(node) {
     for (const signal of ['SIGTERM', 'SIGHUP']) {
       process.on(signal, () => child.kill(signal));
     }
-    // A terminal sends this one to both; the child decides when it is done.
+    // The terminal sends SIGINT to both processes, so wait for the child to
+    // exit.
     process.on('SIGINT', () => {});
     whenParentEnds(() => child.kill('SIGTERM'));
     child.on('error', reject);

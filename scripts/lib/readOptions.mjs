@@ -1,7 +1,9 @@
 import { parseArgs } from 'node:util';
 import { Problem } from './Problem.mjs';
 
-/** Reads a command's flags; what it does not know is refused with what it knows. */
+/**
+ * Parses a command's flags. The error for an unknown flag lists the valid ones.
+ */
 export function readOptions(args, options) {
   try {
     return parseArgs({ args, options, strict: true }).values;
@@ -10,7 +12,7 @@ export function readOptions(args, options) {
       type === 'string' ? `--${name} ...` : `--${name}`,
     );
     throw new Problem(
-      `${error.message.split('. ')[0].replace(/\.$/, '')}. Known here: ${
+      `${error.message.split('. ')[0].replace(/\.$/, '')}. Options: ${
         known.join(', ') || 'none'
       }.`,
       { cause: error },
@@ -23,7 +25,7 @@ export function readPort(text, flag) {
   const port = Number(text);
   if (!/^\d+$/.test(text) || port < 1 || port > 65535) {
     throw new Problem(
-      `${flag} takes a number from 1 to 65535, and not "${text}".`,
+      `${flag} must be a number from 1 to 65535, not "${text}".`,
     );
   }
   return port;

@@ -3,9 +3,9 @@ import { isStopping, startChild } from './children.mjs';
 const KEPT_CHARACTERS = 100_000;
 
 /**
- * Runs a program to its end. `quiet` keeps its output to itself; else what it
- * prints is shown as it comes. Answers the exit code and the output's end; not
- * where a signal ends this process, as nothing may begin or be told after that.
+ * Runs a program and streams its output, unless `quiet` is set. Returns the
+ * exit code and the end of the output. Never resolves once a signal is stopping
+ * this process, so that nothing else starts or prints.
  */
 export function run(command, args, { quiet = false, ...options } = {}) {
   return new Promise((resolve, reject) => {

@@ -1,7 +1,10 @@
 import { Problem } from './Problem.mjs';
 import { run } from './run.mjs';
 
-/** Runs a program, and shows what it printed only where it failed; `failure` says what did not work. */
+/**
+ * Runs a program and prints its output only if it fails. `failure` starts the
+ * error message.
+ */
 export async function runQuietly(command, args, options, failure) {
   const { code, output } = await run(command, args, {
     ...options,
@@ -9,5 +12,5 @@ export async function runQuietly(command, args, options, failure) {
   });
   if (code === 0) return;
   process.stdout.write(output);
-  throw new Problem(`${failure}; its lines above say why.`);
+  throw new Problem(`${failure}. See the output above.`);
 }

@@ -23,6 +23,6 @@ test('what a program printed is shown only where it failed', async () => {
   assert.equal(await seenOf('echo one'), '');
   assert.equal(
     await seenOf('echo one; exit 3'),
-    'one\nIt failed; its lines above say why.\n',
+    'one\nIt failed. See the output above.\n',
   );
 });

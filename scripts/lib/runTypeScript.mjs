@@ -2,7 +2,10 @@ import { root } from './paths.mjs';
 import { run } from './run.mjs';
 import { typeScriptArguments } from './typeScriptArguments.mjs';
 
-/** Runs a TypeScript program of the workspace to its end; answers its exit code. `options` are those of `run`. */
+/**
+ * Runs a TypeScript program of the workspace and returns its exit code.
+ * `options` are passed to `run`.
+ */
 export async function runTypeScript(entry, args, options) {
   const { code } = await run(
     process.execPath,

@@ -1,8 +1,9 @@
 import { run } from './run.mjs';
 
 /**
- * Linux shares its cores out among sessions first, and each child has one of its
- * own. It lets ordinary users change that of one session in 100 ms.
+ * Linux divides CPU time among sessions (autogroups) first, and each child has
+ * its own session, so `nice` alone has no effect. An unprivileged user can
+ * change one autogroup per 100 ms, hence the retries.
  */
 const LOWEST_PRIORITY = `
   session=/proc/self/autogroup
@@ -14,7 +15,7 @@ const LOWEST_PRIORITY = `
   exec nice -n 19 "$@"
 `;
 
-/** As `run`, with what the others leave of the machine. */
+/** Like `run`, at the lowest CPU priority. */
 export function runWhenIdle(command, args, options) {
   return run('sh', ['-c', LOWEST_PRIORITY, 'sh', command, ...args], options);
 }

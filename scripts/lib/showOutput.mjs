@@ -1,6 +1,9 @@
 import { createInterface } from 'node:readline';
 
-/** Shows a program's lines as they come, each after its name, but those of which `onLine` says `false`. */
+/**
+ * Prints a program's lines, prefixed with its name. Skips lines for which
+ * `onLine` returns `false`.
+ */
 export function showOutput(child, name, onLine = () => {}) {
   for (const stream of [child.stdout, child.stderr]) {
     createInterface({ input: stream, crlfDelay: Infinity }).on('line', line => {

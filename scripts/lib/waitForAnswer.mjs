@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const PAUSE_MS = 250;
 
-/** Asks a URL until it answers with success. Gives up when the signal says so. */
+/** Polls a URL until it responds with success or the signal aborts. */
 export async function waitForAnswer(url, signal) {
   while (!signal.aborted) {
     try {

@@ -1,8 +1,8 @@
 const parent = process.ppid;
 
 /**
- * Calls back once when the process that started this one is gone. It may have
- * been killed without a word, as npm's shell is when npm gets a SIGTERM.
+ * Calls back once when the parent process is gone. It may die without
+ * forwarding a signal, as npm's shell does when npm gets SIGTERM.
  */
 export function whenParentEnds(callback) {
   const timer = setInterval(() => {

@@ -1,6 +1,6 @@
 import { npm } from './npm.mjs';
 
-/** Whether a host, or a domain that it is in, is among those that are reached without a proxy. */
+/** Whether a host or one of its parent domains is in the no-proxy list. */
 function isExempt(hostname, exceptions) {
   return exceptions
     .split(',')
@@ -8,7 +8,10 @@ function isExempt(hostname, exceptions) {
     .some(each => each && `.${hostname}`.endsWith(`.${each}`));
 }
 
-/** The proxy by which npm reaches a registry: it has one for all, from its settings or else from the environment. */
+/**
+ * The proxy that npm uses for a registry, from its settings or else from the
+ * environment.
+ */
 function findProxy(registry, config, env) {
   const { protocol, hostname } = new URL(registry);
   const named = Object.fromEntries(
@@ -20,7 +23,10 @@ function findProxy(registry, config, env) {
   return config['https-proxy'] || config.proxy || named.https_proxy || plain;
 }
 
-/** What npm goes by and yarn does not read, in the variables that yarn has for it. */
+/**
+ * Translates the npm settings that yarn does not read into yarn's environment
+ * variables.
+ */
 export function translateSettings(config, env) {
   const registry = env.YARN_NPM_REGISTRY_SERVER ?? config.registry;
   const proxy = findProxy(registry, config, env);
@@ -30,7 +36,7 @@ export function translateSettings(config, env) {
     YARN_HTTPS_PROXY: proxy,
     YARN_HTTPS_CA_FILE_PATH: config.cafile,
   };
-  // What yarn has been told itself stays.
+  // Variables that are already set take precedence.
   const settings = Object.fromEntries(
     Object.entries(translated).filter(
       ([name, value]) => value && env[name] === undefined,
@@ -42,7 +48,7 @@ export function translateSettings(config, env) {
   return settings;
 }
 
-/** Lets yarn reach the registry by the way that npm is set to use. */
+/** Environment variables that make yarn use npm's registry and proxy. */
 export async function yarnSettings() {
   const { code, output } = await npm(['config', 'list', '--json']);
   if (code !== 0) return {};

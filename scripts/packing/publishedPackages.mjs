@@ -2,12 +2,15 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../lib/paths.mjs';
 
-/** As npm names its files, but without the version: whoever names the file need not follow it. */
+/**
+ * npm's tarball name without the version, so that references to the file
+ * survive a release.
+ */
 function tarballOf(name) {
   return `${name.replace('@', '').replace('/', '-')}.tgz`;
 }
 
-/** The packages that others install: of each its manifest, its folder, and the name of the file that it is packed into. */
+/** The manifest, folder and tarball name of each published package. */
 export function publishedPackages() {
   const room = join(root, 'plugins');
   return readdirSync(room)

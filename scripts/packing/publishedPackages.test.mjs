@@ -7,7 +7,7 @@ import { publishedPackages } from './publishedPackages.mjs';
 
 test('the installation names the file of every published package', () => {
   const page = readFileSync(join(root, 'docs', 'install.md'), 'utf8');
-  const [, json] = /```json\n(\{\s+"resolutions"[^`]+)```/.exec(page) ?? [];
+  const [, json] = /```json\s+(\{\s+"resolutions"[^`]+)```/.exec(page) ?? [];
   assert.deepEqual(
     JSON.parse(json).resolutions,
     Object.fromEntries(

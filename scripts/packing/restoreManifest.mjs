@@ -2,9 +2,8 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * Takes back what `backstage-cli package prepack` has written into a package,
- * where nobody came to its `postpack`: the manifest for publishing, and the
- * schema of the configuration.
+ * Reverts an interrupted `backstage-cli package prepack`: restores package.json
+ * and removes the generated config schema.
  */
 export function restoreManifest(folder) {
   const own = join(folder, 'package.json-prepack');

@@ -19,8 +19,8 @@ test('of several the port names one', () => {
 test('where it is not clear nothing fails, and the clusters are listed', () => {
   const list = /--port 4001 .*4001\/practice\.kubeconfig\n +--port 4002 /;
   for (const [port, expected] of [
-    [undefined, /^Several practice clusters run/],
-    [4003, /^No practice cluster runs on port 4003/],
+    [undefined, /^Several practice clusters are running/],
+    [4003, /^No practice cluster is running on port 4003/],
   ]) {
     assert.throws(
       () => chooseCluster([ONE, OTHER], port),
@@ -31,5 +31,5 @@ test('where it is not clear nothing fails, and the clusters are listed', () => {
 });
 
 test('without any cluster it says how to start one', () => {
-  assert.throws(() => chooseCluster([]), /start one .* "npm start"/);
+  assert.throws(() => chooseCluster([]), /Start one .* "npm start"/);
 });

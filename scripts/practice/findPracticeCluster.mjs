@@ -3,11 +3,14 @@ import { join } from 'node:path';
 import { cache } from '../lib/paths.mjs';
 import { chooseCluster } from './chooseCluster.mjs';
 
-/** Where `npm start`, by the port of its backend, and `npm run practice-cluster`, by its own, keep what leads to theirs. */
-const ROOMS = [join(cache, 'run'), join(cache, 'practice-cluster')];
+/**
+ * Where `npm start` and `npm run practice-cluster` write their cluster's
+ * tokens, in one subfolder per port.
+ */
+const RUN_FOLDERS = [join(cache, 'run'), join(cache, 'practice-cluster')];
 
 function knownClusters() {
-  const folders = ROOMS.filter(room => existsSync(room)).flatMap(room =>
+  const folders = RUN_FOLDERS.filter(room => existsSync(room)).flatMap(room =>
     readdirSync(room).map(port => join(room, port)),
   );
   return folders.flatMap(folder => {
@@ -26,12 +29,15 @@ async function answers({ url, adminToken }) {
     });
     return response.ok;
   } catch {
-    // The file of a cluster that has ended stays where it was.
+    // A stopped cluster leaves its token file behind.
     return false;
   }
 }
 
-/** Address and token of the practice cluster that runs; `port` says which of several. */
+/**
+ * The URL and tokens of the running practice cluster. `port` selects one of
+ * several.
+ */
 export async function findPracticeCluster(port) {
   const clusters = knownClusters();
   const alive = await Promise.all(clusters.map(answers));

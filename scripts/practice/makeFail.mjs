@@ -2,7 +2,7 @@ import { Problem } from '../lib/Problem.mjs';
 import { findPracticeCluster } from './findPracticeCluster.mjs';
 import { parseFailure } from './parseFailure.mjs';
 
-/** Makes something fail in the practice cluster that runs, or mends it. */
+/** Injects or reverts a failure in the running practice cluster. */
 export async function makeFail(args) {
   const { port, requests } = parseFailure(args);
   const { url, adminToken } = await findPracticeCluster(port);
@@ -22,7 +22,7 @@ export async function makeFail(args) {
     if (!response.ok) throw new Problem(`${answer.message}.`);
     if (isDone && !isDone(answer)) {
       const known = Object.keys(answer.data).join(', ');
-      throw new Problem(`The cluster does not know that; it has ${known}.`);
+      throw new Problem(`The cluster has no such node. Valid names: ${known}.`);
     }
     process.stdout.write(`${said}\n`);
   }

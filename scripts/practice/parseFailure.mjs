@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { Problem } from '../lib/Problem.mjs';
 import { readPort } from '../lib/readOptions.mjs';
 
-/** The apps of the first world live there. */
+/** The namespace of the sample apps. */
 const NAMESPACE = 'course';
 
 const NODE_STATES = {
@@ -14,24 +14,23 @@ const NODE_STATES = {
   'unblock-raft': 'running',
 };
 
-export const USAGE = `What can be made to fail, while the practice cluster runs:
-  pod delete [--force] NAME...      takes pods away
-  node stop [--hard] NODE           stops its kubelet; --hard: a power cut
+export const USAGE = `Inject a failure into the running practice cluster:
+  pod delete [--force] NAME...      delete pods
+  node stop [--hard] NODE           stop its kubelet; --hard: cut its power
   node start NODE
-  node unplug NODE                  pulls its network cable
+  node unplug NODE                  disconnect its network
   node plug NODE
-  node block-raft NODE              closes Consul's port 8300; gossip goes on
+  node block-raft NODE              block Consul's port 8300; gossip continues
   node unblock-raft NODE
-  storage off | storage on          the provider of volumes
-Where several clusters run, --port PORT says in which one.`;
+  storage off | storage on          stop or start the volume provisioner
+If several clusters are running, select one with --port PORT.`;
 
-/** The first words of a command line that makes something fail. */
+/** The first arguments that select a failure command. */
 export const SUBJECTS = ['pod', 'node', 'storage'];
 
 /**
- * What a command line asks of the API server: pods to delete, or a line of the
- * ConfigMap `kube-system/failures` to change. `port` is that of the cluster
- * that is meant, where it names one.
+ * Translates a command line into API requests: pod deletions, or a patch of the
+ * ConfigMap `kube-system/failures`. `port` selects the cluster, if given.
  */
 export function parseFailure(args) {
   const { values, positionals } = read(args);
@@ -83,7 +82,7 @@ function change(name, state) {
     method: 'PATCH',
     path: '/api/v1/namespaces/kube-system/configmaps/failures',
     body: { data: { [name]: state } },
-    /** The cluster puts back what it does not know. */
+    /** The cluster reverts keys and values that it does not know. */
     isDone: ({ data }) => data[name] === state,
   };
 }

@@ -39,7 +39,10 @@ test('a port names one of several clusters', () => {
   const portOf = line => parseFailure(line.split(' ')).port;
   assert.equal(portOf('pod delete --port 4001 consul-0'), 4001);
   assert.equal(portOf('pod delete consul-0'), undefined);
-  assert.throws(() => portOf('pod delete --port x consul-0'), /--port takes/);
+  assert.throws(
+    () => portOf('pod delete --port x consul-0'),
+    /--port must be a number/,
+  );
 });
 
 test('what it does not know is answered with what it does', () => {

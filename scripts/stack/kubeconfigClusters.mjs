@@ -5,14 +5,17 @@ import { say } from '../lib/say.mjs';
 
 const newToken = () => randomBytes(32).toString('hex');
 
-/** The contexts of a kubeconfig, as the app-config is told of them. */
+/**
+ * Starts a read-only proxy for each context of a kubeconfig, and returns the
+ * clusters for `writeConfig`.
+ */
 export async function kubeconfigClusters(file) {
   const clusters = [];
   for (const context of loadContexts(file, say)) {
     const tokens = { read: newToken(), probe: newToken() };
     const { url } = await startProxy(context, tokens);
     say(
-      `cluster ${context.name} is context "${context.context}" at ${context.server.origin}, for reading only`,
+      `cluster ${context.name} is context "${context.context}" at ${context.server.origin} (read-only)`,
     );
     clusters.push({
       name: context.name,

@@ -4,7 +4,10 @@ import { generateX25519Identity } from 'age-encryption';
 import { say } from '../lib/say.mjs';
 import { startPracticeCluster } from './startPracticeCluster.mjs';
 
-/** The practice cluster, as the app-config is told of it. `options` are those of `startPracticeCluster`. */
+/**
+ * Starts the practice cluster and returns it for `writeConfig`. `options` are
+ * passed to `startPracticeCluster`.
+ */
 export async function practiceClusters({ folder, port, options }) {
   say('starting the practice cluster');
   const { child, url, kubeconfig, tokens } = await startPracticeCluster({
@@ -12,7 +15,7 @@ export async function practiceClusters({ folder, port, options }) {
     port,
     options,
   });
-  say(`kubectl can reach it: export KUBECONFIG=${kubeconfig}`);
+  say(`to use kubectl: export KUBECONFIG=${kubeconfig}`);
   return {
     programs: { 'The practice cluster': child },
     clusters: [
@@ -24,7 +27,7 @@ export async function practiceClusters({ folder, port, options }) {
         probeToken: tokens.probeToken,
         create: {
           token: tokens.createToken,
-          // The second does not exist at first: creating makes it.
+          // `lab` does not exist until an app is created in it.
           namespaces: ['course', 'lab'],
         },
         repair: { token: tokens.repairToken, namespaces: ['course', 'lab'] },

@@ -4,12 +4,12 @@ import { root } from '../lib/paths.mjs';
 import { showOutput } from '../lib/showOutput.mjs';
 import { typeScriptArguments } from '../lib/typeScriptArguments.mjs';
 
-/** What a backend that could not start, and what Node.js after an error that nobody caught, print last. */
+/** The last line of a failed backend startup, or of an uncaught exception. */
 const CRASH = /Backend startup failed|^Node\.js v\d+\.\d+\.\d+$/;
 
 /**
- * Starts the backend. With `watch` it starts again when its code changes, and
- * the process outlives crashes of the backend; the event `crash` tells of them.
+ * Starts the backend. With `watch`, it restarts on code changes, and the child
+ * survives a backend crash and emits `crash`.
  */
 export function startBackend({ configFile, watch }) {
   const config = [

@@ -10,8 +10,9 @@ const LIMIT_MS = 120_000;
 const READY = /^practice-cluster: ready (\S+)$/;
 
 /**
- * Starts the practice cluster. Its kubeconfig and its tokens are written into
- * `folder`. Answers when the cluster does. `options` are more of its own.
+ * Starts the practice cluster and resolves once it is ready. Writes its
+ * kubeconfig and tokens into `folder`. `options` are additional command-line
+ * flags.
  */
 export async function startPracticeCluster({ folder, port, options = [] }) {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -34,9 +35,9 @@ export async function startPracticeCluster({ folder, port, options = [] }) {
       () =>
         reject(
           new Problem(
-            `The practice cluster did not get ready within ${
+            `The practice cluster was not ready within ${
               LIMIT_MS / 1000
-            } seconds; its lines above say what it did.`,
+            } seconds. See the output above.`,
           ),
         ),
       LIMIT_MS,
@@ -47,7 +48,7 @@ export async function startPracticeCluster({ folder, port, options = [] }) {
         clearTimeout(timer);
         resolve(ready[1]);
       }
-      // Said in the command's own words instead.
+      // The calling command prints these itself.
       return !ready && !line.startsWith('export KUBECONFIG=');
     });
     child.on('close', code => {
@@ -55,7 +56,7 @@ export async function startPracticeCluster({ folder, port, options = [] }) {
       if (isStopping()) return;
       reject(
         new Problem(
-          `The practice cluster stopped with exit code ${code}; its lines above say why.`,
+          `The practice cluster stopped with exit code ${code}. See the output above.`,
         ),
       );
     });

@@ -1,7 +1,7 @@
 import { isStopping } from '../lib/children.mjs';
 import { Problem } from '../lib/Problem.mjs';
 
-/** Never answers; fails as soon as one of the named programs ends. */
+/** Never resolves. Rejects as soon as one of the programs exits. */
 export function whileRunning(programs) {
   return new Promise((_, reject) => {
     for (const [name, child] of Object.entries(programs)) {
@@ -12,7 +12,7 @@ export function whileRunning(programs) {
         if (isStopping()) return;
         reject(
           new Problem(
-            `${name} stopped with exit code ${code}; its lines above say why.`,
+            `${name} stopped with exit code ${code}. See the output above.`,
           ),
         );
       });

@@ -4,13 +4,12 @@ import { dirname } from 'node:path';
 import { stringify } from 'yaml';
 
 /**
- * Writes what the app-config of a local run adds to `app-config.yaml`: where
- * app and backend listen, where the database is, which clusters there are.
- * Kubelets are asked only where a cluster says `kubeletStats`: it takes a right
- * by which commands can be run in every pod. Apps can be created only where a
- * cluster says `create`, and repaired where it says `repair`: with which token
- * and in which namespaces. Backups are enabled for clusters with `backup`.
- * Holds tokens, hence readable by its owner alone.
+ * Writes the overlay of `app-config.yaml` for a local run: ports, database and
+ * clusters. It contains tokens, so only its owner can read it.
+ *
+ * A cluster's `create`, `repair` and `backup` enable those features, each with
+ * a token and namespaces. `kubeletStats` is opt-in, because its RBAC permission
+ * also allows running commands in every pod.
  */
 export function writeConfig(
   file,
@@ -78,7 +77,8 @@ function repairConfig(clusters) {
   const repairable = clusters.filter(({ repair }) => repair);
   return {
     enabled: repairable.length > 0,
-    // What was saved of a practice cluster is of no use once that has ended.
+    // A new key per run is enough: repair backups are useless once their
+    // practice cluster has stopped.
     backupKey: randomBytes(32).toString('base64'),
     clusters: repairable.map(({ name, repair }) => ({
       name,

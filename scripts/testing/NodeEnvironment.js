@@ -1,7 +1,10 @@
 const { runInContext } = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 
-/** Of the language itself; no test puts another one in their place, as fake timers do with Date. */
+/**
+ * Built-ins that no test replaces. `Date` is missing because fake timers
+ * replace it.
+ */
 const BUILT_INS = [
   'Array',
   'Boolean',
@@ -22,10 +25,10 @@ const BUILT_INS = [
 ];
 
 /**
- * Jest's environment for Node.js, in which built-ins are found as fast as
- * outside of it. There each mention of a global goes through a proxy, which
- * simulated clusters spend much of their time in; a constant is found before that.
- * Jest's `sandboxInjectedGlobals` breaks modules that declare one of these names.
+ * Jest's Node.js environment with fast access to built-ins. In Jest, every
+ * access to a global goes through a proxy, which dominates the time of
+ * simulated clusters; a constant bypasses it. Jest's `sandboxInjectedGlobals`
+ * breaks modules that declare one of these names.
  */
 module.exports = class NodeEnvironment extends TestEnvironment {
   constructor(config, context) {

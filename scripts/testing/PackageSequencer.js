@@ -1,9 +1,9 @@
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 /**
- * Jest's order, but package by package: what a worker has resolved and compiled
- * for one is gone once it has been started anew. Packages with many files come
- * last, as theirs are the short ones that keep all workers busy until the end.
+ * Jest's order, grouped by package, because a restarted worker loses what it
+ * has resolved and compiled. Packages with many files come last: their tests
+ * are short and keep all workers busy until the end.
  */
 module.exports = class PackageSequencer extends Sequencer {
   sort(tests) {

@@ -1,10 +1,10 @@
 import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
-// By this Node.js takes TypeScript, as in Backstage's own commands.
+// Enables TypeScript imports, as Backstage's CLI does.
 require('@backstage/cli-node/config/nodeTransform.cjs');
 
-/** What the gateway asks Consul's servers, by the name of each question. */
+/** The Consul endpoints that the gateway queries, by operation. */
 export const {
   CONSUL_ENDPOINTS,
 } = require('../../plugins/stateful-apps-common/src/members/consul/CONSUL_ENDPOINTS.ts');

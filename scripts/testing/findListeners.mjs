@@ -2,7 +2,10 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 const LISTENS = '0A';
 
-/** 127.0.0.0/8, ::1 and the first inside IPv6, as Linux writes them: every four bytes from their end. */
+/**
+ * 127.0.0.0/8, ::1 and IPv4-mapped loopback, as /proc/net writes them: in
+ * little-endian groups of four bytes.
+ */
 const LOOPBACK = /^([0-9A-F]{6}7F|0{24}01000000|0{16}FFFF0000[0-9A-F]{6}7F)$/;
 
 function socketsOf(id) {
@@ -17,7 +20,10 @@ function socketsOf(id) {
   });
 }
 
-/** The TCP ports on which these processes listen, and whether on loopback only. Linux alone tells it. */
+/**
+ * The TCP ports on which these processes listen, and whether on loopback. Linux
+ * only.
+ */
 export function findListeners(processes) {
   const sockets = new Set(processes.flatMap(socketsOf));
   return ['tcp', 'tcp6']

@@ -11,7 +11,7 @@ export function findProcesses(text) {
     try {
       return readFileSync(`/proc/${id}/environ`, 'latin1').includes(text);
     } catch {
-      // It has ended in between, or is somebody else's.
+      // The process has exited, or belongs to another user.
       return false;
     }
   });

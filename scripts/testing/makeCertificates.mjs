@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
-// By this Node.js takes TypeScript, as in Backstage's own commands.
+// Enables TypeScript imports, as Backstage's CLI does.
 require('@backstage/cli-node/config/nodeTransform.cjs');
 
 /** The certificates with which the gateway's connections are tested, too. */

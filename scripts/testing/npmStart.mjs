@@ -10,9 +10,11 @@ import { findProcesses } from './findProcesses.mjs';
 
 const READY = /^ready: (\S+) (\S+)$/;
 
-/** Runs `npm start` on ports of its own; answers once it says that it is ready. */
+/**
+ * Runs `npm start` on free ports and resolves once it prints that it is ready.
+ */
 export async function npmStart(...args) {
-  // In the environment of all that is started here, and of nothing else.
+  // Marks the environment of every process that this run starts.
   const mark = randomUUID();
   const port = await freePort();
   const backendPort = await freePort();
@@ -40,7 +42,7 @@ export async function npmStart(...args) {
   };
   const lines = [];
   try {
-    // No clock runs here: the command gives up by itself.
+    // No timeout here: the command has its own.
     const [appUrl, backendUrl] = await new Promise((resolve, reject) => {
       createInterface({ input: command.stdout }).on('line', line => {
         lines.push(line);
@@ -65,10 +67,10 @@ export async function npmStart(...args) {
       /** Does what Ctrl-C does, and waits for the end. */
       interrupt: async () => {
         const closed = once(command, 'close');
-        // One that has ended already will not say so again.
+        // A process that has already exited emits no further `close`.
         if (command.kill('SIGINT')) await closed;
       },
-      /** Leaves nothing behind, whatever became of it. */
+      /** Kills all processes of the run and deletes its folder. */
       end,
     };
   } catch (error) {

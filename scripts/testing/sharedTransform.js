@@ -7,9 +7,9 @@ const ownText = readFileSync(__filename, 'utf8');
 const isLibrary = file => file.includes(`${sep}node_modules${sep}`);
 
 /**
- * Wraps the transformer at `path`, so that all packages share what it has made.
- * Jest's key has a package's whole configuration in it: each of them would
- * transform the same thousands of files once more.
+ * Wraps the transformer at `path` so that all packages share its cache. Jest's
+ * cache key includes a package's whole configuration, so each package would
+ * transform the same thousands of files again.
  */
 exports.createTransformer = ({ path, options }) => {
   const transformer = require(path).createTransformer({
@@ -19,7 +19,8 @@ exports.createTransformer = ({ path, options }) => {
   return {
     process(source, file, jest) {
       const { code, map } = transformer.process(source, file, jest);
-      // A map names its checkout; without one, a library is the same in each.
+      // A source map contains the checkout's path. Without it, checkouts can
+      // share a cached library.
       return isLibrary(file) ? { code } : { code, map };
     },
     getCacheKey: (source, file, jest) =>

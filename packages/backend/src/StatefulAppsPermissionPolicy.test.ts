@@ -44,7 +44,7 @@ describe('StatefulAppsPermissionPolicy', () => {
     },
   );
 
-  it('lets everybody else create apps in the namespace for trying, and in no other', async () => {
+  it('lets other users create apps only in the sandbox namespace', async () => {
     const decision = await policy.handle(
       { permission: statefulAppsAppCreatePermission },
       userOf('user:default/anna', 'group:default/shop'),
@@ -61,7 +61,7 @@ describe('StatefulAppsPermissionPolicy', () => {
     ['read the logs of', statefulAppsDiagnosticsReadPermission],
     ['repair', statefulAppsRepairExecutePermission],
   ])(
-    'lets everybody else %s the apps whose entity they own',
+    'lets other users %s the apps whose entity they own',
     async (_, permission) => {
       const decision = await policy.handle(
         { permission },
@@ -78,7 +78,7 @@ describe('StatefulAppsPermissionPolicy', () => {
     },
   );
 
-  it('keeps the saved data of an app from everybody else, also from its owners', async () => {
+  it('denies backup downloads to other users, including the owners', async () => {
     const permission = statefulAppsSnapshotDownloadPermission;
     const owner = userOf('user:default/anna', 'group:default/shop');
     expect(await policy.handle({ permission }, owner)).toEqual({
@@ -86,7 +86,7 @@ describe('StatefulAppsPermissionPolicy', () => {
     });
   });
 
-  it('denies what nobody was granted', async () => {
+  it('denies unknown permissions and requests without a user', async () => {
     const unknown = createPermission({
       name: 'stateful-apps.app.rename',
       attributes: { action: 'update' },
@@ -100,7 +100,7 @@ describe('StatefulAppsPermissionPolicy', () => {
     });
   });
 
-  it('leaves other plugins open', async () => {
+  it('allows the permissions of other plugins', async () => {
     const proxy = createPermission({
       name: 'kubernetes.proxy',
       attributes: {},

@@ -24,25 +24,29 @@ import {
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
 
-/** Groups whose members see, create, repair and delete every app, and read its logs: those who run the clusters, and the guests of this demonstration. */
+/**
+ * Groups with every permission on every app: the cluster operators, and the
+ * guests of this demo.
+ */
 const TRUSTED_WITH_ALL: ReadonlySet<string> = new Set([
   'group:default/platform-team',
   'group:default/guests',
 ]);
 
-/** Where everybody may create apps. */
+/** The sandbox namespaces, in which every user may create apps. */
 const OPEN_TO_ALL = { namespaces: ['lab'] };
 
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
 /**
- * A policy to start from. Of stateful apps, everybody sees, repairs, backs up, restores and deletes
- * those whose entity they own, reads their logs, and creates some in a namespace for
- * trying; some groups may do all of it everywhere. Whatever else the plugin asks a
- * permission for is denied until a policy grants it. Other plugins are left
- * open, also plugin-kubernetes, whose tab reads clusters with its own
- * credential.
+ * A sample policy. Users can view, repair, back up, restore and delete the apps
+ * whose entity they own, read their logs, and create apps in a sandbox
+ * namespace. Trusted groups can do so for every app. Any other `stateful-apps`
+ * permission is denied.
+ *
+ * All permissions of other plugins are allowed. That includes the Kubernetes
+ * plugin, whose tab reads clusters with its own credential.
  */
 export class StatefulAppsPermissionPolicy implements PermissionPolicy {
   async handle(
@@ -75,7 +79,8 @@ export class StatefulAppsPermissionPolicy implements PermissionPolicy {
         statefulAppsConditions.inNamespace(OPEN_TO_ALL),
       );
     }
-    // All that an app knows is more than its owners may need to see.
+    // A backup contains all data and tokens of an app, which is more than its
+    // owners need to see.
     if (isPermission(permission, statefulAppsSnapshotDownloadPermission)) {
       return trusted ? ALLOW : DENY;
     }

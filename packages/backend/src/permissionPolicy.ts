@@ -2,7 +2,7 @@ import { createBackendModule } from '@backstage/backend-plugin-api';
 import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 import { StatefulAppsPermissionPolicy } from './StatefulAppsPermissionPolicy';
 
-/** Gives the permission backend its policy. */
+/** Installs the sample policy in the permission backend. */
 export const permissionPolicy = createBackendModule({
   pluginId: 'permission',
   moduleId: 'stateful-apps-policy',

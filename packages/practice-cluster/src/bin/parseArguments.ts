@@ -8,11 +8,11 @@ export const USAGE = `usage: practice-cluster [options]
 
   --kubeconfig FILE  where to write the kubeconfig (default: .cache/practice-cluster/kubeconfig)
   --tokens FILE      also write {url, readToken, probeToken, createToken, repairToken, backupToken, adminToken} as JSON
-  --port N           port on 127.0.0.1 (default 0: a free one)
-  --seed N           decides all chance in the cluster (default 1)
-  --speed X          how many times as fast as real time (default 1)
-  --no-storage       no storage provider: claims stay Pending
-  --help             this text`;
+  --port N           port on 127.0.0.1 (default 0: any free port)
+  --seed N           seed for all randomness in the cluster (default 1)
+  --speed X          speed as a multiple of real time (default 1)
+  --no-storage       no volume provisioner: PVCs stay Pending
+  --help             show this help`;
 
 /** @public */
 export interface Arguments {
@@ -25,7 +25,7 @@ export interface Arguments {
   help: boolean;
 }
 
-/** Throws with one sentence for the person who typed them. @public */
+/** Throws a message for the user if an argument is invalid. @public */
 export function parseArguments(args: string[]): Arguments {
   const { values } = parseArgs({
     args,

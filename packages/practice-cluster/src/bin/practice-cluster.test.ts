@@ -94,7 +94,7 @@ describe('practice-cluster', () => {
     expect(await ended).toBe(1);
     server.close();
     expect(output()).toBe(
-      'practice-cluster: the port is taken; choose another with --port, or none for a free one\n',
+      'practice-cluster: the port is in use; choose another with --port, or omit it for a free port\n',
     );
   }, 60_000);
 

@@ -35,7 +35,7 @@ async function main(): Promise<void> {
 main().catch((error: NodeJS.ErrnoException) => {
   const sentence =
     error.code === 'EADDRINUSE'
-      ? 'the port is taken; choose another with --port, or none for a free one'
+      ? 'the port is in use; choose another with --port, or omit it for a free port'
       : error.message;
   process.stderr.write(`practice-cluster: ${sentence}\n`);
   process.exitCode = 1;
