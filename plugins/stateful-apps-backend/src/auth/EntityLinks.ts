@@ -79,7 +79,7 @@ export class EntityLinks {
   }
 
   /** The same for the last StatefulSet of a deleted app. `undefined` if none was recorded. */
-  async allowedForLeft(
+  async allowedForLeftovers(
     link: Pick<Link, 'ref' | 'entityRef'>,
   ): Promise<{ owners: string[]; isExpected: boolean } | undefined> {
     const row = await this.options

@@ -66,7 +66,7 @@ async function prepare(gracePeriod?: string) {
       await owners.load(store.records());
       return owners.of(store.get(view.ref));
     },
-    ownersOfLeft: () => replica().ofLeft(view.ref, { entityRef }),
+    ownersOfLeft: () => replica().ofLeftovers(view.ref, { entityRef }),
     async notified() {
       const send = jest.fn();
       await notifyOwners(

@@ -133,7 +133,7 @@ export class AppOwners {
    *
    * @param createdAt - when the remaining object was created, if known.
    */
-  async ofLeft(
+  async ofLeftovers(
     ref: AppRef,
     ownership: Ownership | undefined,
     createdAt?: string,
@@ -142,7 +142,7 @@ export class AppOwners {
     const { entityRef, owner } = ownership;
     if (owner !== undefined) return [owner];
     await this.#entities.load([entityRef]);
-    const allowed = await this.#links.allowedForLeft({ ref, entityRef });
+    const allowed = await this.#links.allowedForLeftovers({ ref, entityRef });
     if (allowed?.isExpected) return allowed.owners;
     return this.#ownersOf([entityRef], createdAt).filter(
       it => allowed?.owners.includes(it) ?? true,

@@ -260,6 +260,6 @@ export class AuthorizedAppCreationService implements AppCreationService {
     // Apps cannot be created in other namespaces, so the cluster is not
     // queried.
     if (!matchesNamespace(namespaces, ref.namespace)) return [];
-    return this.#owners.ofLeft(ref, await this.#ownershipOfLeft(ref));
+    return this.#owners.ofLeftovers(ref, await this.#ownershipOfLeft(ref));
   }
 }

@@ -172,7 +172,11 @@ export class CreateAdmission {
     if (!statefulSet) {
       return Promise.all(
         existing.map(it =>
-          owners.ofLeft(ref, readOwnership(it), it.metadata.creationTimestamp),
+          owners.ofLeftovers(
+            ref,
+            readOwnership(it),
+            it.metadata.creationTimestamp,
+          ),
         ),
       );
     }

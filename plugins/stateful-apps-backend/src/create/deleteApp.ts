@@ -13,7 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { findObjects, FoundObject } from './findObjects';
 import { explainFailure, WriteProblem } from './write/errors';
-import { requireManaged, requireWanted } from './write/preconditions';
+import { requireManaged, requireNotAborted } from './write/preconditions';
 
 const RETRY_HINT =
   'The remaining objects are unchanged. Repeat the request to continue.';
@@ -40,7 +40,7 @@ export async function deleteApp(options: {
   for (const each of found) {
     const object = each.ref;
     try {
-      requireWanted(object, signal);
+      requireNotAborted(object, signal);
       requireDeletable(each, request);
       const kept = isKept(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);

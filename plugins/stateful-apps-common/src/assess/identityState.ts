@@ -28,7 +28,7 @@ export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
  *
  * @internal
  */
-export function hasJoinedCluster({
+export function isGenerationObserved({
   generation,
   status,
 }: StatefulSetFacts): boolean {

@@ -1,6 +1,6 @@
 import { PodFacts, StatefulSetFacts, TurnView } from '../model';
 import { AssessContext, IdentitySlot } from './context';
-import { hasJoinedCluster, isAvailable, isReady } from './identityState';
+import { isGenerationObserved, isAvailable, isReady } from './identityState';
 
 /** The pods that a rolling update replaces together. The controller rounds a percentage down. @internal */
 export function updatesAtOnce({
@@ -133,7 +133,7 @@ function takeTurns(context: AssessContext): Map<number, TurnView> {
 
 function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   const { updateStrategy, partition, replicas, startOrdinal } = context.set;
-  if (!hasJoinedCluster(context.set)) {
+  if (!isGenerationObserved(context.set)) {
     return {
       moving: true,
       sentence:

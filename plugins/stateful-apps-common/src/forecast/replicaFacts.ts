@@ -1,4 +1,4 @@
-import { leaveFailureReason } from '../assess/consul/leave';
+import { leaveFailureReasons } from '../assess/consul/leave';
 import { dataSurvival } from '../assess/dataSurvival';
 import { IdentityView, StatefulSetFacts } from '../model';
 
@@ -72,7 +72,7 @@ export function leavesGracefully(set: StatefulSetFacts): Tristate {
   if (consul.leavesOnTerminate) return 'yes';
   // Configuration that is not read may set leave_on_terminate.
   const otherwise = unread.length > 0 ? 'unknown' : 'no';
-  if (!preStop || leaveFailureReason(set).length > 0) return otherwise;
+  if (!preStop || leaveFailureReasons(set).length > 0) return otherwise;
   const needsToken = acl !== false && preStop.token !== 'yes';
   const needsAddress =
     endpoint?.scheme === 'https' && preStop.httpsAddress !== 'yes';

@@ -80,7 +80,7 @@ export function requireValid(
  * Checked only between writes, because the outcome of an aborted write is
  * unknown.
  */
-export function requireWanted(
+export function requireNotAborted(
   object: ObjectRef,
   signal: AbortSignal | undefined,
 ): void {

@@ -17,7 +17,7 @@ import { placeholderSecret, secretRef } from '../secrets/objects';
 import { SecretProvisioner } from '../secrets/SecretProvisioner';
 import { explainFailure } from './errors';
 import { createOnly, gatewayRef, objectRef } from './objects';
-import { requireValid, requireWanted } from './preconditions';
+import { requireValid, requireNotAborted } from './preconditions';
 import { writeObject } from './writeObject';
 
 /** Creates a missing namespace. An existing one is never modified. */
@@ -85,7 +85,7 @@ export async function writeApp(
   const notes: string[] = [];
   for (const { object, write } of stepsOf(options)) {
     try {
-      requireWanted(object, signal);
+      requireNotAborted(object, signal);
       const written = await write(changes);
       changes.push(written.change);
       notes.push(...written.notes);

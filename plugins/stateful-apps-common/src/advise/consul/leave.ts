@@ -1,5 +1,5 @@
 import { evidence } from '../../assess/checks/check';
-import { LEAVE_SECONDS, leaveFailureReason } from '../../assess/consul/leave';
+import { LEAVE_SECONDS, leaveFailureReasons } from '../../assess/consul/leave';
 import { AdviceCheck } from '../AdviceCheck';
 import {
   leaveOnTerminate,
@@ -80,7 +80,7 @@ export const leaveCannotWork: AdviceCheck = {
     if (!consul?.preStop || consul.leavesOnTerminate) return undefined;
     const { token, httpsAddress } = consul.preStop;
     const isHttps = set.app.endpoint?.scheme === 'https';
-    const why = leaveFailureReason(set);
+    const why = leaveFailureReasons(set);
     if (why.length === 0) {
       if (token === 'no' && consul.acl === undefined) {
         return {

@@ -26,7 +26,7 @@ const WHY = {
  *
  * @internal
  */
-export function leaveFailureReason(set: StatefulSetFacts): string[] {
+export function leaveFailureReasons(set: StatefulSetFacts): string[] {
   const { preStop } = set.app.consul ?? {};
   return missingAccess(set, preStop).map(what => WHY[what]);
 }

@@ -13,7 +13,7 @@ import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';
 import { Rules, RULES } from './__testUtils__/Rules';
 import {
-  apart,
+  diverged,
   losingMore,
   lost,
   outnumbered,
@@ -21,9 +21,9 @@ import {
   rollingOut,
   scaledToOne,
   unseen,
-  whole,
+  healthyCluster,
   withoutInfo,
-  withoutPlace,
+  withUnschedulablePod,
   wronglyConfirmedOff,
 } from './__testUtils__/situations';
 import { Invariant } from './__testUtils__/Violation';
@@ -138,7 +138,7 @@ describe('every precheck is needed', () => {
     [
       'data that is still changing is given up',
       quorumLostGuard,
-      whole('claim'),
+      healthyCluster('claim'),
       'I8',
     ],
     [
@@ -160,7 +160,7 @@ describe('every precheck is needed', () => {
       rollingOut(),
       'I4',
     ],
-    ['no new cluster forms', canFormAgainGuard, withoutPlace(), 'I5'],
+    ['no new cluster forms', canFormAgainGuard, withUnschedulablePod(), 'I5'],
   ];
 
   it.each(needed)('otherwise %s', (_what, guard, start, invariant) => {
@@ -226,7 +226,7 @@ describe('every precheck is needed', () => {
     [
       'the repair is reported as done with diverged servers',
       { change: dropping('verify') },
-      apart(),
+      diverged(),
       'G11',
     ],
     [

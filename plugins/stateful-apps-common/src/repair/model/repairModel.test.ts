@@ -1,7 +1,7 @@
 import { explore } from './__testUtils__/explore';
 import { RULES } from './__testUtils__/Rules';
 import {
-  apart,
+  diverged,
   losingMore,
   lost,
   outnumbered,
@@ -12,9 +12,9 @@ import {
   unequal,
   unnoticed,
   unseen,
-  whole,
+  healthyCluster,
   withoutInfo,
-  withoutPlace,
+  withUnschedulablePod,
   wronglyConfirmedOff,
 } from './__testUtils__/situations';
 import { Invariant } from './__testUtils__/Violation';
@@ -52,11 +52,11 @@ describe('every execution of a quorum repair', () => {
   });
 
   it.each([
-    whole('container'),
-    whole('claim'),
+    healthyCluster('container'),
+    healthyCluster('claim'),
     unseen(),
     rollingOut(),
-    withoutPlace(),
+    withUnschedulablePod(),
     lost('claim', 1, 'off', 'off'),
     lost('claim', 1, 'off', 'replaced'),
     scaledToOne(),
@@ -69,7 +69,7 @@ describe('every execution of a quorum repair', () => {
     expect(outcomeOf(start)).toEqual({ isRepaired: false });
   });
 
-  it.each([wronglyConfirmedOff(), apart()])(
+  it.each([wronglyConfirmedOff(), diverged()])(
     'is never reported as done with diverged logs: $trace.0',
     start => {
       const ignores: Invariant[] = ['I2', 'I3', 'I4', 'I5'];

@@ -6,7 +6,7 @@ import { isForming } from '../../consul/checks/formation';
 import { leaderFacts } from '../../consul/evidence';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
-import { hasJoinedCluster } from '../../identityState';
+import { isGenerationObserved } from '../../identityState';
 import { isAccessDenied } from '../../probeAccess';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
@@ -64,7 +64,7 @@ function unobservedChange(context: AssessContext): AppVerdict {
 export const checkRollout: AppCheck = {
   modes: ['RolloutStuck', 'RollingUpdate'],
   check({ context, rollout }) {
-    if (!hasJoinedCluster(context.set)) return unobservedChange(context);
+    if (!isGenerationObserved(context.set)) return unobservedChange(context);
     if (!rollout.moving || !rollout.sentence) return undefined;
     const { name, status } = context.set;
     return {

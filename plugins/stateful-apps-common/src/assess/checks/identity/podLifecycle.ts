@@ -1,7 +1,7 @@
 import { shellCommand } from '../../../lib/shell';
 import { EventFacts, NextStep, PodFacts } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
-import { probedAt } from '../../consul/checks/memberState';
+import { deletionRequestedAt } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
@@ -101,7 +101,7 @@ function endOf(pod: PodFacts | undefined): NextStep {
   return deletionTimestamp
     ? nextStep(
         'The pod terminates and is not replaced.',
-        probedAt(deletionTimestamp, grace),
+        deletionRequestedAt(deletionTimestamp, grace),
         grace * 1000,
       )
     : nextStep('The StatefulSet deletes the pod when its turn comes.');
@@ -141,7 +141,7 @@ export const checkTerminating: IdentityCheck = item => {
     sentence: 'The pod is terminating and will be replaced.',
     next: nextStep(
       'The old pod terminates, then a new one starts.',
-      probedAt(deletionTimestamp, grace),
+      deletionRequestedAt(deletionTimestamp, grace),
       (grace ?? 0) * 1000 + EXPECTED_DURATIONS.podStart,
     ),
     evidence: [

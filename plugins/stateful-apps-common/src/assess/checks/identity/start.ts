@@ -1,7 +1,7 @@
 import { asSentence } from '../../../lib/json';
 import { shellCommand } from '../../../lib/shell';
 import { EventFacts, PodFacts } from '../../../model';
-import { stalledReason } from '../../consul/checks/memberState';
+import { stalledProgress } from '../../consul/checks/memberState';
 import { podReason } from '../../identityState';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
@@ -75,7 +75,7 @@ function notStarted(
 export const checkStart: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
-  const { forMs, events } = stalledReason(context, pod);
+  const { forMs, events } = stalledProgress(context, pod);
   const failure = events.findLast(({ reason }) => reason === NO_SANDBOX);
   if (failure && forMs > THRESHOLDS.pending)
     return withoutSandbox(pod, failure);

@@ -1,5 +1,5 @@
 import { shellCommand } from '../../../lib/shell';
-import { stalledReason } from '../../consul/checks/memberState';
+import { stalledProgress } from '../../consul/checks/memberState';
 import { isLive } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { explainClaim } from '../../volumes/explainClaim';
@@ -57,7 +57,7 @@ const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
 export const checkMounts: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
-  const { forMs, events } = stalledReason(context, pod);
+  const { forMs, events } = stalledProgress(context, pod);
   if (forMs < THRESHOLDS.pending) return undefined;
   const failure = events.findLast(({ reason }) => FAILURES.has(reason));
   if (!failure) return undefined;

@@ -18,7 +18,7 @@ import { ConsulFinding } from '../assessConsul';
 import { leaderFacts, voterFacts } from '../evidence';
 import { formerIdentity } from '../formerServers';
 import {
-  findFormerServers,
+  findFormerServer,
   hasDivergedLog,
   mostUpToDate,
 } from '../history/raftMarks';
@@ -70,7 +70,7 @@ function hasOldData({ context }: AppCase, view: ServerView): boolean {
   // servers of the old one.
   const self = nodeId ? [{ nodeId }] : [];
   return (
-    findFormerServers(raft, self) !== undefined ||
+    findFormerServer(raft, self) !== undefined ||
     !hasDivergedLog(raft, self, end)
   );
 }
@@ -326,7 +326,7 @@ function haveRebootstrapped(
   if (!raft || leader.entry || !countedBy?.probe.raft) return false;
   const { raftServers = [] } = countedBy.probe;
   // A server that had left Raft still has data, although outdated.
-  if (findFormerServers(raft, raftServers)) return false;
+  if (findFormerServer(raft, raftServers)) return false;
   return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
 }
 

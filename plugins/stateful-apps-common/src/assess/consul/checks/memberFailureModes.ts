@@ -11,7 +11,7 @@ import { serverContainer, timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
 import { isProbeBlocked } from '../../probeAccess';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
-import { failedLeave, isMissed } from './memberState';
+import { failedLeave, failedToLeave } from './memberState';
 
 /**
  * Whether an unready pod was ready before: its Ready condition changed after
@@ -58,7 +58,7 @@ function isFirst(item: IdentityCase): boolean {
  */
 function wasCutShort(item: IdentityCase): boolean {
   return item.context.set.app.consul?.leavesOnTerminate
-    ? isMissed(item)
+    ? failedToLeave(item)
     : failedLeave(item) !== undefined;
 }
 

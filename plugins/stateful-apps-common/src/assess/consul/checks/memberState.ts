@@ -14,7 +14,10 @@ import { gossipFacts } from '../evidence';
  *
  * @internal
  */
-export function probedAt(deletionTimestamp: string, graceSeconds = 0): string {
+export function deletionRequestedAt(
+  deletionTimestamp: string,
+  graceSeconds = 0,
+): string {
   const instant = Date.parse(deletionTimestamp) - graceSeconds * 1000;
   return new Date(instant).toISOString();
 }
@@ -63,7 +66,7 @@ export function isStarting(item: IdentityCase): boolean {
  *
  * @internal
  */
-export function isMissed({
+export function failedToLeave({
   context,
   slot,
   consul,
@@ -114,7 +117,7 @@ const PULLS = new Set(['Pulling', 'Pulled']);
  *
  * @internal
  */
-export function stalledReason(
+export function stalledProgress(
   context: AssessContext,
   pod: PodFacts,
 ): { forMs: number; events: EventFacts[] } {
@@ -146,7 +149,7 @@ const RECENT_MS = 120_000;
 export function failedLeave(item: IdentityCase): EventFacts | undefined {
   const { context, slot, view } = item;
   const { replaced } = view;
-  if (!replaced || !isMissed(item)) return undefined;
+  if (!replaced || !failedToLeave(item)) return undefined;
   const since = Date.parse(replaced.at) - RECENT_MS;
   return context.inputs.events.find(
     ({ reason, involved, lastTimestamp }) =>

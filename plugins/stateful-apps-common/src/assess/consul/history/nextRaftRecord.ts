@@ -6,7 +6,7 @@ import {
   ReportingServer,
 } from './raftAnswers';
 import {
-  findFormerServers,
+  findFormerServer,
   hasDivergedLog,
   isAhead,
   isLossAccepted,
@@ -87,7 +87,7 @@ function withServers(
   const next = { ...before, servers, former: formerOf(before, servers) };
   if (!hasDivergedLog(before, active, mark)) return next;
   const { lost, ...rest } = { ...next, highest: mark };
-  const outdated = findFormerServers(before, active);
+  const outdated = findFormerServer(before, active);
   if (lost && outdated && isBack(lost, servers)) return rest;
   return {
     ...rest,

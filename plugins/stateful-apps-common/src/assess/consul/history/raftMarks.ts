@@ -37,7 +37,7 @@ export function mostUpToDate<T extends { mark: LogEnd }>(
  *
  * @internal
  */
-export function findFormerServers(
+export function findFormerServer(
   { former = [] }: Pick<RaftRecord, 'former'>,
   servers: ReadonlyArray<{ nodeId: string }>,
 ): string | undefined {
@@ -66,7 +66,7 @@ export function hasDivergedLog(
   const known = new Set(before.servers.map(({ nodeId }) => nodeId));
   if (servers.some(({ nodeId }) => known.has(nodeId))) return false;
   return (
-    (!before.isResumed && findFormerServers(before, servers) !== undefined) ||
+    (!before.isResumed && findFormerServer(before, servers) !== undefined) ||
     end.lastIndex < before.highest.lastIndex ||
     end.lastTerm < before.highest.lastTerm
   );

@@ -7,7 +7,7 @@ import { evidence } from '../../../assess/checks/check';
 import { keepsRaftData } from '../../../assess/consul/keepsData';
 import { AssessContext, IdentitySlot } from '../../../assess/context';
 import { serverContainer } from '../../../assess/contextQueries';
-import { hasJoinedCluster } from '../../../assess/identityState';
+import { isGenerationObserved } from '../../../assess/identityState';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
@@ -195,7 +195,7 @@ export const nobodyElseActsGuard = {
         command: paused.command,
       };
     }
-    const isChanging = !hasJoinedCluster(context.set);
+    const isChanging = !isGenerationObserved(context.set);
     if (rollout.moving || isChanging) {
       const held =
         consul && !isChanging && pauseRolloutHint({ context, consul, rollout });

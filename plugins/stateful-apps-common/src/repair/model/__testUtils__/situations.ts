@@ -150,7 +150,7 @@ export function stale(): World {
  * The two survivors of four have diverged: they have different entries at the
  * same index.
  */
-export function apart(): World {
+export function diverged(): World {
   const world = lost('emptyDir', 2, 'replaced', 'replaced');
   const [, second] = world.servers;
   second.log = `${second.log.slice(0, -1)}?`;
@@ -165,7 +165,7 @@ export function withoutInfo(): World {
 }
 
 /** One of the new pods cannot be scheduled. */
-export function withoutPlace(): World {
+export function withUnschedulablePod(): World {
   const world = lost('container', 1, 'replaced', 'replaced');
   const [pod] = world.pods.slice(-1);
   pod.isPending = true;
@@ -180,7 +180,7 @@ export function unnoticed(): World {
 }
 
 /** Nothing is lost. */
-export function whole(storage: World['storage']): World {
+export function healthyCluster(storage: World['storage']): World {
   return named(healthy(storage, 3), `${storage}: all are healthy`);
 }
 
