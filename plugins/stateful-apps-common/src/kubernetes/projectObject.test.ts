@@ -11,6 +11,7 @@ import service from '../__fixtures__/objects/service.json';
 import statefulSet from '../__fixtures__/objects/statefulset.json';
 import storageClass from '../__fixtures__/objects/storageclass.json';
 import { RESOURCE_NAMES, ResourceName } from '../model';
+import { pointsBackAt } from '../entities/entityLink';
 import { projectObject } from './projectObject';
 
 const attachment = {
@@ -237,6 +238,20 @@ describe('projectObject', () => {
       'meta.helm.sh/release-name',
       'stateful-apps.io/entity',
     ]);
+  });
+
+  it('reads annotations that are written as YAML block scalars', () => {
+    const set = copy(statefulSet);
+    set.metadata.annotations = {
+      'stateful-apps.io/entity': 'consul\r\nresource:shop/db\n',
+      'stateful-apps.io/expected-owner': 'group:default/team\n',
+    };
+    const facts = projectObject('statefulsets', set)!;
+    expect(pointsBackAt(facts, 'component:default/consul')).toBe(true);
+    expect(pointsBackAt(facts, 'resource:shop/db')).toBe(true);
+    expect(facts.annotations['stateful-apps.io/expected-owner']).toBe(
+      'group:default/team',
+    );
   });
 
   it('treats names of Object.prototype as names like others', () => {

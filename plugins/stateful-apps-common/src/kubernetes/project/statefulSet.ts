@@ -1,4 +1,8 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_ENTITY,
+  ANNOTATION_EXPECTED_OWNER,
+} from '../../annotations';
 import {
   asCount,
   asInteger,
@@ -116,6 +120,13 @@ const ANNOTATION_PREFIXES = [
   'meta.helm.sh/',
 ];
 
+/** The annotations that people write into manifests. */
+const MULTILINE_ANNOTATIONS = [
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_ENTITY,
+  ANNOTATION_EXPECTED_OWNER,
+];
+
 function projectAnnotations(value: unknown): Record<string, string> {
   const annotations = asTextMap(value, {
     entries: 32,
@@ -123,9 +134,21 @@ function projectAnnotations(value: unknown): Record<string, string> {
     valueLength: 2048,
     accept: key => ANNOTATION_PREFIXES.some(prefix => key.startsWith(prefix)),
   });
-  // `asTextMap` drops a value with a line break, which would silently disable backups.
-  const schedule = asText(asRecord(value)?.[ANNOTATION_BACKUP_SCHEDULE], 2048);
-  if (schedule) annotations[ANNOTATION_BACKUP_SCHEDULE] = schedule;
+  // `asTextMap` drops a value with a line break, which YAML block scalars add.
+  // That would silently disable a backup schedule, a link or an expected owner.
+  for (const key of MULTILINE_ANNOTATIONS) {
+    const raw = asRecord(value)?.[key];
+    if (key in annotations || typeof raw !== 'string') continue;
+    const lines = raw.slice(0, 2049).trim().split('\n');
+    const text = asText(
+      lines.join(key === ANNOTATION_ENTITY ? ',' : ' '),
+      2048,
+    );
+    // A cut entity reference could name another entity.
+    if (text && (raw.length <= 2048 || key !== ANNOTATION_ENTITY)) {
+      annotations[key] = text;
+    }
+  }
   return annotations;
 }
 

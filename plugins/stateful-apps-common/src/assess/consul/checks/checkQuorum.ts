@@ -287,7 +287,10 @@ function recoveryStep(
 
 function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
   const away = votersWith(consul, 'away');
-  const names = away.map(({ name }) => name);
+  // Raft has no name for a server that gossip has forgotten.
+  const names = away.map(({ name, address }) =>
+    name === '(unknown)' && address ? address : name,
+  );
   const identities = away.map(
     entry =>
       (entry.slot ?? formerIdentity(item.context, entry))?.name ?? entry.name,
