@@ -9,7 +9,7 @@ import {
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
 import { ENTITY_TAB_PATH, entityContentRouteRef } from './routes';
-import { messages } from './translations/messages';
+import { titles } from './translations/titles';
 
 // The blueprints of entity pages are still alpha; they are used in this file only.
 
@@ -42,7 +42,7 @@ const mayHaveApps: FilterPredicate = {
 export const statefulAppsEntityContent = EntityContentBlueprint.make({
   params: {
     path: ENTITY_TAB_PATH,
-    title: messages.tab.title,
+    title: titles.tab,
     group: 'deployment',
     routeRef: entityContentRouteRef,
     filter: mayHaveApps,

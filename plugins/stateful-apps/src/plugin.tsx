@@ -17,7 +17,7 @@ import {
   rootRouteRef,
   templateRouteRef,
 } from './routes';
-import { messages } from './translations/messages';
+import { titles } from './translations/titles';
 
 const statefulAppsApi = ApiBlueprint.make({
   params: defineParams =>
@@ -32,7 +32,7 @@ const fleetPage = PageBlueprint.make({
   params: {
     path: '/stateful-apps',
     routeRef: rootRouteRef,
-    title: messages.title,
+    title: titles.plugin,
     icon: <StorageIcon fontSize="inherit" />,
     loader: () =>
       import('./features/fleet/FleetPage').then(module => <module.FleetPage />),
@@ -47,7 +47,7 @@ const fleetPage = PageBlueprint.make({
  */
 export const statefulAppsPlugin = createFrontendPlugin({
   pluginId: 'stateful-apps',
-  title: messages.title,
+  title: titles.plugin,
   icon: <StorageIcon fontSize="inherit" />,
   info: { packageJson: () => import('../package.json') },
   routes: { root: rootRouteRef, entityContent: entityContentRouteRef },

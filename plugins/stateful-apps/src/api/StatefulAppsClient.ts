@@ -32,7 +32,6 @@ import {
   TrendsView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { isStreamMessage, readEventStream } from './eventStream';
 import {
   AppListQuery,
   BackupsApi,
@@ -311,15 +310,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
     request: ApiRequest<R> & RequestOptions,
   ): AsyncGenerator<ApiResponse<R>> {
     const headers: Record<string, string> = { Accept: 'text/event-stream' };
+    // Loaded on demand, because this client is part of every page's first load.
+    const { readMessages } = await import('./eventStream');
     const response = await this.#api.send(route, { ...request, headers });
-    for await (const message of readEventStream(response)) {
-      if (!isStreamMessage(message)) {
-        throw new Error(
-          `The event stream of ${response.url} sent an invalid message`,
-        );
-      }
-      yield message as ApiResponse<R>;
-    }
+    yield* readMessages(response) as AsyncGenerator<ApiResponse<R>>;
   }
 }
 

@@ -1,7 +1,7 @@
 import { createParser } from 'eventsource-parser';
 
 /** Checks the fields that all stream messages have. Readers ignore unknown message types. */
-export function isStreamMessage(
+function isStreamMessage(
   value: unknown,
 ): value is { type: string; revision: number } {
   if (typeof value !== 'object' || value === null) return false;
@@ -16,9 +16,7 @@ const MAX_EVENT_LENGTH = 2_000_000;
  * Parses the server-sent events of a response as JSON. Rejects if an event is
  * not JSON or exceeds the size limit.
  */
-export async function* readEventStream(
-  response: Response,
-): AsyncGenerator<unknown> {
+async function* readEventStream(response: Response): AsyncGenerator<unknown> {
   if (!response.body) {
     throw new Error(`The event stream of ${response.url} has no body`);
   }
@@ -43,5 +41,19 @@ export async function* readEventStream(
   } finally {
     // Not awaited: the caller has stopped reading and does not need the result.
     reader.cancel().catch(() => undefined);
+  }
+}
+
+/** The messages of an event stream. Rejects at the first invalid message. */
+export async function* readMessages(
+  response: Response,
+): AsyncGenerator<unknown> {
+  for await (const message of readEventStream(response)) {
+    if (!isStreamMessage(message)) {
+      throw new Error(
+        `The event stream of ${response.url} sent an invalid message`,
+      );
+    }
+    yield message;
   }
 }

@@ -17,11 +17,12 @@ import { placesMessages } from './placement';
 import { repairMessages } from './repair';
 import { serverViewsMessages } from './serverViews';
 import { timelineMessages } from './timeline';
+import { titles } from './titles';
 
 /** The English text of the plugin, by the place where it stands. */
 export const messages = {
-  title: 'Stateful apps',
-  tab: { title: 'Stateful' },
+  title: titles.plugin,
+  tab: { title: titles.tab },
   card: {
     title: 'Stateful apps',
     openTab: 'Open the Stateful tab',
