@@ -27,6 +27,11 @@ const REHEARSAL_TONES = {
 const useStyles = makeStyles(
   theme => ({
     nowrap: { whiteSpace: 'nowrap' },
+    // On a narrow screen the ID wraps, so that the actions stay in view.
+    id: {
+      minWidth: 128,
+      '@media (max-width: 1439px)': { whiteSpace: 'normal' },
+    },
     state: {
       display: 'flex',
       alignItems: 'center',
@@ -37,11 +42,10 @@ const useStyles = makeStyles(
     detail: { minWidth: 96, maxWidth: 280 },
     actions: {
       display: 'flex',
-      gap: theme.spacing(1),
+      flexWrap: 'wrap',
+      columnGap: theme.spacing(1),
       margin: theme.spacing(-0.75, 0),
       whiteSpace: 'nowrap',
-      // Keeps Restore in view on a narrow screen.
-      [theme.breakpoints.down('md')]: { flexWrap: 'wrap', gap: 0 },
     },
     notes: { marginTop: theme.spacing(1) },
   }),
@@ -74,7 +78,9 @@ export function BackupTable(props: {
     return [
       <div key="time" className={classes.nowrap}>
         {time}
-        <div className={shared.note}>{visibleText(backup.id)}</div>
+        <div className={`${shared.note} ${classes.id}`}>
+          {visibleText(backup.id)}
+        </div>
       </div>,
       <Origin key="origin" backup={backup} />,
       <span key="size" className={classes.nowrap}>

@@ -13,58 +13,6 @@ import { fleetOrder } from './FleetList';
 import { FleetTableRow } from './FleetTableRow';
 import { fleetRow } from './model';
 
-const useStyles = makeStyles(
-  theme => ({
-    scroll: { overflowX: 'auto' },
-    table: {
-      width: '100%',
-      minWidth: 1120,
-      tableLayout: 'fixed',
-      fontFamily: theme.typography.fontFamily,
-      borderCollapse: 'collapse',
-      '& th, & td': {
-        padding: theme.spacing(1),
-        textAlign: 'left',
-        verticalAlign: 'top',
-        fontSize: '0.875rem',
-        overflowWrap: 'anywhere',
-        borderBottom: `1px solid ${theme.palette.divider}`,
-      },
-      '& thead th': {
-        fontSize: '0.8125rem',
-        fontWeight: 600,
-        color: toneColor('quiet', theme),
-        overflowWrap: 'normal',
-        verticalAlign: 'bottom',
-      },
-    },
-    sort: {
-      position: 'relative',
-      minHeight: 24,
-      '& svg': {
-        position: 'absolute',
-        left: '100%',
-        margin: 0,
-        fontSize: '0.875rem',
-      },
-      '&:focus-visible': { outline: `2px solid ${theme.palette.primary.main}` },
-    },
-    foot: {
-      display: 'flex',
-      alignItems: 'center',
-      gap: theme.spacing(2),
-      minHeight: 48,
-      padding: theme.spacing(1, 1.25),
-      fontFamily: theme.typography.fontFamily,
-      fontSize: '0.8125rem',
-      color: toneColor('quiet', theme),
-    },
-    empty: { padding: theme.spacing(4), textAlign: 'center' },
-    button: { textTransform: 'none' },
-  }),
-  { name: 'StatefulAppsFleetTable' },
-);
-
 /** Widths are in pixels, and the status takes the rest. */
 const COLUMNS: ReadonlyArray<{
   id:
@@ -94,6 +42,80 @@ const COLUMNS: ReadonlyArray<{
   { id: 'entity', width: 88 },
   { id: 'changed', key: 'changed', width: 80 },
 ];
+
+/** A CSS selector for the cells of the given columns. */
+function cellsOf(...ids: Array<(typeof COLUMNS)[number]['id']>): string {
+  return ids
+    .map(id => COLUMNS.findIndex(column => column.id === id) + 1)
+    .map(position => `& tr > :nth-child(${position})`)
+    .join(', ');
+}
+
+const useStyles = makeStyles(
+  theme => ({
+    scroll: { overflowX: 'auto' },
+    table: {
+      width: '100%',
+      minWidth: 720,
+      tableLayout: 'fixed',
+      fontFamily: theme.typography.fontFamily,
+      borderCollapse: 'collapse',
+      '& th, & td': {
+        padding: theme.spacing(1),
+        textAlign: 'left',
+        verticalAlign: 'top',
+        fontSize: '0.875rem',
+        overflowWrap: 'anywhere',
+        borderBottom: `1px solid ${theme.palette.divider}`,
+      },
+      '& thead th': {
+        fontSize: '0.8125rem',
+        fontWeight: 600,
+        color: toneColor('quiet', theme),
+        overflowWrap: 'normal',
+        verticalAlign: 'bottom',
+      },
+      // Beside Backstage's sidebar, all columns fit only on a wide screen.
+      '@media (max-width: 1399px)': {
+        [cellsOf('kind', 'changed')]: { display: 'none' },
+      },
+      '@media (max-width: 1249px)': {
+        [cellsOf('cluster', 'namespace')]: { display: 'none' },
+        '& tbody th::after': {
+          content: 'attr(data-location)',
+          display: 'block',
+          fontSize: '0.8125rem',
+          fontWeight: 400,
+          color: toneColor('quiet', theme),
+        },
+      },
+    },
+    sort: {
+      position: 'relative',
+      minHeight: 24,
+      '& svg': {
+        position: 'absolute',
+        left: '100%',
+        margin: 0,
+        fontSize: '0.875rem',
+      },
+      '&:focus-visible': { outline: `2px solid ${theme.palette.primary.main}` },
+    },
+    foot: {
+      display: 'flex',
+      alignItems: 'center',
+      gap: theme.spacing(2),
+      minHeight: 48,
+      padding: theme.spacing(1, 1.25),
+      fontFamily: theme.typography.fontFamily,
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+    },
+    empty: { padding: theme.spacing(4), textAlign: 'center' },
+    button: { textTransform: 'none' },
+  }),
+  { name: 'StatefulAppsFleetTable' },
+);
 
 type Sorting = Pick<AppListQuery, 'sort' | 'order'>;
 

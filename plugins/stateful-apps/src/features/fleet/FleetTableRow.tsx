@@ -49,7 +49,11 @@ export function FleetTableRow(props: { row: FleetRow }) {
   const [entityRef] = row.entityRefs;
   return (
     <tr>
-      <th scope="row" className={classes.name}>
+      <th
+        scope="row"
+        className={classes.name}
+        data-location={`${row.cluster} / ${row.namespace}`}
+      >
         <Link
           to={
             entityRef ? entityLink(entityRef, ENTITY_TAB_PATH) : row.boardPath
