@@ -122,7 +122,9 @@ describe('serverCommands', () => {
       serverCommands.run({ command, peers: peersOf('old'), fence: 9 }, data),
     );
     expect(code).not.toBe(0);
-    expect(stderr).toBe('A newer repair has begun here: repair.12.\n');
+    expect(stderr).toBe(
+      'A newer repair has started on this server: repair.12.\n',
+    );
     expect(await staged()).toEqual(peersOf('young'));
   });
 
@@ -156,7 +158,7 @@ describe('serverCommands', () => {
     expect(await readdir(empty)).toEqual(['node-id', 'raft']);
     expect(await readFile(join(empty, 'raft', 'log'))).toHaveLength(100_000);
     const again = await run(load, stdout);
-    expect(again.stderr).toContain('There are data already');
+    expect(again.stderr).toContain('Raft data already exists');
   });
 
   it('reports the free space and the data size', async () => {

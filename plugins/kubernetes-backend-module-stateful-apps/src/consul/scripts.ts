@@ -46,7 +46,7 @@ const sh = (script: string, ...values: string[]): Argv => [
 const FENCE = `for each in repair.*; do
   if [ "\${each#repair.}" -gt "$2" ]; then
     rm -rf "repair.$2"
-    echo "A newer repair has begun here: $each." >&2
+    echo "A newer repair has started on this server: $each." >&2
     exit 1
   fi
   if [ "\${each#repair.}" -lt "$2" ]; then rm -rf "$each"; fi
@@ -163,7 +163,7 @@ exit "$code"`;
  */
 const LOAD_DATA = `cd "$1"
 if [ -e raft ]; then
-  echo "There are data already in $1." >&2
+  echo "Raft data already exists in $1." >&2
   exit 1
 fi
 rm -rf loading

@@ -235,12 +235,12 @@ describe('the repair API', () => {
 
     it("or returns the server's reason for refusing it", async () => {
       rig.onExec = socket => {
-        rig.write(socket, 2, 'There are data already in /consul/data.');
+        rig.write(socket, 2, 'Raft data already exists in /consul/data.');
         rig.end(socket, 1);
       };
       expect(await rig.errorOf(await load(await sent()))).toMatchObject({
         reason: 'invalid',
-        message: 'There are data already in /consul/data.',
+        message: 'Raft data already exists in /consul/data.',
       });
     });
   });

@@ -92,7 +92,7 @@ export class FakeRepairGateway implements RepairGateway {
     if (refusal) return refusal;
     if ('fence' in command) {
       if (server.fence > command.fence) {
-        const stderr = 'A newer repair has begun here.';
+        const stderr = 'A newer repair has started on this server.';
         return { exitCode: 1, stdout: '', stderr };
       }
       server.fence = command.fence;

@@ -55,7 +55,7 @@ function lastCopies(simulation: Simulation): string[] {
 function writesOf({ marks, raft }: Simulation): string[] {
   if (!raft || !hasQuorum(raft)) return [];
   return marks.has('stopped')
-    ? ['Writes stop briefly and resume automatically.']
+    ? ['Writes stop temporarily and resume automatically.']
     : ['Writes continue.'];
 }
 

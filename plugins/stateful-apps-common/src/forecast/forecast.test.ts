@@ -51,7 +51,7 @@ describe('forecast', () => {
         '2/3 2/3 3/3',
         /^Writes continue without interruption/,
       ],
-      [lose(0), 'interrupted', '2/3 2/3 3/3', /^Writes stop briefly/],
+      [lose(0), 'interrupted', '2/3 2/3 3/3', /^Writes stop temporarily/],
       [lose(1, 2), 'quorum-lost', '1/3 1/3', /not delete or restart consul-0/],
       [lose(0, 1, 2), 'data-lost', '0/3 0/3 3/3', /an empty cluster replaces/],
       [
@@ -146,7 +146,7 @@ describe('forecast', () => {
         lose(2),
         'interrupted',
         '1/3 1/3 3/3',
-        /^Writes stop briefly and resume automatically/,
+        /^Writes stop temporarily and resume automatically/,
       ],
     ])('%s', (_, fixture, manifest, question, outcome, counts, sentence) => {
       const result = forecast(given(fixture, manifest), question);

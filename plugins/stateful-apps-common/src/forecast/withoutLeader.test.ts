@@ -86,7 +86,7 @@ describe('the forecast for a Consul without a leader', () => {
     const result = forecast(inputs, simulateNodeLoss('node-1'));
     expect(result.outcome).toBe('reduced');
     expect(result.sentence).toMatch(
-      /^Writes stop briefly and resume automatically\. consul-0 stays down/,
+      /^Writes stop temporarily and resume automatically\. consul-0 stays down/,
     );
   });
 

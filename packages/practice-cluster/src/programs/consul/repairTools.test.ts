@@ -224,7 +224,7 @@ describe('what the plugin runs in containers', () => {
     for (const name of ['unstage-peers', 'stage-peers', 'restart-server']) {
       expect(await run(leader, command(name, 9))).toMatchObject({
         exitCode: 1,
-        stderr: 'A newer repair has begun here: repair.12.\n',
+        stderr: 'A newer repair has started on this server: repair.12.\n',
       });
     }
     expect((await staged()).exitCode).toBe(0);
@@ -271,7 +271,7 @@ describe('what the plugin runs in containers', () => {
     });
     expect((await run('rescue', ['ls', DATA])).stdout).toBe('node-id\nraft\n');
     expect((await run('rescue', load, bytes)).stderr).toBe(
-      `There are data already in ${DATA}.\n`,
+      `Raft data already exists in ${DATA}.\n`,
     );
   });
 

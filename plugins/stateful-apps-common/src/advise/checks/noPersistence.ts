@@ -80,7 +80,9 @@ function consulRisk(servers: number, restartLoses: boolean): string {
   const many = servers - enough + 1;
   return `${each} empties one server, which then resyncs from the others. Emptying ${formatServerCount(
     many,
-  )} at once loses quorum, and restarting a surviving server loses its data too. Losing all ${servers} loses all data, and an empty cluster forms.`;
+  )} at once loses quorum, and ${
+    restartLoses ? 'restarting a surviving server' : 'deleting a surviving pod'
+  } loses its data too. Losing all ${servers} loses all data, and an empty cluster forms.`;
 }
 
 /** The parts of the remedy that depend on the kind of app. */

@@ -93,7 +93,11 @@ export function planScale(
           subject,
           { replicas },
           {
-            sentence: `Scale ${name} to ${replicas}.`,
+            sentence: deletesClaims
+              ? `Scale ${name} to ${replicas}, which deletes PVC ${deleted.join(
+                  ', ',
+                )} and its data.`
+              : `Scale ${name} to ${replicas}.`,
             command: shellCommand`scale statefulset/${name} --replicas=${replicas}`,
             expects: isScaleDown
               ? 'The pods with the highest ordinals are deleted.'

@@ -48,7 +48,7 @@ function stuck(
     reason: 'StuckOnLostNode',
     sentence: `The pod cannot be replaced: node ${node.name} is not responding, and Kubernetes waits for it to terminate the old pod.`,
     next: operatorStep(
-      `Restart node ${node.name}. If the host is permanently off, delete its Node object; the pod is then replaced.`,
+      `Bring node ${node.name} back. If the host is permanently off, delete its Node object; the pod is then replaced.`,
     ),
     evidence: [
       ...facts,

@@ -118,7 +118,7 @@ export function fenceOfData(
   const { name, volumeName, creationTimestamp } = claim;
   return {
     state: 'waiting',
-    why: `may find its old data on the volume of PVC ${name}, which may have been used before. The data is proven gone once ${slot.name} reports a new node ID and an empty log`,
+    why: `may find its old data on the volume of PVC ${name}, which may have been used before. The data is confirmed gone once ${slot.name} reports a new node ID and an empty log`,
     evidence: [
       evidence(
         `PersistentVolumeClaim/${name}`,

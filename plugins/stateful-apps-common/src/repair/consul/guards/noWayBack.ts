@@ -89,7 +89,7 @@ function retainedVolumesHint(
   if (silent) {
     return {
       outcome: 'unknown',
-      sentence: `${where} Binding the volumes again deletes the current PVCs, which must be proven empty: get ${silent} to respond first.`,
+      sentence: `${where} Binding the volumes again deletes the current PVCs, which must be verified as empty: get ${silent} to respond first.`,
       command: `kubectl get pv ${all}`,
     };
   }
