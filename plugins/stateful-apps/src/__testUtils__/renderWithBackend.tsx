@@ -6,15 +6,22 @@ import {
   entityRouteRef,
 } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
+import { permissionApiRef } from '@backstage/plugin-permission-react';
 import { statefulAppsApiRef, StatefulAppsClient } from '../api';
 import { LeanStyles } from './LeanStyles';
 
 /** Renders an element with the real API client, below an entity if one is given. */
 export function renderWithBackend(
   element: JSX.Element,
-  options: { entity?: Entity; path?: string } = {},
+  options: {
+    entity?: Entity;
+    path?: string;
+    authorize?: NonNullable<
+      Parameters<typeof mockApis.permission>[0]
+    >['authorize'];
+  } = {},
 ) {
-  const { entity, path } = options;
+  const { entity, path, authorize } = options;
   const client = new StatefulAppsClient({
     discoveryApi: mockApis.discovery({ baseUrl: 'http://localhost:7007' }),
     fetchApi: { fetch: (input, init) => fetch(input, init) },
@@ -31,6 +38,7 @@ export function renderWithBackend(
       apis: [
         [statefulAppsApiRef, client],
         [catalogApiRef, catalogApiMock()],
+        [permissionApiRef, mockApis.permission({ authorize })],
       ],
       mountedRoutes: { '/catalog/:namespace/:kind/:name': entityRouteRef },
       initialRouteEntries: path ? [path] : undefined,

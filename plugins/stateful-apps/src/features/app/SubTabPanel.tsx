@@ -167,6 +167,7 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
         caption={t('board.caption', { app: view.ref.name })}
         board={board}
         asOf={view.asOf}
+        hasLogs={tabs.available.includes('logs')}
         onLogs={pod => navigate(tabs.linkTo('logs', [pod]))}
       />
       {/* Shows the error: without the list, it is unknown whether a repair is running. */}

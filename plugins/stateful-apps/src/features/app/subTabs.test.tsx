@@ -1,5 +1,5 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
@@ -71,6 +71,30 @@ describe('sub-tabs', () => {
     );
     await userEvent.click(volumes);
     expect(await selected()).toEqual(['Volumes', 'Config']);
+  });
+
+  it('hide the logs of an app for which the permission is denied', async () => {
+    const ref = { ...consulView(3).ref, name: 'private' };
+    const views = [consulView(3), appView(2, { ref })];
+    server.use(...new FakeBackend(views).handlers);
+    renderWithBackend(<EntityStateful />, {
+      entity: consulEntity,
+      authorize: ({ permission, resourceRef }) =>
+        permission.name === 'stateful-apps.diagnostics.read' &&
+        resourceRef === 'practice/course/private'
+          ? 'DENY'
+          : 'ALLOW',
+    });
+    const [allowed, denied] = await Promise.all(
+      ['consul', 'private'].map(async app => {
+        const tabs = await screen.findByLabelText(`Views of ${app}`);
+        return within(tabs.closest('article'));
+      }),
+    );
+    // Covers the sub-tab and the button of each replica.
+    await waitFor(() => expect(denied.queryAllByText('Logs')).toEqual([]));
+    expect(denied.getAllByText('YAML')).toHaveLength(2);
+    expect(allowed.getAllByText('Logs')).toHaveLength(4);
   });
 
   it('stay with their app when a repair is closed or opened elsewhere', () => {

@@ -1,5 +1,7 @@
+import { usePermission } from '@backstage/plugin-permission-react';
 import {
   AppView,
+  statefulAppsDiagnosticsReadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
@@ -39,13 +41,19 @@ export interface SubTabs {
  */
 export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
   const [parameters] = useSearchParams();
+  const id = stringifyAppRef(view.ref);
+  const logs = usePermission({
+    permission: statefulAppsDiagnosticsReadPermission,
+    resourceRef: id,
+  });
   const applies: Partial<Record<SubTab, boolean>> = {
     raft: view.kind === 'consul',
     backups: useSupportsBackups(view),
+    // Only a denial hides the logs. The backend enforces the permission.
+    logs: logs.allowed || logs.loading || logs.error !== undefined,
     'what-if': view.identities.length > 0,
   };
   const available = SUB_TABS.filter(tab => applies[tab] ?? true);
-  const id = stringifyAppRef(view.ref);
   const isAddressed = (parameters.get('app') ?? id) === id;
 
   // While the URL addresses another app, this app stays on its last sub-tab.

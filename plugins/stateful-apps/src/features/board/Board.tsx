@@ -22,7 +22,8 @@ export function Board(props: {
   caption: string;
   board: BoardModel;
   asOf: string;
-  /** Somebody asks for the logs of a pod. */
+  /** Whether to offer the logs of each pod. */
+  hasLogs: boolean;
   onLogs: (pod: string) => void;
 }) {
   const { app, board, onLogs } = props;
@@ -50,6 +51,7 @@ export function Board(props: {
         caption={props.caption}
         board={overview}
         asOf={props.asOf}
+        hasLogs={props.hasLogs}
         onInspect={onInspect}
       />
       {inspected && identity && (

@@ -48,6 +48,7 @@ export function ColumnBoard(props: {
   caption: string;
   board: OverviewModel;
   asOf: string;
+  hasLogs: boolean;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
   const { board, asOf, caption, onInspect } = props;
@@ -112,7 +113,11 @@ export function ColumnBoard(props: {
             </th>
             {board.identities.map(identity => (
               <td key={identity.ordinal} className={columnOf(identity)}>
-                <InspectButtons identity={identity} onInspect={onInspect} />
+                <InspectButtons
+                  identity={identity}
+                  hasLogs={props.hasLogs}
+                  onInspect={onInspect}
+                />
               </td>
             ))}
           </tr>

@@ -28,6 +28,7 @@ const INSPECTIONS: Inspection[] = ['details', 'yaml', 'events', 'logs'];
 /** Opens the details, the YAML, the events or the logs of an identity's pod. */
 export function InspectButtons(props: {
   identity: IdentityModel;
+  hasLogs: boolean;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
   const { identity, onInspect } = props;
@@ -36,6 +37,7 @@ export function InspectButtons(props: {
   return (
     <div className={classes.root}>
       {INSPECTIONS.map(inspection => {
+        if (inspection === 'logs' && !props.hasLogs) return null;
         const what = t(`board.inspect.${inspection}`);
         const needsPod = inspection === 'yaml' || inspection === 'logs';
         return (

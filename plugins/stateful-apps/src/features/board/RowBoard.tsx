@@ -36,6 +36,7 @@ const BoardRow = forwardRef<
     identity: IdentityModel;
     aspects: BoardModel['aspects'];
     asOf: string;
+    hasLogs: boolean;
     onInspect: (identity: IdentityModel, inspection: Inspection) => void;
   }
 >((props, ref) => {
@@ -58,7 +59,11 @@ const BoardRow = forwardRef<
         </td>
       ))}
       <td>
-        <InspectButtons identity={identity} onInspect={onInspect} />
+        <InspectButtons
+          identity={identity}
+          hasLogs={props.hasLogs}
+          onInspect={onInspect}
+        />
       </td>
     </tr>
   );
@@ -143,6 +148,7 @@ export function RowBoard(props: {
   caption: string;
   board: OverviewModel;
   asOf: string;
+  hasLogs: boolean;
   onInspect: (identity: IdentityModel, inspection: Inspection) => void;
 }) {
   const { caption, board, asOf, onInspect } = props;
@@ -255,6 +261,7 @@ export function RowBoard(props: {
                 identity={identities[item.index]}
                 aspects={board.aspects}
                 asOf={asOf}
+                hasLogs={props.hasLogs}
                 onInspect={onInspect}
               />
             ))}
