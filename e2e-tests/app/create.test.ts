@@ -37,7 +37,7 @@ test('nginx with two identities comes from a form, each with a page of its own',
     page.getByText('The volume is provisioned where the pod is scheduled.'),
   ).toBeVisible();
   await form.field('Size of each volume').fill('10Gb');
-  await expect(page.getByText('did you mean `10Gi`?')).toBeVisible();
+  await expect(page.getByText('Did you mean `10Gi`?')).toBeVisible();
   await form.field('Size of each volume').fill('500Mi');
   await expectAccessible();
   await picture('create-place');

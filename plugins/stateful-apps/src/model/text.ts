@@ -39,6 +39,10 @@ export function visibleSentence(sentence: string): string {
 export function sentenceAfter(word: string, sentence: string): string {
   const lead = `${word}.`;
   const text = visibleSentence(sentence);
+  if (text.startsWith(`${word}: `)) {
+    const reason = text.slice(lead.length).trimStart();
+    return reason.charAt(0).toUpperCase() + reason.slice(1);
+  }
   return text.startsWith(lead) && text.length > lead.length
     ? text.slice(lead.length).trimStart()
     : text;

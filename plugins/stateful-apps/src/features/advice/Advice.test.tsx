@@ -51,12 +51,12 @@ describe('Advice', () => {
   it('tells of each what it may cost, what to do and where', async () => {
     const { backend, container, section } = await open({ advice: recorded() });
     const entry = (
-      await within(section).findByText(/lies on no volume/)
+      await within(section).findByText(/is not on a volume/)
     ).closest('li')!;
     expect(backend.adviceAsked).toBe(1);
     expect(entry).toHaveTextContent(/^High\./);
-    expect(entry).toHaveTextContent(/Risk.*lose the quorum/);
-    expect(entry).toHaveTextContent(/Fix.*Give each identity a claim/);
+    expect(entry).toHaveTextContent(/Risk.*at once loses quorum/);
+    expect(entry).toHaveTextContent(/Fix.*Give each replica a PVC/);
     expect(entry).toHaveTextContent(
       /WhereIn StatefulSet common-fixtures\/consul/,
     );
@@ -102,7 +102,7 @@ describe('Advice', () => {
   it('says when a change has the object made anew', async () => {
     const { section } = await open({ advice: recorded() });
     const entry = (
-      await within(section).findByText(/lies on no volume/)
+      await within(section).findByText(/is not on a volume/)
     ).closest('li')!;
     await user.click(
       within(entry).getByRole('button', { name: 'Show the patch' }),
@@ -171,14 +171,14 @@ describe('Advice', () => {
     backend.adviceFailure = undefined;
     await user.click(screen.getByRole('button', { name: 'Try again' }));
     expect(
-      await within(section).findByText(/lies on no volume/),
+      await within(section).findByText(/is not on a volume/),
     ).toBeInTheDocument();
     expect(within(section).queryByRole('alert')).not.toBeInTheDocument();
   });
 
   it('asks again when the app changes, and keeps the last where that fails', async () => {
     const { backend, section, view } = await open({ advice: recorded() });
-    await within(section).findByText(/lies on no volume/);
+    await within(section).findByText(/is not on a volume/);
     await backend.streamOpened();
     backend.adviceFailure = { status: 503, name: 'Error', message: 'down' };
     const changed = {
@@ -192,7 +192,7 @@ describe('Advice', () => {
     expect(await within(section).findByRole('alert')).toHaveTextContent(
       /could not be refreshed: down\. Showing data from/,
     );
-    expect(section).toHaveTextContent(/lies on no volume/);
+    expect(section).toHaveTextContent(/is not on a volume/);
     expect(section).toHaveTextContent('0 high, 3 medium, 2 low');
   });
 

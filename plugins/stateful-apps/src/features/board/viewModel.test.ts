@@ -80,6 +80,9 @@ describe('sentenceAfter', () => {
     expect(sentenceAfter('Healthy', 'Healthy. Can lose 1.')).toBe(
       'Can lose 1.',
     );
+    expect(sentenceAfter('Unknown', 'Unknown: still loading pods.')).toBe(
+      'Still loading pods.',
+    );
     expect(sentenceAfter('Healthy', 'Healthy.')).toBe('Healthy.');
     expect(sentenceAfter('Healing', 'Healthy soon.')).toBe('Healthy soon.');
   });

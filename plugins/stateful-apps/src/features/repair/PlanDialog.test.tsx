@@ -79,7 +79,7 @@ describe('the plan of a repair', () => {
       'Excluded servers cannot restart with their old data: passed.',
     );
     expect(dialog).toHaveTextContent(
-      'consul-0 has everything up to entry 40 of term 2.',
+      'consul-0 has all Raft entries up to index 40 of term 2.',
     );
     expect(dialog).toHaveTextContent('Point of no return: you cannot cancel');
     expect(dialog).toHaveTextContent(/plan expires in (10:00|9:\d\d)/);
@@ -209,7 +209,7 @@ describe('the plan of a repair', () => {
     expect(
       await within(dialog).findByText(/The plan has changed/),
     ).toBeInTheDocument();
-    expect(dialog).toHaveTextContent('The data lie on volumes that outlive');
+    expect(dialog).toHaveTextContent('The data is on volumes that survive');
     expect(within(dialog).getByRole('checkbox')).not.toBeChecked();
   });
 
@@ -232,7 +232,7 @@ describe('the plan of a repair', () => {
       }),
     );
     await waitFor(() =>
-      expect(dialog).toHaveTextContent('The data lie on volumes that outlive'),
+      expect(dialog).toHaveTextContent('The data is on volumes that survive'),
     );
     expect(dialog).toHaveTextContent('The plan has expired');
     await user.click(
@@ -245,7 +245,7 @@ describe('the plan of a repair', () => {
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { dialog } = await open({ repairPlan: planOf(inputs) });
     expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
-      /^Blocked by a precheck\. Quorum is lost: .*The quorum is seen lost for 0 s/,
+      /^Blocked by a precheck\. Quorum is lost: .*Quorum has been lost for 0 s/,
     );
     expect(dialog).not.toHaveTextContent('Steps');
     expect(within(dialog).queryByRole('textbox')).toBeNull();

@@ -279,7 +279,7 @@ describe('the fields by which apps are created', () => {
         screen.getByLabelText(/^Repository/),
         'https://a:b@c.d/e',
       );
-      expect(screen.getByText(/a user or a password in it/)).toBeVisible();
+      expect(screen.getByText(/contains a user or password/)).toBeVisible();
       expect(Object.keys(data().html)).toEqual(['source', 'repository']);
       // An arrow key is enough to leave a choice by accident.
       await userEvent.click(screen.getByLabelText(/^Inline HTML/));
@@ -381,7 +381,7 @@ describe('the fields by which apps are created', () => {
       await show({ servers: 4, name: 'my_app' });
       const alert = await screen.findByRole('alert');
       expect(alert).toHaveTextContent('servers: Must be odd');
-      expect(alert).toHaveTextContent('name: "my_app" is no name for an app');
+      expect(alert).toHaveTextContent('name: "my_app" is not a valid app name');
       expect(asked).toEqual([]);
       await waitFor(() => expect(data().preflight).toBe('refused'));
     });

@@ -128,9 +128,9 @@ describe('Views side by side', () => {
       within(section)
         .getByText(/^consul-1 and consul-2 are empty/)
         .closest('li'),
-    ).toHaveTextContent(/waits until a leader takes it in/);
+    ).toHaveTextContent(/waits until a leader adds it/);
     expect(section).toHaveTextContent(
-      /Missing responsesconsul-1, consul-2: GET .*gave no answer/,
+      /Missing responsesconsul-1, consul-2: The server responded, but GET .*timed out/,
     );
     await expectNoViolations(container);
   });
@@ -165,7 +165,9 @@ describe('Views side by side', () => {
     expect(
       await within(section).findByText('No server responded.'),
     ).toBeInTheDocument();
-    expect(section).toHaveTextContent(/Members are not asked: the cluster has/);
+    expect(section).toHaveTextContent(
+      /Permission denied: cannot get pods\/proxy/,
+    );
     expect(within(section).queryByRole('table')).not.toBeInTheDocument();
   });
 

@@ -78,7 +78,7 @@ describe('Timeline', () => {
     expect(older).toContainEqual([
       'Action required',
       'Members',
-      expect.stringMatching(/^No server leads any more/),
+      expect.stringMatching(/^There is no leader\. Writes fail/),
     ]);
     expect(older.at(-1)![0]).toBe('Healthy');
     await expectNoViolations(container);
