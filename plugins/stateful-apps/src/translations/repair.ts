@@ -1,4 +1,4 @@
-/** The English text of repairs: their plans, the consent to one, and how it goes. */
+/** The English text of repair plans, approval and progress. */
 export const repairMessages = {
   name: {
     quorum: 'Recover from quorum loss',
@@ -8,12 +8,12 @@ export const repairMessages = {
     'refresh-volume': 'Delete the data of {{pod}} and resync it',
     'release-pod': 'Force-delete pod {{pod}} from its lost node',
     'recreate-claim': 'Recreate the lost PVC of {{pod}}, empty',
-    'free-rollout': 'Delete the pod that blocks the rollout',
+    'free-rollout': 'Delete the pods that block the rollout',
     restart: 'Replace all pods in a rolling restart',
     scale: 'Scale the StatefulSet',
     'roll-back': 'Roll back all pods to the previous revision',
   },
-  /** Of something that opens a plan. */
+  /** The label of a button or menu item that opens a plan. */
   opens: '{{what}}…',
   change: 'Actions for {{name}}',
   replicas: 'Replicas',

@@ -55,6 +55,15 @@ describe('stripModel', () => {
     ]);
   });
 
+  it('reports no recommendations only if all resources can be read', () => {
+    const view = appView(1, { advice: { high: 0, medium: 0, low: 0 } });
+    expect(strip(view).at(-1)).toEqual(['plain', 'none']);
+    view.notLive = [
+      { resource: 'poddisruptionbudgets', state: 'forbidden', since: NOW },
+    ];
+    expect(strip(view).at(-1)).toEqual(['unknown', 'unknown']);
+  });
+
   it('shows unknown values as unknown', () => {
     const view = consulView(3, { quorum: undefined });
     view.identities[0].volumes[0].survival = 'unknown';
@@ -90,6 +99,12 @@ describe('the Volumes model', () => {
       Array(3).fill('No PVC (container filesystem)'),
     );
     expect(retentionFacts(view, t)).toEqual([]);
+  });
+
+  it('shows the StorageClass of an unreadable PVC as unknown', () => {
+    const view = appView(1);
+    view.identities[0].volumes[0].claim = { name: 'data', phase: 'Unknown' };
+    expect(volumeRows(view, t)[0].storageClass).toBe('unknown');
   });
 
   it('warns of a retention policy that deletes PVCs', () => {

@@ -102,13 +102,16 @@ function backup(
   }
 }
 
-function recommendations({ advice }: AppView, t: Translate): Value {
-  if (!advice) return { text: t('app.strip.unknown'), tone: 'unknown' };
+function recommendations({ advice, notLive }: AppView, t: Translate): Value {
+  const unknown: Value = { text: t('app.strip.unknown'), tone: 'unknown' };
+  if (!advice) return unknown;
   const counts = (['high', 'medium', 'low'] as const)
     .filter(severity => advice[severity] > 0)
     .map(severity =>
       t(`app.strip.${severity}`, { total: String(advice[severity]) }),
     );
+  // Checks are skipped for unreadable resources, so a count of zero proves nothing.
+  if (counts.length === 0 && notLive.length > 0) return unknown;
   return {
     text: counts.join(', ') || t('app.strip.none'),
     tone: advice.high > 0 ? 'warn' : 'plain',

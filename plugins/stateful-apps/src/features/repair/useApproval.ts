@@ -22,20 +22,20 @@ function randomUuid(): string {
   return form.replace(/x/g, () => digits.pop()!);
 }
 
-/** What is given so far for a plan to be carried out, what is missing, and how it begins. */
+/** The state of a plan's approval form. */
 export interface Approval {
   draft: ConsentDraft;
   setDraft: (draft: ConsentDraft) => void;
-  /** In one sentence; empty where nothing is missing. */
+  /** The missing input as one sentence, or empty. */
   missing: string;
   isExpired: boolean;
   isSending: boolean;
-  /** Why the backend did not begin. */
+  /** Why the backend did not start the repair. */
   error?: Error;
   approve: () => void;
 }
 
-/** Gathers the consent to a plan, and begins the repair with it. */
+/** Collects the approval of a plan, and starts the repair. */
 export function useApproval(
   { ref }: AppView,
   request: RepairRequest,
@@ -50,20 +50,21 @@ export function useApproval(
     now => plan !== undefined && Date.parse(plan.expiresAt) <= now + ahead,
   );
   const missing = plan ? missingConsent(plan, ref.name, draft, t) : '';
-  const begins = useRef({ planId: '', id: '' });
+  const attempt = useRef({ planId: '', id: '' });
   const [{ error, loading }, approve] = useAsyncFn(async () => {
     if (!plan || missing || isExpired) return;
     const { name, reason, acceptsLossOf, acceptsStaleOf } = draft;
-    // The answer may be lost: who approves a plan once more begins no second repair.
-    if (begins.current.planId !== plan.id) {
-      begins.current = { planId: plan.id, id: randomUuid() };
+    // Reuse the ID for the same plan, so that a retry after a lost response
+    // starts no second repair.
+    if (attempt.current.planId !== plan.id) {
+      attempt.current = { planId: plan.id, id: randomUuid() };
     }
     const run = await api.approveRepair(ref, {
-      id: begins.current.id,
+      id: attempt.current.id,
       request,
       planId: plan.id,
       expiresAt: plan.expiresAt,
-      name,
+      name: name.trim(),
       acceptsLoss: !plan.loss || acceptsLossOf === plan.id,
       ...(plan.loss?.isSurvivorStale && {
         acceptsStaleSurvivor: acceptsStaleOf === plan.id,

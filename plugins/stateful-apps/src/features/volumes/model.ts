@@ -80,7 +80,10 @@ function volumeRow(
     replicas: visibleText(identity.name),
     size: ofClaim(claim && claimSize(claim, t), unknown),
     usage: pick('used', 'inodes'),
-    storageClass: ofClaim(claim?.storageClass, t('board.volumes.noClass')),
+    storageClass: ofClaim(
+      claim?.storageClass,
+      claim?.phase === 'Unknown' ? unknown : t('board.volumes.noClass'),
+    ),
     reclaimPolicy: ofClaim(claim?.reclaimPolicy, unknown),
     durability: pick('survival', 'pinned'),
   };
@@ -108,7 +111,7 @@ export function retentionFacts(view: AppView, t: Translate): Fact[] {
   });
 }
 
-/** Claims as rows of text: name, phase, size, class, where. */
+/** PVCs as rows of text: name, phase, size, StorageClass and pinned nodes. */
 export function claimRows(
   claims: ClaimView[],
   t: Translate,

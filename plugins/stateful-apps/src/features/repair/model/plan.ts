@@ -5,9 +5,9 @@ import { Translate } from '../../../translations/Translate';
 
 const TONES = { pass: 'good', fail: 'bad', unknown: 'unknown' } as const;
 
-/** A plan in words. */
+/** A plan, ready to be shown. */
 export interface RepairModel {
-  /** Whether it can be followed, and why or why not. */
+  /** Whether the plan can run, and why. */
   headline: string;
   isRefused: boolean;
   guards: Array<{
@@ -19,7 +19,7 @@ export interface RepairModel {
     command?: string;
     evidence: ReturnType<typeof evidenceRows>;
   }>;
-  /** Left out where nothing can be lost. */
+  /** Omitted if no data can be lost. */
   loss?: { known?: string; sentence: string };
   steps: Array<{
     number: string;
@@ -31,7 +31,7 @@ export interface RepairModel {
   untouched?: string;
 }
 
-/** What a plan says, and in which tone. */
+/** Prepares a plan for display. */
 export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
   const guards = plan.guards.map(
     ({ guard, outcome, sentence, evidence, command }) => ({
@@ -77,7 +77,10 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
   };
 }
 
-/** What somebody still has to give before a plan is carried out, in one sentence; empty once all is there. */
+/**
+ * The input that is still required for approval, as one sentence. Empty if
+ * nothing is missing.
+ */
 export function missingConsent(
   plan: Pick<RepairPlanView, 'id' | 'loss'>,
   setName: string,
@@ -100,7 +103,7 @@ export function missingConsent(
     plan.loss?.isForeignBackup &&
       given.acceptsForeignOf !== plan.id &&
       t('backups.restore.missingForeign'),
-    given.name !== setName && t('repair.consent.missingName'),
+    given.name.trim() !== setName && t('repair.consent.missingName'),
     !given.reason.trim() && t('repair.consent.missingReason'),
   ].filter(Boolean);
   return what.length > 0
