@@ -1,7 +1,7 @@
 import { AppBoard } from './support/AppBoard';
 import { expect, test } from './support/test';
 
-test('three Consul servers without volumes: pods, data that die with the container, one leader @main', async ({
+test('three Consul servers without volumes: pods, data lost with the container, one leader @main', async ({
   open,
   page,
   expectAccessible,
@@ -39,7 +39,7 @@ test('three Consul servers without volumes: pods, data that die with the contain
   await picture('tab');
 });
 
-test('three Consul servers with claims: each bound, of a size and a class, outliving the pod @main', async ({
+test('three Consul servers with PVCs: each bound, with size and StorageClass, surviving the pod @main', async ({
   open,
   page,
   expectAccessible,
@@ -89,7 +89,7 @@ test('two web servers: each serves a page of its own @main', async ({
   await expectAccessible();
 });
 
-test('what a verdict rests on is one click away', async ({ open, page }) => {
+test('the evidence for a status is one click away', async ({ open, page }) => {
   await open('/catalog/default/component/consul/stateful');
   const board = new AppBoard(page, 'consul');
   await board.root.getByRole('button', { name: /^Evidence/ }).click();
@@ -97,16 +97,16 @@ test('what a verdict rests on is one click away', async ({ open, page }) => {
   await expect(facts.getByRole('row').nth(1)).toContainText(/consul/i);
 });
 
-test('a keyboard reaches every value, and it tells where it was read', async ({
+test('the keyboard reaches every value and its source', async ({
   open,
   page,
 }) => {
   await open('/catalog/default/component/consul/stateful');
   const board = new AppBoard(page, 'consul');
-  // The one before may still be fading away.
+  // The previous tooltip may still be fading out.
   const source = (text: string) =>
     page.getByRole('tooltip').filter({ hasText: text });
-  // Of what stands above the facts it comes last.
+  // This is the last tab stop before the facts.
   await board.root
     .getByRole('button', { name: 'Actions for consul-2' })
     .focus();

@@ -5,8 +5,8 @@ import { TemplateForm } from './support/TemplateForm';
 
 test.setTimeout(300_000);
 
-// Other tests count the apps that the cluster begins with. A test that failed
-// may not have made its app.
+// Other tests count the cluster's initial apps. A failed test may not have
+// created its app.
 test.afterAll(async () => {
   const cluster = ClusterApi.create();
   await Promise.allSettled([
@@ -17,7 +17,7 @@ test.afterAll(async () => {
 
 const SOON = { timeout: 60_000 };
 
-test('nginx with two identities comes from a form, each with a page of its own', async ({
+test('a template creates nginx with two replicas, each with its own page', async ({
   open,
   page,
   expectAccessible,
@@ -63,7 +63,7 @@ test('nginx with two identities comes from a form, each with a page of its own',
   await picture('create-preflight');
   await form.next('Review');
   await form.start();
-  // While it goes on: the link comes with the end.
+  // Checked while the task runs. The link appears only when it finishes.
   await expect(form.logLine(/greetings-0\s+scheduled/)).toBeVisible(SOON);
   await expect(form.liveTab()).toHaveCount(0);
   await form.ended();
@@ -85,7 +85,7 @@ test('nginx with two identities comes from a form, each with a page of its own',
   );
 });
 
-test('a Consul cluster comes from a form, with three servers alive @main', async ({
+test('a template creates a Consul cluster with three live servers @main', async ({
   open,
   page,
   expectAccessible,
@@ -128,7 +128,7 @@ test('a Consul cluster comes from a form, with three servers alive @main', async
   }
 });
 
-test('a name that belongs to somebody else is refused before anything is written', async ({
+test('a name that is already taken is refused before anything is written', async ({
   open,
   page,
 }) => {

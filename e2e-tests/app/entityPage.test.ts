@@ -1,7 +1,7 @@
 import { AppBoard } from './support/AppBoard';
 import { expect, test } from './support/test';
 
-test('the overview has a card with the sentence and a way to the board', async ({
+test('the overview has a card with the status and a link to the tab', async ({
   open,
   page,
   expectAccessible,
@@ -16,7 +16,7 @@ test('the overview has a card with the sentence and a way to the board', async (
   await expect(page).toHaveURL(/\/component\/consul\/stateful$/);
 });
 
-test('the Kubernetes tab stands beside ours, and each links to the other', async ({
+test('the Kubernetes tab and the Stateful tab link to each other', async ({
   open,
   page,
 }) => {
@@ -35,7 +35,7 @@ test('the Kubernetes tab stands beside ours, and each links to the other', async
   await expect(page).toHaveURL(/\/component\/consul\/stateful/);
 });
 
-test.describe('in the dark', () => {
+test.describe('in the dark theme', () => {
   test.use({ colorScheme: 'dark' });
 
   test('the board keeps its contrast', async ({

@@ -24,7 +24,7 @@ test('the fleet lists every app with its state, and each leads to its board @mai
   await picture('fleet');
 });
 
-test('filters stand in the URL and are there again after a reload', async ({
+test('filters are kept in the URL and survive a reload', async ({
   open,
   page,
 }) => {

@@ -4,7 +4,7 @@ import { expect, test } from './support/test';
 
 test.setTimeout(240_000);
 
-/** Also for a machine with much else to do; how long it did take is printed. */
+/** Allows for a busy machine. The test prints the actual time. */
 const SHOWN_WITHIN_MS = 2_000;
 
 test('a deleted pod is replaced in place, and its server comes back', async ({
@@ -16,7 +16,7 @@ test('a deleted pod is replaced in place, and its server comes back', async ({
   const board = new AppBoard(page, 'consul');
   const member = board.cell('Member', 1);
   await expect(member).toContainText('voter');
-  // Gone from the page if the page had been built anew.
+  // The marker would disappear if the table were remounted.
   await board.table.evaluate(table => table.setAttribute('data-same', 'yes'));
   const before = await cluster.getPod('course', 'consul-1');
   await expect(board.table).not.toContainText('Terminating');
@@ -24,7 +24,7 @@ test('a deleted pod is replaced in place, and its server comes back', async ({
 
   const deleted = Date.now();
   await cluster.deletePod('course', 'consul-1');
-  // Looks at each frame, where `expect` may let a second pass.
+  // Checks every frame, because `expect` can wait a second between polls.
   await page.waitForFunction(
     element => element?.textContent?.includes('Terminating'),
     table,

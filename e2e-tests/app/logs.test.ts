@@ -4,7 +4,7 @@ import { expect, test } from './support/test';
 
 test.setTimeout(240_000);
 
-test('the logs of all identities are one, and go on while a pod is replaced', async ({
+test('the logs of all replicas are merged, and continue while a pod is replaced', async ({
   open,
   page,
   expectAccessible,
@@ -21,12 +21,12 @@ test('the logs of all identities are one, and go on while a pod is replaced', as
   for (const pod of ['consul-0', 'consul-1', 'consul-2']) {
     await expect(log).toContainText(pod);
   }
-  // A pod that another test has just had replaced may be among them still.
+  // The logs may still include a pod that another test just replaced.
   const before = await first.count();
   await expectAccessible();
 
   await ClusterApi.create().deletePod('course', 'consul-1');
-  // Of the one that takes its place, from its first word on.
+  // The replacement pod's log appears from its first line.
   await expect(first).toHaveCount(before + 1, {
     timeout: 60_000,
   });
@@ -43,7 +43,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in a ${colorScheme} theme`, () => {
     test.use({ colorScheme });
 
-    test('the logs of one identity are a click away from its place on the board', async ({
+    test('the logs of one replica open from the board', async ({
       open,
       page,
       expectAccessible,

@@ -40,7 +40,10 @@ const COLOR_SCHEMES = ['light', 'dark'] as const;
 /** The search page also counts pages of the documentation, which this app does not index. */
 const NOT_INDEXED = '/api/search/query?term=&types%5B0%5D=techdocs';
 
-/** The app follows the system's theme without a reload; colours that fade belong to neither. */
+/**
+ * The app follows the system theme without a reload. Colours in transition
+ * belong to neither theme.
+ */
 async function switchTo(page: Page, colorScheme: 'light' | 'dark') {
   await page.emulateMedia({ colorScheme });
   const body = page.locator('body');
@@ -94,7 +97,7 @@ test.describe('axe finds nothing', () => {
     await expectAccessible();
   });
 
-  test('where somebody signs in', async ({ page, expectAccessible }) => {
+  test('on the sign-in page', async ({ page, expectAccessible }) => {
     await page.goto('/');
     for (const colorScheme of COLOR_SCHEMES) {
       await switchTo(page, colorScheme);
@@ -120,7 +123,7 @@ function pathsOf(links: Locator) {
   return links.evaluateAll(all => all.map(link => link.getAttribute('href')));
 }
 
-test('no page of the sidebar is left out above, and no tab of one', async ({
+test('the list above covers every sidebar page and its tabs', async ({
   open,
   page,
 }) => {
@@ -135,7 +138,7 @@ test('no page of the sidebar is left out above, and no tab of one', async ({
     await open(path);
     const tabs = page.locator('.bui-PluginHeader').getByRole('tab');
     await expect(tabs.first()).toBeVisible();
-    // The path itself leads to the first one.
+    // The page's own path opens the first tab.
     const [, ...others] = await pathsOf(tabs);
     expect(visited).toEqual(expect.arrayContaining(others));
   }

@@ -12,11 +12,11 @@ const TAB = '/catalog/default/component/consul/stateful';
 const KEY = 'guide/before-the-loss';
 const SECRET = 'what only clients may read';
 const NOTICED = { timeout: 60_000 };
-/** It takes a minute and a half until it is certain that a lost pod has ended. */
+/** It takes 90 s to be certain that a lost pod has stopped. */
 const READY = { timeout: 300_000 };
 const REPAIRED = { timeout: 300_000 };
 
-test('a lost quorum is repaired from the tab, and the data are still there @main', async ({
+test('a lost quorum is repaired from the tab without losing the data @main', async ({
   open,
   page,
   expectAccessible,
@@ -29,12 +29,12 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
   await open(TAB);
   await expectHealthy(board, REPAIRED);
   await cluster.putKey('course', 'consul-0', KEY, SECRET);
-  // Written is what a majority has, which the server that is left need not be part of.
+  // A write needs only a majority, so wait until the surviving server has it.
   await expect(async () => {
     expect(await cluster.getKey('course', 'consul-0', KEY)).toBe(SECRET);
   }).toPass();
 
-  await test.step('the verdict has a button that names the repair', async () => {
+  await test.step('the status has a button that names the repair', async () => {
     await Promise.all(
       ['consul-1', 'consul-2'].map(pod => cluster.losePod('course', pod)),
     );
@@ -64,14 +64,14 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     await page.goto((await plan.getAttribute('href'))!);
   });
 
-  await test.step('its plan is carried out once somebody consents', async () => {
+  await test.step('the plan runs once it is approved', async () => {
     await expect(dialog.getByRole('checkbox')).toBeVisible(NOTICED);
     const begin = dialog.getByRole('button', {
       name: 'Recover from quorum loss',
     });
     await expect(begin).toBeDisabled();
     await picture('repair-plan');
-    // The plan stands in the address, so that it is there again.
+    // The plan is in the URL, so it reopens.
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme });
       await page.reload();
@@ -91,11 +91,11 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     await picture('repair-runs');
   });
 
-  await test.step('whoever comes later finds it, and sees it end well', async () => {
+  await test.step('a later visitor finds the repair and sees it succeed', async () => {
     await page.goto(TAB);
     await page.getByRole('link', { name: 'View progress' }).click();
     await expect(repair).toContainText(/Step \d+ of \d+/);
-    // Its owners have been told by now.
+    // The owners have been notified by now.
     await expect(
       page.getByRole('link', { name: /^Notifications, \d+ unread$/ }),
     ).toHaveText(/\d/);
@@ -105,7 +105,7 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     expect(await cluster.getKey('course', 'consul-0', KEY)).toBe(SECRET);
   });
 
-  await test.step('and there is a report', async () => {
+  await test.step('the repair has a report', async () => {
     await repair.getByRole('button', { name: 'Read the report' }).click();
     await expect(
       repair.getByRole('heading', { name: 'Data loss' }),
@@ -128,8 +128,8 @@ test('a lost quorum is repaired from the tab, and the data are still there @main
     ).toContainText('Recover from quorum loss');
   });
 
-  await test.step('which the task has, too', async () => {
-    // The page has only those lines of the log that are in sight.
+  await test.step('the task has the report too', async () => {
+    // The page renders only the visible log lines.
     const stream = page.waitForRequest(/\/tasks\/[^/]+\/eventstream/);
     await page.goto(task);
     await expect(page.getByRole('heading', { name: 'Data loss' })).toBeVisible(

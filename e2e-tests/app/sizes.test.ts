@@ -6,14 +6,14 @@ test.setTimeout(600_000);
 
 test.afterAll(() => ClusterApi.create().scale('course', 'web', 2));
 
-test('a board of one identity, of twelve and of twenty', async ({
+test('boards of one, twelve and twenty replicas', async ({
   open,
   page,
   expectAccessible,
 }) => {
   const cluster = ClusterApi.create();
   const board = new AppBoard(page, 'web');
-  // The head stays in sight: between two rows it would cover one halfway.
+  // The sticky header would cover half a row at other scroll positions.
   const toTop = () =>
     board.table.evaluate(table => table.parentElement?.scrollTo(0, 0));
   await open('/catalog/default/component/web/stateful');
@@ -28,7 +28,7 @@ test('a board of one identity, of twelve and of twenty', async ({
     await expectAccessible();
   });
 
-  await test.step('twelve turn it: an identity is a row', async () => {
+  await test.step('twelve replicas are shown as rows', async () => {
     await cluster.scale('course', 'web', 12);
     await expect(board.table).toHaveAttribute('aria-rowcount', '13', {
       timeout: 120_000,

@@ -7,10 +7,10 @@ const BACKEND = /\/api\/stateful-apps\//;
 test.setTimeout(240_000);
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test.describe(`what is not a healthy board, in a ${colorScheme} theme`, () => {
+  test.describe(`the drawer and the empty and error states, in a ${colorScheme} theme`, () => {
     test.use({ colorScheme });
 
-    test('YAML and events of an identity open beside the board', async ({
+    test('YAML and events of a replica open beside the board', async ({
       open,
       page,
       expectAccessible,
@@ -47,7 +47,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expectAccessible();
     });
 
-    test('annotations that find nothing are shown, with the way to the Kubernetes tab', async ({
+    test('annotations that match nothing are shown, with a link to the Kubernetes tab', async ({
       open,
       page,
       expectAccessible,
@@ -68,7 +68,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expectAccessible();
     });
 
-    test('a board that is cut off keeps its data and says how old they are', async ({
+    test('a disconnected board keeps its data and shows its age', async ({
       open,
       page,
       expectAccessible,
@@ -87,7 +87,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(board.root).toContainText(/last seen .* ago, reconnecting/);
       await expect(board.cell('Member', 0)).toContainText('voter');
       await expectAccessible();
-      // Each attempt to reconnect is an error to the browser.
+      // The browser logs each reconnection attempt as an error.
       browserErrors.length = 0;
     });
 
@@ -106,7 +106,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         'the database is locked',
       );
       await expectAccessible();
-      // So is each answer that is none.
+      // The browser logs each failed request as an error.
       browserErrors.length = 0;
     });
   });

@@ -2,7 +2,7 @@ import { AppBoard } from './support/AppBoard';
 import { expectHealthy } from './support/expectHealthy';
 import { expect, test } from './support/test';
 
-test('what if two of three servers without volumes are lost, told before it happens', async ({
+test('forecasts the loss of two of three servers without volumes', async ({
   open,
   page,
   expectAccessible,
@@ -28,7 +28,7 @@ test('what if two of three servers without volumes are lost, told before it happ
   await picture('what-if');
 });
 
-test('where the pods are, and what keeps them apart', async ({
+test('shows pod placement and whether the spread is enforced', async ({
   open,
   page,
 }) => {

@@ -3,11 +3,11 @@ import { ClusterApi } from './support/ClusterApi';
 import { expectHealthy } from './support/expectHealthy';
 import { expect, test } from './support/test';
 
-// This file is the last one: what it does to the data cannot be undone.
+// This file must run last, because it destroys the data permanently.
 test.setTimeout(900_000);
 
 const TAB = '/catalog/default/component/consul/stateful';
-/** Until a server that was lost votes again it takes a minute or more. */
+/** A lost server takes a minute or more to become a voter again. */
 const HEALED = { timeout: 240_000 };
 const NOTICED = { timeout: 60_000 };
 
@@ -24,11 +24,11 @@ test('what happens if we lose a pod, two, three', async ({
   const board = new AppBoard(page, 'consul');
   await expectHealthy(board, HEALED);
 
-  await test.step('one: the others carry on, and it comes back by itself', async () => {
+  await test.step('one: the others continue, and it recovers automatically', async () => {
     await lose('consul-1');
     const lost = board.identities().nth(1);
     await expect(lost).not.toContainText('Healthy', NOTICED);
-    // While its name is still held by the old address.
+    // Checked while the old address still holds the server's name.
     await expect(board.cell('Member', 1)).toContainText('not in Raft', NOTICED);
     await expect(board.root).toContainText('Healing');
     await expectAccessible();
@@ -36,7 +36,7 @@ test('what happens if we lose a pod, two, three', async ({
     await expectHealthy(board, HEALED);
   });
 
-  await test.step('two: the last one has the data, and a person is needed', async () => {
+  await test.step('two: the last server has the data, and action is required', async () => {
     await lose('consul-1', 'consul-2');
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
     await expect(board.root).toContainText(/consul-0 has .*data/);
@@ -52,7 +52,7 @@ test('what happens if we lose a pod, two, three', async ({
     await picture('raft');
   });
 
-  await test.step('the timeline tells what happened', async () => {
+  await test.step('the timeline shows what happened', async () => {
     const timeline = board.root.getByRole('region', { name: 'Timeline' });
     await board.tab('History').click();
     await expect(timeline.getByRole('table')).toContainText(
@@ -61,11 +61,11 @@ test('what happens if we lose a pod, two, three', async ({
     await expectAccessible();
     await board.root.evaluate(app => app.scrollIntoView());
     await picture('timeline');
-    // What follows is looked at from the top of the page again.
+    // Start again from the top of the page.
     await open(TAB);
   });
 
-  await test.step('three: a new cluster looks well, and is empty', async () => {
+  await test.step('three: a new cluster looks healthy but is empty', async () => {
     await lose('consul-0', 'consul-1', 'consul-2');
     await expect(board.reason('(AllLost|RecreatedEmpty)')).toBeVisible(NOTICED);
     await expect(board.cell('Member', 0)).toContainText('voter', NOTICED);

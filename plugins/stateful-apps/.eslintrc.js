@@ -1,6 +1,6 @@
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
   rules: {
-    // A log scrolls by itself, and a keyboard scrolls only what it can reach.
+    // A log region must be focusable, so that a keyboard can scroll it.
     'jsx-a11y/no-noninteractive-tabindex': [
       'error',
       { tags: [], roles: ['tabpanel', 'log'], allowExpressionValues: true },

@@ -34,18 +34,18 @@ export class AppBoard {
     return result;
   }
 
-  /** The heads of the identities' columns, in their order. */
+  /** The replicas' column headers, in order. */
   identities(): Locator {
     return this.table.locator('thead th').filter({ hasNotText: 'Replica' });
   }
 
-  /** One row, by its head. */
+  /** One row, by its header. */
   row(name: string): Locator {
     const head = this.page.getByRole('rowheader', { name, exact: true });
     return this.table.getByRole('row').filter({ has: head });
   }
 
-  /** What stands in one row of one identity. */
+  /** One replica's cell in a row. */
   cell(row: string, ordinal: number): Locator {
     return this.row(row).getByRole('cell').nth(ordinal);
   }

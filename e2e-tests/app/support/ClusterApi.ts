@@ -11,14 +11,17 @@ export interface Pod {
   spec: { nodeName?: string };
 }
 
-/** The practice cluster as `kubectl` sees it: the other side of what the pages say. */
+/**
+ * Direct access to the practice cluster, to change it and to verify what the
+ * pages show.
+ */
 export class ClusterApi {
   private constructor(
     private readonly server: string,
     private readonly token: string,
   ) {}
 
-  /** The one that was started for the project of the running test. */
+  /** The cluster of the running test's project. */
   static create(): ClusterApi {
     const file = join(STACKS, test.info().project.name, 'practice.kubeconfig');
     const { clusters, users } = parse(readFileSync(file, 'utf8'));
@@ -36,7 +39,7 @@ export class ClusterApi {
     );
   }
 
-  /** Without grace: the pod is gone at once. */
+  /** Force-deletes a pod, without a grace period. */
   async losePod(namespace: string, name: string): Promise<void> {
     await this.request(
       'DELETE',
@@ -44,7 +47,7 @@ export class ClusterApi {
     );
   }
 
-  /** Its pods go with it. */
+  /** Also deletes its pods. */
   async deleteStatefulSet(namespace: string, name: string): Promise<void> {
     await this.request(
       'DELETE',
@@ -52,7 +55,7 @@ export class ClusterApi {
     );
   }
 
-  /** Changes how many identities a StatefulSet has. */
+  /** Sets a StatefulSet's replica count. */
   async scale(namespace: string, name: string, replicas: number) {
     await this.request(
       'PATCH',
@@ -70,7 +73,7 @@ export class ClusterApi {
     return response.text();
   }
 
-  /** Writes into Consul, as a client of one of its servers. */
+  /** Writes a Consul key through one server. */
   async putKey(namespace: string, pod: string, key: string, value: string) {
     const response = await this.consul(namespace, pod, `kv/${key}`, value);
     if (!response.ok) {
@@ -78,7 +81,10 @@ export class ClusterApi {
     }
   }
 
-  /** What one server of Consul has itself; `undefined` where it has no such key. */
+  /**
+   * A stale read from one Consul server. `undefined` if that server lacks the
+   * key.
+   */
   async getKey(namespace: string, pod: string, key: string) {
     const path = `kv/${key}?raw&stale`;
     const response = await this.consul(namespace, pod, path);

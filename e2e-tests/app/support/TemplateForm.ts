@@ -12,7 +12,8 @@ export class TemplateForm {
   async pick(label: RegExp, option: string | RegExp): Promise<void> {
     await this.page.getByRole('button', { name: label }).click();
     await this.page.getByRole('option', { name: option }).first().click();
-    // While it fades away, a keyboard would still reach what readers no longer see.
+    // While the menu fades out, it is still focusable but hidden from screen
+    // readers.
     await expect(this.page.locator('.MuiPopover-root')).toHaveCount(0);
   }
 
@@ -24,33 +25,33 @@ export class TemplateForm {
     await expect(this.field(/^Owner/)).toHaveValue(/guests/);
   }
 
-  /** The page that follows, once it is shown. */
+  /** Moves to the next page of the form. */
   async next(button: 'Next' | 'Review' | 'Create' = 'Next'): Promise<void> {
     await this.page.getByRole('button', { name: button, exact: true }).click();
   }
 
-  /** Starts the task; its log is in sight from then on. */
+  /** Starts the task and shows its log. */
   async start(): Promise<void> {
     await this.next('Create');
     await this.page.getByRole('button', { name: 'Show Logs' }).click();
   }
 
-  /** Waits until the task has come to its end. */
+  /** Waits until the task has finished. */
   async ended(): Promise<void> {
     await expect(this.liveTab()).toBeVisible({ timeout: 180_000 });
   }
 
-  /** What the task ends with. */
+  /** The link that a finished task shows. */
   liveTab(): Locator {
     return this.page.getByRole('link', { name: 'Open the Stateful tab' });
   }
 
-  /** A line of the task's log; of a long log the end is in sight. */
+  /** A line of the task's log. Only the end of a long log is rendered. */
   logLine(text: string | RegExp): Locator {
     return this.page.getByText(text).first();
   }
 
-  /** Where the task's output leads. */
+  /** Follows the task's output link. */
   async openTab(): Promise<void> {
     await this.liveTab().click();
   }

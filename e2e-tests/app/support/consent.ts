@@ -1,6 +1,6 @@
 import { Locator } from '@playwright/test';
 
-/** Fills in what a plan wants before it may begin. */
+/** Fills in a plan's approval form. */
 export async function consent(dialog: Locator, name: string): Promise<void> {
   await dialog
     .getByRole('checkbox', { name: 'I accept this data loss' })

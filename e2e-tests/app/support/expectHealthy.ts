@@ -1,7 +1,10 @@
 import { expect } from '@playwright/test';
 import { AppBoard } from './AppBoard';
 
-/** Waits until all three identities of an app are healthy, for each no longer than the limit. */
+/**
+ * Waits until all three replicas of an app are healthy. The timeout applies to
+ * each replica.
+ */
 export async function expectHealthy(
   board: AppBoard,
   limit: { timeout: number },

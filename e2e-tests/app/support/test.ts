@@ -5,7 +5,10 @@ import { join } from 'node:path';
 
 const IMAGES = join(__dirname, '..', '..', '..', 'docs', 'images');
 
-/** What the standard asks of a page; of its content axe's advice is asked, too. */
+/**
+ * The WCAG rules apply to the whole page. The main content must also pass axe's
+ * best practices.
+ */
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** Backstage's log has lines of 20 px, and WCAG 2.2 wants targets of 24. */
@@ -16,29 +19,30 @@ const CONTENT = 'main, [role=main]';
 interface Fixtures {
   /** Opens a path of the app as the guest. */
   open: (path: string) => Promise<void>;
-  /** Fails with what axe finds on the page as it stands, or in a part of it. */
+  /** Fails on any axe violation on the page, or in a part of it. */
   expectAccessible: (part?: string) => Promise<void>;
-  /** Keeps a picture for the documentation, when `UPDATE_SCREENSHOTS=1` asks for it. */
+  /** Saves a screenshot for the docs if `UPDATE_SCREENSHOTS=1` is set. */
   picture: (name: string) => Promise<void>;
   browserErrors: string[];
 }
 
 async function signIn(page: Page) {
   const enter = page.getByRole('button', { name: 'Enter' });
-  // A pointer would stay where it was, over whatever the next page has there.
+  // Use the keyboard, because the pointer would stay and hover over the next
+  // page.
   await enter.press('Enter');
   await expect(enter).toHaveCount(0);
 }
 
 /** What axe's rules with these tags find in a part of the page, or in all of it. */
 async function violations(page: Page, tags: string[], part?: string) {
-  // To send and compile axe takes as long as a check; a page that has it gets nothing.
+  // Injecting axe takes as long as a check, so do it once per page.
   const hasAxe = await page.evaluate(() => 'axe' in window);
   const axe = new AxeBuilder({ page, axeSource: hasAxe ? ';' : undefined })
-    // To describe all that is right takes longer than to check it.
+    // Reporting the passed rules takes longer than checking them.
     .options({ resultTypes: ['violations'] })
     .withTags(tags)
-    // Without a second page for each check, which only frames of other origins need.
+    // Avoids a second page per check, which only cross-origin frames need.
     .setLegacyMode();
   const results = await (part ? axe.include(part) : axe).analyze();
   return results.violations.flatMap(({ id, help, nodes }) =>

@@ -3,7 +3,7 @@ import {
   ExtensionFactoryMiddleware,
 } from '@backstage/frontend-plugin-api';
 
-/** What Backstage draws without a main landmark. Its other pages, and ours, bring one. */
+/** Backstage pages that have no main landmark. All other pages have one. */
 const WITHOUT_LANDMARK = new Set([
   'page:catalog',
   'page:notifications',
@@ -18,7 +18,10 @@ const WITHOUT_LANDMARK = new Set([
   'sub-page:user-settings/general',
 ]);
 
-/** Gives every page a main landmark: by it a screen reader finds the way past the sidebar. */
+/**
+ * Gives every page a main landmark, which screen readers use to skip the
+ * sidebar.
+ */
 export const mainLandmark: ExtensionFactoryMiddleware = (
   originalFactory,
   { node },
@@ -26,6 +29,6 @@ export const mainLandmark: ExtensionFactoryMiddleware = (
   const original = originalFactory();
   if (!WITHOUT_LANDMARK.has(node.spec.id)) return original;
   const element = original.get(coreExtensionData.reactElement);
-  // Of two values of a kind the later one counts.
+  // The later of two outputs of the same kind wins.
   return [...original, coreExtensionData.reactElement(<main>{element}</main>)];
 };

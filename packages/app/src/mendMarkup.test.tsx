@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import { mendMarkup } from './mendMarkup';
 
-/** As Backstage draws it. */
+/** Markup as Backstage renders it. */
 const PAGE = `
   <div class="bui-PluginHeader">
     <div role="tablist">
@@ -18,7 +18,7 @@ const PAGE = `
 `;
 
 describe('mendMarkup', () => {
-  it('mends what is drawn later, and a tab when it is selected', async () => {
+  it('fixes markup that is rendered later, and a tab when it is selected', async () => {
     mendMarkup(document.body);
     document.body.innerHTML = PAGE;
 

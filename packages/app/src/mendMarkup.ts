@@ -1,12 +1,14 @@
-/** What Backstage's pages tell a screen reader wrongly, by where it stands, and what makes it right. */
-const MENDS: Array<[selector: string, mend: (element: HTMLElement) => void]> = [
+/**
+ * Accessibility defects in Backstage's markup, each as a selector and a fix.
+ */
+const FIXES: Array<[selector: string, fix: (element: HTMLElement) => void]> = [
   [
-    // The tabs in the header of a page lead to other pages, and have no panels.
+    // Header tabs link to other pages, so they have no panels to control.
     '.bui-PluginHeader [role=tab][aria-controls]',
     tab => tab.removeAttribute('aria-controls'),
   ],
   [
-    // The label of some filters is that of what surrounds their field.
+    // Some filters label the wrapper instead of the input.
     '[role=combobox][aria-label] input:not([aria-label])',
     field => {
       const combobox = field.closest('[role=combobox]');
@@ -15,12 +17,12 @@ const MENDS: Array<[selector: string, mend: (element: HTMLElement) => void]> = [
     },
   ],
   [
-    // The results of a search are items of no list.
+    // Search results are list items outside a list.
     'div.MuiGrid-item > li:not([role])',
     result => result.setAttribute('role', 'none'),
   ],
   [
-    // A column without a title has no header.
+    // An empty cell must not be a column header.
     'th:empty:not([role])',
     cell => cell.setAttribute('role', 'cell'),
   ],
@@ -38,27 +40,28 @@ const MENDS: Array<[selector: string, mend: (element: HTMLElement) => void]> = [
     sample => sample.setAttribute('tabindex', '0'),
   ],
   [
-    // Their green is too pale for the ground that they stand on.
+    // This green has too little contrast with the code background.
     'pre span[style*="rgb(33, 145, 97)"]',
     word => word.setAttribute('style', 'color: inherit'),
   ],
   [
-    // In dark colours the types of parameters are too pale for theirs.
+    // Parameter types have too little contrast in the dark theme.
     'span[style*="background: var(--bui-bg-neutral-2)"]',
     type => type.setAttribute('style', 'font-family: monospace'),
   ],
   [
-    // So are the lines that a sample highlights.
+    // Highlighted lines in code samples have too little contrast.
     'pre span[style*="background-color: rgb(37, 107, 243)"]',
     line => line.setAttribute('style', 'display: block'),
   ],
   [
-    // What describes an action is too pale for its row under the pointer.
+    // An action's description has too little contrast in a hovered row.
     '.bui-ListRowDescription:not([style])',
     words => words.setAttribute('style', 'color: inherit'),
   ],
   [
-    // The button on a template's card does nothing: a link inside of it does.
+    // The button on a template card does nothing. Only the link inside it
+    // works.
     'button[id^="viewDetail-"] a[href]',
     link => {
       link.removeAttribute('href');
@@ -68,12 +71,12 @@ const MENDS: Array<[selector: string, mend: (element: HTMLElement) => void]> = [
     },
   ],
   [
-    // The numbers of a log's lines are rows of no table.
+    // Log line numbers have the row role outside a table.
     'a[role=row][href^="#line-"]',
     number => number.removeAttribute('role'),
   ],
   [
-    // The filter beside its search has an icon and no name.
+    // The log's filter button has an icon and no name.
     '.MuiPaper-root:has([href^="#line-"]) .MuiTextField-root + button:not([aria-label])',
     filter => filter.setAttribute('aria-label', 'Only lines that match'),
   ],
@@ -89,19 +92,19 @@ const MENDS: Array<[selector: string, mend: (element: HTMLElement) => void]> = [
 ];
 
 /**
- * Mends what is drawn below an element, now and later. This is for markup that
- * neither the theme nor an extension reaches.
+ * Fixes current and future markup below an element. Use this only for markup
+ * that neither the theme nor an extension can change.
  */
 export function mendMarkup(root: Element) {
   const observer = new MutationObserver(() => {
-    for (const [selector, mend] of MENDS) {
-      root.querySelectorAll<HTMLElement>(selector).forEach(mend);
+    for (const [selector, fix] of FIXES) {
+      root.querySelectorAll<HTMLElement>(selector).forEach(fix);
     }
   });
   observer.observe(root, {
     childList: true,
     subtree: true,
-    // It moves to the tab that is selected.
+    // This attribute moves to the selected tab.
     attributeFilter: ['aria-controls'],
   });
 }

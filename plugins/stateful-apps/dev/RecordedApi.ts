@@ -28,7 +28,7 @@ import { RecordedRepairs } from './RecordedRepairs';
 
 const HEARTBEAT_MS = 5_000;
 
-/** Answers with recorded apps as if they were live. */
+/** Serves recorded apps as if they were live. */
 export class RecordedApi implements StatefulAppsApi {
   readonly #repairs = new RecordedRepairs();
 
@@ -117,11 +117,11 @@ export class RecordedApi implements StatefulAppsApi {
   }
 
   async getForecast(): Promise<ForecastView> {
-    throw new NotFoundError('Recorded apps have no future.');
+    throw new NotFoundError('Forecasts are not available for recorded apps.');
   }
 
   async getDrainOrder(): Promise<DrainOrderView> {
-    throw new NotFoundError('Recorded apps have no future.');
+    throw new NotFoundError('Forecasts are not available for recorded apps.');
   }
 
   async getLogs(ref: AppRef): Promise<LogsView> {

@@ -10,7 +10,10 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 
 const STEP_MS = 4_000;
 
-/** Repairs of recorded apps, which take a few seconds a step and change nothing. */
+/**
+ * Simulated repairs of recorded apps. Each step takes a few seconds and changes
+ * nothing.
+ */
 export class RecordedRepairs {
   readonly #runs = new Map<string, RepairRun>();
 
@@ -73,7 +76,7 @@ export class RecordedRepairs {
                 endedAt: at(index + 1),
                 outcome: 'done',
               }),
-              notes: [{ at: at(index), text: 'Nothing is done: a recording.' }],
+              notes: [{ at: at(index), text: 'This step is simulated.' }],
             },
       ),
     };

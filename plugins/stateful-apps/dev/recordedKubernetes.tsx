@@ -7,7 +7,7 @@ import {
   kubernetesApiRef,
 } from '@backstage/plugin-kubernetes-react';
 
-/** Answers for the drawer of an identity, whatever pod is asked for. */
+/** Serves the replica drawer, with the same responses for every pod. */
 const api: Partial<KubernetesApi> = {
   async getClusters() {
     return [{ name: 'practice', authProvider: 'serviceAccount' }];

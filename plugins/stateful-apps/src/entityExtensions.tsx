@@ -13,7 +13,7 @@ import { titles } from './translations/titles';
 
 // The blueprints of entity pages are still alpha; they are used in this file only.
 
-// Data and not functions, so that the configuration of an app can replace them.
+// Predicates instead of functions, so that app config can override them.
 const annotated: FilterPredicate = {
   $any: [
     {
@@ -33,7 +33,10 @@ const annotated: FilterPredicate = {
   ],
 };
 
-/** A component may run as a stateful app and not say so yet: its tab has the line to add. */
+/**
+ * Every component gets the tab: without an annotation, the tab shows the line
+ * to add.
+ */
 const mayHaveApps: FilterPredicate = {
   $any: [{ kind: 'Component' }, annotated],
 };

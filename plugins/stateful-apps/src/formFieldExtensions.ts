@@ -2,7 +2,7 @@ import { FormFieldBlueprint } from '@backstage/plugin-scaffolder-react/alpha';
 
 // The blueprint of form fields is still alpha; it is used in this file only.
 
-/** The fields of the scaffolder's forms by which apps are created and chosen. */
+/** The scaffolder fields for creating and choosing apps. */
 export const formFieldExtensions = [
   FormFieldBlueprint.make({
     name: 'cluster-namespace-picker',

@@ -4,7 +4,10 @@ import {
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** Whether the Kubernetes plugin shows its tab for an entity. Asked without that plugin's own code, which would come with it into the first chunk. */
+/**
+ * Whether the Kubernetes plugin shows its tab for an entity. Importing that
+ * plugin's own check would pull its code into the first chunk.
+ */
 export function hasKubernetesTab(entity: Entity): boolean {
   const { annotations } = entity.metadata;
   return Boolean(

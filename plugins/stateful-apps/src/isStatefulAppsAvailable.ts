@@ -3,8 +3,8 @@ import { ANNOTATION_STATEFULSET } from '@stateful-apps/backstage-plugin-common';
 import { hasKubernetesTab } from './hasKubernetesTab';
 
 /**
- * Whether an entity names stateful apps, by our annotation or by those of the
- * Kubernetes plugin.
+ * Whether an entity has this plugin's annotation, or one of the Kubernetes
+ * plugin's.
  *
  * @public
  */

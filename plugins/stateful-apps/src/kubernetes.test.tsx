@@ -15,7 +15,7 @@ configure({ asyncUtilTimeout: 30_000 });
 jest.setTimeout(90_000);
 
 describe('the module of the Kubernetes plugin', () => {
-  it('puts a link to our tab above the content of its tab', async () => {
+  it('links to the Stateful tab above the Kubernetes tab content', async () => {
     const annotated = entity({ 'backstage.io/kubernetes-id': 'consul' });
     renderTestApp({
       features: [

@@ -29,8 +29,8 @@ const kubernetesContentWithLink = kubernetesPlugin
   });
 
 /**
- * Puts a link to our tab above the content of the Kubernetes plugin's tab.
- * Configuration of that tab stays in force.
+ * Adds a link to the Stateful tab above the content of the Kubernetes tab. That
+ * tab's configuration still applies.
  *
  * @public
  */

@@ -99,7 +99,7 @@ describe('the plugin for the old frontend system', () => {
     ).toBeInTheDocument();
   });
 
-  it('has the link to the tab, for that of the Kubernetes plugin', async () => {
+  it('has a link to the tab, for use in the Kubernetes tab', async () => {
     await show(<StatefulTabLink />);
     expect(
       await screen.findByRole('link', {
@@ -122,14 +122,14 @@ describe('the plugin for the old frontend system', () => {
     ).toBeInTheDocument();
   });
 
-  it('gives the line to add on the tab of an entity that names nothing', async () => {
+  it('shows the annotation to add on the tab of an entity without one', async () => {
     await show(<EntityStatefulContent />, entity());
     expect(
       await screen.findByText('consul is not linked to a StatefulSet'),
     ).toBeInTheDocument();
   });
 
-  it('can tell the entities that have apps', () => {
+  it('detects entities that have apps', () => {
     expect(isStatefulAppsAvailable(consulEntity)).toBe(true);
     expect(isStatefulAppsAvailable(entity())).toBe(false);
   });

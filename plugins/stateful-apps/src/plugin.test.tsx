@@ -30,7 +30,7 @@ describe('the plugin', () => {
   const server = setupServer();
   registerMswTestHooks(server);
 
-  it('has a page of all apps', async () => {
+  it('has a fleet page', async () => {
     server.use(...new FakeBackend(allScenes()).handlers);
     renderTestApp({
       features: [plugin],
@@ -43,7 +43,7 @@ describe('the plugin', () => {
     ).toBeInTheDocument();
   });
 
-  it('has a page for each of them', async () => {
+  it('has a page for each app', async () => {
     server.use(...new FakeBackend(allScenes()).handlers);
     renderTestApp({
       features: [plugin],
@@ -59,7 +59,7 @@ describe('the plugin', () => {
     ).toHaveAttribute('href', '/stateful-apps');
   });
 
-  it('leads from an entity without an app to the templates', async () => {
+  it('links from an entity without an app to the templates', async () => {
     const pageOf = (pluginId: string, path: string, element: JSX.Element) => {
       const routeRef = createRouteRef();
       const selectedTemplate = createSubRouteRef({

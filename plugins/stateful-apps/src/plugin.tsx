@@ -40,8 +40,8 @@ const fleetPage = PageBlueprint.make({
 });
 
 /**
- * Stateful apps: a tab and a card for their entities, a page for all of them,
- * and fields for the scaffolder's forms that create them.
+ * The Stateful Apps plugin: an entity tab and card, the fleet page, and
+ * scaffolder fields for creating apps.
  *
  * @public
  */

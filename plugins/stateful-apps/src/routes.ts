@@ -26,5 +26,5 @@ export const templateRouteRef = createExternalRouteRef({
   defaultTarget: 'scaffolder.selectedTemplate',
 });
 
-/** Where the tab stands below an entity's page. */
+/** The path of the tab below an entity's page. */
 export const ENTITY_TAB_PATH = '/stateful';

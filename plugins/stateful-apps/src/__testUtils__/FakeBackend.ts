@@ -29,25 +29,27 @@ const BASE = 'http://localhost:7007/api/stateful-apps';
 
 type Message = AppStreamMessage | FleetStreamMessage | LogStreamMessage;
 
-/** A backend that answers over HTTP with recorded apps, and whose streams a test speaks through. */
+/**
+ * An HTTP backend that serves recorded apps. Tests send its stream messages.
+ */
 export class FakeBackend {
-  /** Addresses of the streams that were asked for, with their queries. */
+  /** The URLs of the requested streams, with their queries. */
   readonly streamsAsked: string[] = [];
-  /** Queries of the lists that were asked for. */
+  /** The queries of the list requests. */
   readonly listsAsked: URLSearchParams[] = [];
-  /** Answered instead of everything else while it is set. */
+  /** While set, every route returns this error. */
   failure?: {
     status: number;
     name: string;
     message: string;
-    /** What is in the way of another one. */
+    /** The running repair that conflicts with a new one. */
     repair?: object;
   };
-  /** Whether it keeps silent. */
+  /** While true, requests never get a response. */
   isSilent = false;
   /** Newest first. */
   timeline: TimelineEntry[] = [];
-  /** Answered instead of the timeline while it is set. */
+  /** Returned instead of the timeline while it is set. */
   timelineFailure?: FakeBackend['failure'];
   /** Replaces fields of the empty trends. */
   trends: Partial<TrendsView> = {};
@@ -56,9 +58,9 @@ export class FakeBackend {
   /** The ranges that were requested. */
   readonly trendsAsked: TrendRange[] = [];
   advice: AdviceView = { items: [], notChecked: [], asOf: NOW };
-  /** Answered instead of the advice while it is set. */
+  /** Returned instead of the recommendations while it is set. */
   adviceFailure?: FakeBackend['failure'];
-  /** How often advice was asked for. */
+  /** The number of recommendation requests. */
   adviceAsked = 0;
   serverViews: ServerViewsView = {
     servers: [],
@@ -68,39 +70,39 @@ export class FakeBackend {
     notTold: [],
     asOf: NOW,
   };
-  /** Answered to whatever repair is asked for. */
+  /** Returned for every plan request. */
   repairPlan?: RepairPlanView;
   repairs: RepairsView = { repairs: [] };
-  /** What each repair saved; every file has its own name in it. */
+  /** The backup files of every repair. Each file's content is its name. */
   repairBackups: RepairBackupsView = { backups: [] };
-  /** Answered instead of the repairs while it is set. */
+  /** Returned instead of the repairs while it is set. */
   repairsFailure?: FakeBackend['failure'];
-  /** Queries of the plans that were asked for. */
+  /** The queries of the plan requests. */
   readonly plansAsked = new Set<string>();
-  /** What was approved. */
+  /** The approvals that were received. */
   readonly approvals: RepairApproval[] = [];
-  /** Answers an approval. */
+  /** Builds the response to an approval. */
   approve?: (approval: RepairApproval) => RepairRun;
-  /** Answered instead of an approval while it is set. */
+  /** Returned instead of an approval's response while it is set. */
   approvalFailure?: FakeBackend['failure'];
 
-  /** Answered instead of the servers' views while it is set. */
+  /** Returned instead of the server views while it is set. */
   serverViewsFailure?: FakeBackend['failure'];
-  /** How often the servers' views were asked for. */
+  /** The number of server view requests. */
   serverViewsAsked = 0;
 
-  /** Answers what would happen. */
+  /** Builds the response to a forecast request. */
   forecast?: (question: ForecastQuestion) => ForecastView;
-  /** Answered instead of forecasts while it is set. */
+  /** Returned instead of forecasts while it is set. */
   forecastFailure?: FakeBackend['failure'];
   drainOrder: DrainOrderView = { sentence: 'No node.', nodes: [], asOf: NOW };
   logs: LogsView = { revision: 1, sources: [], entries: [] };
-  /** What is answered to those who ask for the logs before the last restart. */
+  /** The logs from before the last restart. */
   previousLogs: LogsView = { revision: 1, sources: [], entries: [] };
-  /** Answered instead of the logs while it is set. */
+  /** Returned instead of the logs while it is set. */
   logsFailure?: FakeBackend['failure'];
   list: AppListView;
-  /** By the path that was asked for. */
+  /** The open streams and their paths. */
   readonly #streams = new Map<
     ReadableStreamDefaultController<Uint8Array>,
     string
@@ -219,7 +221,10 @@ export class FakeBackend {
     return this.repairs.repairs.find(run => run.id === id);
   }
 
-  /** Waits until the page has asked for its one stream: what is sent before that is lost. */
+  /**
+   * Waits until the page has opened its one stream. Messages sent earlier are
+   * lost.
+   */
   streamOpened(): Promise<void> {
     return waitFor(() => {
       const { length } = this.streamsAsked;
@@ -227,7 +232,7 @@ export class FakeBackend {
     });
   }
 
-  /** Sends a message to every open stream of logs, or of all else. */
+  /** Sends a message to all open log streams, or to all other streams. */
   send(message: Message, ofWhat: 'logs' | 'apps' = 'apps'): void {
     const text = `id: ${message.revision}\ndata: ${JSON.stringify(
       message,

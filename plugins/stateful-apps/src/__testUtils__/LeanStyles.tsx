@@ -2,7 +2,10 @@ import { jssPreset, StylesProvider } from '@material-ui/core/styles';
 import { create, Plugin } from 'jss';
 import { PropsWithChildren } from 'react';
 
-/** What decides, without a layout, whether something is seen, read out or can be clicked. */
+/**
+ * The properties that make an element visible, announced or clickable without
+ * layout.
+ */
 const PERCEIVED = [
   'content',
   'display',
@@ -21,8 +24,8 @@ const perceivedOnly: Plugin = {
 const jss = create({ plugins: [...jssPreset().plugins, perceivedOnly] });
 
 /**
- * Leaves out styles that nobody could notice in jsdom. It holds each rule against
- * each element whenever a role is looked for, which is half the time of a test.
+ * Drops styles that have no effect in jsdom. Each role query matches every rule
+ * against every element, which takes half of a test's time.
  */
 export function LeanStyles({ children }: PropsWithChildren) {
   return <StylesProvider jss={jss}>{children}</StylesProvider>;

@@ -21,7 +21,7 @@ export class SteppedClock implements Clock {
     });
   }
 
-  /** Moves on, and lets everything that was waiting for it happen. */
+  /** Advances the time, and wakes all sleepers that are due. */
   async advance(milliseconds: number): Promise<void> {
     const end = this.#now + milliseconds;
     await settle();

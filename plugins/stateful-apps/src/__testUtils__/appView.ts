@@ -2,7 +2,7 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { identityView, memberOf } from './identityView';
 import { NOW } from './now';
 
-/** A healthy set of some identities; `more` changes parts of it. */
+/** A healthy StatefulSet with this many replicas. `more` overrides fields. */
 export function appView(
   replicas: number,
   more: Partial<AppView> = {},
@@ -47,7 +47,7 @@ export function appView(
   };
 }
 
-/** A healthy Consul of some servers; `more` changes parts of it. */
+/** A healthy Consul cluster with this many servers. `more` overrides fields. */
 export function consulView(
   servers: number,
   more: Partial<AppView> = {},

@@ -1,6 +1,9 @@
 import { run } from 'axe-core';
 
-/** Fails when axe finds anything in an element. Colours are checked in a browser, which jsdom is not; landmarks are the page's. */
+/**
+ * Fails on any axe violation in an element. Contrast and landmarks need a whole
+ * page in a browser, so they are skipped.
+ */
 export async function expectNoViolations(element: Element): Promise<void> {
   const { violations } = await run(element, {
     rules: { 'color-contrast': { enabled: false }, region: { enabled: false } },

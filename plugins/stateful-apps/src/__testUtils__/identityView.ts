@@ -1,7 +1,7 @@
 import { IdentityView } from '@stateful-apps/backstage-plugin-common';
 import { NOW } from './now';
 
-/** A healthy identity of a set without an app of its own; `more` changes parts of it. */
+/** A healthy replica of a generic StatefulSet. `more` overrides fields. */
 export function identityView(
   ordinal: number,
   setName: string,

@@ -1,2 +1,2 @@
-/** The instant of all recorded views. */
+/** The timestamp of all recorded views. */
 export const NOW = '2026-11-22T10:02:31Z';

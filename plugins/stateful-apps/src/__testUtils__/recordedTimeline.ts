@@ -9,7 +9,7 @@ import {
   loadFixture,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 
-/** What the backend tells of recorded conditions that follow each other, newest first. */
+/** The backend's timeline for a sequence of fixtures, newest first. */
 export function recordedTimeline(...names: FixtureName[]): TimelineEntry[] {
   let marks: TimelineMarks = new Map();
   const entries = names.flatMap(name => {

@@ -116,7 +116,10 @@ export function consulQuorumLost(): AppView {
   });
 }
 
-/** Two web servers, one of which waits for its volume; with things that may not be read. */
+/**
+ * Two web servers, one of which waits for its volume. Some resources are not
+ * readable.
+ */
 export function webPartial(): AppView {
   const page = (ordinal: number) => ({
     status: 200,
@@ -191,7 +194,9 @@ export function webPartial(): AppView {
   });
 }
 
-/** A set that rolls out, with a missing identity and one that is to be removed. */
+/**
+ * A StatefulSet in a rollout, with one missing replica and one to be removed.
+ */
 export function rollingSeven(): AppView {
   const view = appView(7, { ref: ref('queue') });
   const identities = view.identities.map(identity => ({
@@ -230,7 +235,7 @@ export function rollingSeven(): AppView {
   };
 }
 
-/** All recorded states, by the name of their set. */
+/** All recorded apps. */
 export function allScenes(): AppView[] {
   return [
     consulQuorumLost(),

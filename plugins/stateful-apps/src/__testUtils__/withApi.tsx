@@ -2,7 +2,7 @@ import { TestApiProvider } from '@backstage/test-utils';
 import { ReactNode } from 'react';
 import { StatefulAppsApi, statefulAppsApiRef } from '../api';
 
-/** Surrounds a hook with an API that can do only what is given. */
+/** Wraps a hook in an API that has only the given methods. */
 export function withApi(api: Partial<StatefulAppsApi>) {
   return function Wrapper({ children }: { children: ReactNode }) {
     return (

@@ -3,7 +3,7 @@ import { ServerClock, useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
 import { formatAge } from '../model/format';
 
-/** How long ago an instant of the backend's clock was, kept up to date. */
+/** The age of a backend timestamp, kept up to date. */
 export function Age(props: { instant: string }) {
   const t = useText();
   const instant = Date.parse(props.instant);

@@ -14,10 +14,13 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAnswered' },
 );
 
-/** What was asked for, once it is there; until then, or where it fails, that. The last answer stays below a later failure. */
+/**
+ * Renders the loading state, the error or the data. If a reload fails, the last
+ * data stays below the error.
+ */
 export function AsyncContent<TValue extends { asOf: string }>(props: {
   answer: QueryResult<TValue>;
-  /** Whose messages say what is loading or failed. */
+  /** The message group that has the loading and error text. */
   of:
     | 'advice'
     | 'backups.diff'

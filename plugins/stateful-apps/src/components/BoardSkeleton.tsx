@@ -19,7 +19,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsBoardSkeleton' },
 );
 
-/** The board before anything is known, in the shape that it will have. */
+/** A placeholder in the shape of the board. */
 export function BoardSkeleton() {
   const classes = useStyles();
   const t = useText();

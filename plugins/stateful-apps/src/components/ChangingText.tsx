@@ -18,11 +18,13 @@ const useStyles = makeStyles(
 );
 
 /**
- * Text that is tinted for a moment when it changes, not when it first appears.
- * The rule: a tint means that something happened to the app. What moves while
- * nothing happens (raft's index and term, milliseconds, bytes in use, ages) is
- * not put into it, or an idle app would blink. It is as faint as a row under
- * the pointer, and absent for readers who ask for less motion.
+ * Text that is highlighted briefly when it changes, but not when it first
+ * appears.
+ *
+ * A highlight means that something happened to the app. Do not use this for
+ * values that always change (Raft index and term, latencies, usage, ages), or
+ * an idle app would blink. The highlight is as faint as a hovered row, and
+ * respects `prefers-reduced-motion`.
  */
 export function ChangingText(props: { text: string; literal?: boolean }) {
   const classes = useStyles();

@@ -1,7 +1,7 @@
 import MenuItem from '@material-ui/core/MenuItem';
 import TextField from '@material-ui/core/TextField';
 
-/** One choice of a form, with what it means below. */
+/** A select with help text below it. */
 export function ChoiceSelect(props: {
   id: string;
   label: string;
@@ -25,7 +25,7 @@ export function ChoiceSelect(props: {
       error={error !== undefined}
       helperText={error ?? help}
       FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
-      // The name of the select is not tied to its label by Material UI itself.
+      // Material UI does not link the select to its label.
       SelectProps={{
         SelectDisplayProps: { 'aria-labelledby': `${id}-label ${id}` },
       }}

@@ -1,7 +1,10 @@
 import { ReactNode, useState } from 'react';
 import { TextButton } from './TextButton';
 
-/** A button below which more is shown, made when it is unfolded. Whoever gives `isOpen` has to keep it. */
+/**
+ * A toggle whose children are mounted only while it is open. Pass `isOpen` and
+ * `onToggle` to control it.
+ */
 export function Collapsible(props: {
   show: string;
   hide: string;

@@ -9,11 +9,11 @@ import { useText } from '../hooks/useText';
 import { visibleText } from '../model/text';
 import { toneColor } from './useToneStyles';
 
-/** What Backstage's snippets of code need around them to be read by everybody. */
+/** Wrapper styles that make Backstage's code snippets accessible. */
 export const useSnippetStyles = makeStyles(
   {
     snippet: {
-      // A region that scrolls by itself could not be scrolled by keyboard.
+      // Wrap lines, because a keyboard could not scroll this region.
       '& pre': {
         whiteSpace: 'pre-wrap !important',
         overflowWrap: 'anywhere',
@@ -68,7 +68,7 @@ const useCopyBlockStyles = makeStyles(
       fontSize: '0.8125rem',
       color: toneColor('quiet', theme),
     },
-    // It wraps: a region that scrolls by itself could not be scrolled by keyboard.
+    // Wrap lines, because a keyboard could not scroll this region.
     text: {
       margin: theme.spacing(0, 0, 1),
       padding: theme.spacing(1),
@@ -84,7 +84,7 @@ const useCopyBlockStyles = makeStyles(
   { name: 'StatefulAppsCopyBlock' },
 );
 
-/** Text of several lines, to be copied as it is. */
+/** Multi-line text with a button that copies it verbatim. */
 export function CopyBlock(props: {
   title: string;
   text: string;

@@ -2,7 +2,7 @@ import { useText } from '../hooks/useText';
 import { HeadlineModel } from '../model/headlineModel';
 import { SmallTable } from './SmallTable';
 
-/** The facts that a verdict rests on. */
+/** The evidence for a status. */
 export function EvidenceTable(props: { evidence: HeadlineModel['evidence'] }) {
   const t = useText();
   return (

@@ -27,7 +27,7 @@ describe('FactLine', () => {
   const isTinted = (text: string) =>
     /changed/.test(screen.getByText(text).className);
 
-  it('tints a value that changes, not one that appears', async () => {
+  it('highlights a value when it changes, not when it appears', async () => {
     const change = show({ text: 'follower, voter' });
     expect(await screen.findByText('follower, voter')).toBeInTheDocument();
     expect(isTinted('follower, voter')).toBe(false);
@@ -35,7 +35,7 @@ describe('FactLine', () => {
     expect(isTinted('leader, voter')).toBe(true);
   });
 
-  it('leaves a value alone that moves while nothing happens', async () => {
+  it('does not highlight a value that changes in an idle app', async () => {
     const change = show({ text: 'index 812 · term 9', restless: true });
     expect(await screen.findByText('index 812 · term 9')).toBeInTheDocument();
     await change('index 813 · term 9');

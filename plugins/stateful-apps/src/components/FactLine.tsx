@@ -31,10 +31,10 @@ const useSourceTooltipStyles = makeStyles(
   { name: 'StatefulAppsSource' },
 );
 
-/** Says on hover and on focus where a value was read, and when. */
+/** Shows on hover and on focus where and when a value was read. */
 function SourceTooltip(props: {
   fact: Fact;
-  /** The instant of the view, for sources without one of their own. */
+  /** The time of the view, for sources without a timestamp. */
   asOf: string;
   children: ReactElement;
 }) {
@@ -91,7 +91,7 @@ const useFactLineStyles = makeStyles(
   { name: 'StatefulAppsFact' },
 );
 
-/** One value, with its sign, its age and where it was read. */
+/** One value, with its icon, age and source. */
 export const FactLine = memo((props: { fact: Fact; asOf: string }) => {
   const { fact, asOf } = props;
   const classes = useFactLineStyles();

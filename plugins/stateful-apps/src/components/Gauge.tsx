@@ -22,7 +22,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsGauge' },
 );
 
-/** A thin bar; the numbers stand with it in words. */
+/**
+ * A thin bar. It is hidden from screen readers, because the adjacent text has
+ * the numbers.
+ */
 export function Gauge(props: { used: number; whole: number }) {
   const classes = useStyles();
   const percent = Math.min(100, (100 * props.used) / props.whole);

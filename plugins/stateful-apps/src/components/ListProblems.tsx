@@ -9,7 +9,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsListProblems' },
 );
 
-/** Why a list of apps may lack some, in the backend's words. */
+/** The backend's reasons why a list of apps may be incomplete. */
 export function ListProblems(props: { problems: string[] | undefined }) {
   const classes = useStyles();
   return (

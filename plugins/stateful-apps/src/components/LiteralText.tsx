@@ -18,7 +18,7 @@ export function LiteralText(props: { text: string }) {
   return (
     <>
       {parts.map((part, index) => (
-        // The parts of one name have no identity but their place.
+        // Parts can repeat, so the index is the only usable key.
         <span key={index} className={classes.part}>
           {part}
         </span>

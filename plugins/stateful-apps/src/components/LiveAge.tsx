@@ -26,7 +26,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsLiveAge' },
 );
 
-/** How old the data are and whether they are followed live. */
+/** The age of the data and the state of its connection. */
 export function LiveAge(props: { state: LiveState<unknown> }) {
   const { state } = props;
   const classes = useStyles();

@@ -11,7 +11,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsRadioChoice' },
 );
 
-/** One choice of several, with what it means. */
+/** A radio button with an explanation. */
 export function RadioChoice(props: {
   value: string;
   label: string;

@@ -24,7 +24,8 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSquares' },
 );
 
-// A shape for each state, so that nobody needs to tell the colours apart.
+// Each state has its own shape, so that colour is not needed to tell them
+// apart.
 const SHAPES: Record<HealthState, JSX.Element> = {
   healthy: (
     <rect x="1" y="1" width="10" height="10" rx="1.5" fill="currentColor" />
@@ -46,7 +47,7 @@ const SHAPES: Record<HealthState, JSX.Element> = {
   'needs-person': <path d="M6 0.5 11.75 11.25H0.25Z" fill="currentColor" />,
 };
 
-/** One small shape for each identity of a row, in the order of their ordinals. */
+/** One small shape per replica, in ordinal order. */
 export function ReplicaSquares(props: { identities: string }) {
   const classes = useStyles();
   const tones = useToneStyles();

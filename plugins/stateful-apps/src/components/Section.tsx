@@ -15,7 +15,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSection' },
 );
 
-/** A titled part below the board. */
+/** A titled section of a sub-tab. */
 export function Section(props: {
   title: string;
   description?: string;

@@ -22,7 +22,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsStateMessage' },
 );
 
-/** A page without a board: what is the case, and what to do next. */
+/** An empty or error state, with what to do next. */
 export function StateMessage(props: {
   tone: Tone;
   title: string;

@@ -18,7 +18,9 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsStepTime' },
 );
 
-/** How long a step still takes, counting down; nothing where no time is known. */
+/**
+ * The remaining or elapsed time of a step. Renders nothing if no time is known.
+ */
 export function StepTime(props: { step: StepModel }) {
   const { step } = props;
   const classes = useStyles();

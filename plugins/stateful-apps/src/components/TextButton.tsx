@@ -6,7 +6,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsTextButton' },
 );
 
-/** A button that looks like a link: it does something to what stands around it. */
+/** A button styled as a link, for inline actions. */
 export function TextButton(props: ButtonProps) {
   const classes = useStyles();
   return (

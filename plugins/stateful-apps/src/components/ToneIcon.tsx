@@ -15,7 +15,10 @@ const ICONS: Partial<Record<Tone, ComponentType<SvgIconProps>>> = {
   bad: ErrorOutlineIcon,
 };
 
-/** The sign of a tone; its word always stands beside it, so it is not read out. */
+/**
+ * The icon of a tone. It is hidden from screen readers, because it always has a
+ * label beside it.
+ */
 export function ToneIcon(props: SvgIconProps & { tone: Tone }) {
   const { tone, ...rest } = props;
   const Icon = ICONS[tone];

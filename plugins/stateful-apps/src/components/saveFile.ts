@@ -1,4 +1,4 @@
-/** Has the browser save a file; a text as Markdown or plain, by its name. */
+/** Downloads a file. Text is saved as Markdown if the name ends in `.md`. */
 export function saveFile(name: string, content: string | Blob): void {
   const type = name.endsWith('.md') ? 'text/markdown' : 'text/plain';
   const blob =
@@ -8,6 +8,6 @@ export function saveFile(name: string, content: string | Blob): void {
   link.href = url;
   link.download = name;
   link.click();
-  // The browser has begun to read it by then.
+  // Give the browser time to start the download before revoking the URL.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

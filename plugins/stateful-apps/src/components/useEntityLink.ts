@@ -3,7 +3,10 @@ import { useRouteRef } from '@backstage/core-plugin-api';
 import { entityRouteRef } from '@backstage/plugin-catalog-react';
 import { useCallback } from 'react';
 
-/** Where the page of an entity is, and a tab below it. */
+/**
+ * Returns a function that builds the URL of an entity's page, or of one of its
+ * tabs.
+ */
 export function useEntityLink(): (entityRef: string, tab?: string) => string {
   const entityRoute = useRouteRef(entityRouteRef);
   return useCallback(

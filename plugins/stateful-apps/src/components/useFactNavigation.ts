@@ -3,9 +3,9 @@ import { KeyboardEvent, RefObject, useEffect, useRef } from 'react';
 const FACT = '[data-fact]';
 
 /**
- * Makes all facts of a table one stop of the Tab key, between which the arrow
- * keys move: up and down within a column, left and right within a row. In a list
- * all of them lead to the entry before or to the one after.
+ * Makes all facts of a table one tab stop. Up and Down move within a column,
+ * Left and Right within a row. In a list, all arrow keys move to the previous
+ * or next entry.
  */
 export function useFactNavigation<
   TElement extends HTMLTableElement | HTMLDListElement = HTMLTableElement,
@@ -15,7 +15,7 @@ export function useFactNavigation<
 } {
   const ref = useRef<TElement>(null);
 
-  // After each render, since the fact that was the stop may be gone.
+  // Runs after each render, because the fact that was the tab stop may be gone.
   useEffect(() => {
     const table = ref.current;
     if (!table || table.querySelector(`${FACT}[tabindex="0"]`)) return;

@@ -1,8 +1,8 @@
 import { makeStyles, Theme } from '@material-ui/core/styles';
 import { Tone } from '../model/Fact';
 
-// Each at least 4.5 to 1 on the paper and on the page of its theme. The
-// palette's own status colours are for dots and fills and do not reach that as text.
+// Each colour has a contrast of at least 4.5:1 on the theme's paper and page.
+// The palette's status colours are meant for fills, and fall short as text.
 const LIGHT: Record<Tone, string> = {
   plain: 'inherit',
   quiet: '#5f6368',

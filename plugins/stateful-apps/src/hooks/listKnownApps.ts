@@ -5,8 +5,8 @@ import { systemClock } from '../live/browser';
 const PAUSE_MS = 1_000;
 
 /**
- * Lists apps. A backend that has just started knows none yet: that is no
- * answer, and it is asked again until it is one.
+ * Lists apps. Retries while a backend that has just started is still loading
+ * and has no apps yet.
  */
 export async function listKnownApps(
   api: StatefulAppsApi,

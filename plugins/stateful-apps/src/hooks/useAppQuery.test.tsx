@@ -6,8 +6,8 @@ describe('useAppQuery', () => {
   const app = { cluster: 'practice', namespace: 'course', name: 'consul' };
   let answers: Array<(value: string) => void>;
 
-  /** Asks once, and once more before there is an answer. */
-  function askTwice() {
+  /** Starts a second request before the first one returns. */
+  function requestTwice() {
     answers = [];
     const ask = () =>
       new Promise<string>(resolve => {
@@ -21,16 +21,16 @@ describe('useAppQuery', () => {
     return result;
   }
 
-  it('keeps the newest answer, however late an older one comes', async () => {
-    const result = askTwice();
+  it('keeps the newest response if an older one arrives later', async () => {
+    const result = requestTwice();
     await act(async () => answers[1]('new'));
     expect(result.current.value).toBe('new');
     await act(async () => answers[0]('old'));
     expect(result.current.value).toBe('new');
   });
 
-  it('has each answer when it comes, though they take longer than it is until the next question', async () => {
-    const result = askTwice();
+  it('shows each response, even if requests overlap', async () => {
+    const result = requestTwice();
     await act(async () => answers[0]('old'));
     expect(result.current.value).toBe('old');
     await act(async () => answers[1]('new'));

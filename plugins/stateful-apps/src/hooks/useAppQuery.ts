@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { StatefulAppsApi, statefulAppsApiRef } from '../api';
 
-/** What is loaded about an app when somebody asks for it. */
+/** The state of a request about an app. */
 export interface QueryResult<TValue> {
   value?: TValue;
   error?: Error;
@@ -13,15 +13,15 @@ export interface QueryResult<TValue> {
 }
 
 /**
- * Asks about an app, and again whenever `mark` changes. When that fails, the
- * last answer stays beside the error.
+ * Loads data about an app, and reloads it whenever `mark` changes. If a reload
+ * fails, the last value is returned with the error.
  *
- * @param ask - stays the same function from one rendering to the next.
+ * @param load - Must be stable across renders.
  */
 export function useAppQuery<TValue>(
   app: AppRef,
   mark: string | number,
-  ask: (api: StatefulAppsApi, app: AppRef) => Promise<TValue>,
+  load: (api: StatefulAppsApi, app: AppRef) => Promise<TValue>,
 ): QueryResult<TValue> {
   const api = useApi(statefulAppsApiRef);
   const { cluster, namespace, name } = app;
@@ -31,16 +31,17 @@ export function useAppQuery<TValue>(
     turn: number;
     value: TValue;
   }>();
-  const asked = useRef(0);
+  const requestCount = useRef(0);
   const { error, loading, retry } = useAsyncRetry(async () => {
-    asked.current += 1;
-    const turn = asked.current;
-    const value = await ask(api, { cluster, namespace, name });
-    // A slow answer may come after that to a later question; until that is there, it is the newest.
+    requestCount.current += 1;
+    const turn = requestCount.current;
+    const value = await load(api, { cluster, namespace, name });
+    // Responses can arrive out of order. Keep the response to the latest
+    // request.
     setLast(known =>
       turn > (known?.turn ?? 0) ? { key, turn, value } : known,
     );
-  }, [api, ask, cluster, namespace, name, mark]);
+  }, [api, load, cluster, namespace, name, mark]);
   return {
     ...(last?.key === key && { value: last.value }),
     error,

@@ -1,6 +1,9 @@
 import { useState } from 'react';
 
-/** What stands in a field: what is typed, until its value is changed from outside, as by the browser's back button. */
+/**
+ * The typed text of a field. It resets when `value` changes from outside, for
+ * example with the Back button.
+ */
 export function useDebounced(value = ''): [string, (typed: string) => void] {
   const [typed, setTyped] = useState(value);
   const [last, setLast] = useState(value);

@@ -1,25 +1,26 @@
 import { createContext, useSyncExternalStore } from 'react';
 
-/** What is added to the browser's clock to get that of the backend, in milliseconds. */
+/** The offset from the browser's clock to the backend's, in milliseconds. */
 export const ServerClock = createContext(0);
 
 const TICK_MS = 1_000;
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | undefined;
-let lookedAt = 0;
+let cachedNow = 0;
 
-// Looked at anew once a second only: React asks twice for what it renders, and must get the same.
+// Cached for a second: React reads a snapshot twice per render and requires the
+// same value.
 function currentTime(): number {
   const now = Date.now();
-  if (Math.abs(now - lookedAt) >= TICK_MS) lookedAt = now;
-  return lookedAt;
+  if (Math.abs(now - cachedNow) >= TICK_MS) cachedNow = now;
+  return cachedNow;
 }
 
 // One timer for all ages on a page: they change together, and cost nothing when none is shown.
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   timer ??= setInterval(() => {
-    lookedAt = Date.now();
+    cachedNow = Date.now();
     for (const each of listeners) each();
   }, TICK_MS);
   return () => {
@@ -30,7 +31,10 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Something computed from the current time; renders anew when the result changes, looked at once a second. */
+/**
+ * A value computed from the current time. It is checked once a second, and
+ * rerenders when it changes.
+ */
 export function useNow<TResult extends string | number | boolean>(
   compute: (nowMs: number) => TResult,
 ): TResult {

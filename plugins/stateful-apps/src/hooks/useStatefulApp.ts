@@ -12,7 +12,7 @@ import { LiveSource, LiveStep, sendTimeOf } from '../live/LiveSource';
 import { LiveState } from '../live/LiveState';
 import { sharedStore } from '../live/LiveStore';
 
-/** One app, as it is and as it changes. */
+/** The live source of one app. */
 export function appSource(
   api: StatefulAppsApi,
   ref: AppRef,
@@ -42,7 +42,8 @@ function applyMessage(
     case 'view':
       return {
         type: 'data',
-        // The stream does not know what the catalog says.
+        // The stream has no catalog data, so keep the entity refs of the last
+        // load.
         data: {
           ...message.view,
           entityRefs,

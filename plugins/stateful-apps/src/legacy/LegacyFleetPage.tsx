@@ -2,7 +2,10 @@ import { Header, Page } from '@backstage/core-components';
 import { FleetRoutes } from '../features/fleet/FleetRoutes';
 import { useText } from '../hooks/useText';
 
-/** The fleet with the page and the header that the new frontend system brings by itself. */
+/**
+ * The fleet page with the `Page` and `Header` that the new frontend system adds
+ * automatically.
+ */
 export function LegacyFleetPage() {
   const t = useText();
   return (

@@ -74,7 +74,7 @@ export const EntityStatefulCard = statefulAppsPlugin.provide(
 );
 
 /**
- * A link to our tab; put it above the content of the Kubernetes plugin's.
+ * A link to the Stateful tab. Place it above the content of the Kubernetes tab.
  *
  * @public
  */

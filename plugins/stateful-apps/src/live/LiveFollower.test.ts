@@ -10,15 +10,17 @@ type Message =
   | { type: 'gone'; reason: string; revision: number }
   | { type: 'problem'; message: string; revision: number };
 
-/** A source whose loads and streams a test decides about. */
-class DecidedSource implements LiveSource<string, Message> {
+/** A source whose loads and streams the test controls. */
+class ControlledSource implements LiveSource<string, Message> {
   loaded: Loaded<string> | Error = {
     data: 'first',
     revision: 1,
     lagMs: 0,
   };
   loads = 0;
-  /** Loads answer only after it, with what there was when they began. */
+  /**
+   * Loads wait for this promise, then return the data from when they started.
+   */
   held?: Promise<void>;
   refuseStreams?: Error;
   readonly streams: Array<{
@@ -78,7 +80,7 @@ class DecidedSource implements LiveSource<string, Message> {
 
 describe('LiveFollower', () => {
   const clock = new SteppedClock();
-  let source: DecidedSource;
+  let source: ControlledSource;
   let state: LiveState<string>;
   let stop: AbortController;
   let isHidden = false;
@@ -87,7 +89,7 @@ describe('LiveFollower', () => {
   const last = () => source.streams[source.streams.length - 1];
 
   async function follow() {
-    source = source ?? new DecidedSource();
+    source = source ?? new ControlledSource();
     state = { status: 'connecting' };
     stop = new AbortController();
     const follower = new LiveFollower<string, Message>({
@@ -117,14 +119,14 @@ describe('LiveFollower', () => {
   }
 
   beforeEach(() => {
-    source = new DecidedSource();
+    source = new ControlledSource();
     isHidden = false;
     onVisibility = new Set();
   });
 
   afterEach(() => stop.abort());
 
-  it('loads first and then follows what comes after', async () => {
+  it('loads, then streams from the loaded revision', async () => {
     await follow();
     expect(state).toMatchObject({ status: 'live', data: 'first' });
     expect(last().after).toBe(1);
@@ -135,7 +137,7 @@ describe('LiveFollower', () => {
     expect(source.loads).toBe(1);
   });
 
-  it('is as old as the last heartbeat', async () => {
+  it('dates the data by the last heartbeat', async () => {
     await follow();
     const start = clock.now();
     await clock.advance(10_000);
@@ -145,7 +147,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ provenAt: start + 10_000 });
   });
 
-  it('is as old as the data, however new the messages are that bring them', async () => {
+  it('dates the data by its own age, not by the arrival of its message', async () => {
     source.loaded = { data: 'first', revision: 1, lagMs: 40_000 };
     await follow();
     const start = clock.now();
@@ -159,7 +161,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ provenAt: start + 10_000 });
   });
 
-  it('knows by how much the clocks differ, however long the data stay the same', async () => {
+  it('tracks the clock offset while the data is unchanged', async () => {
     const hour = 3_600_000;
     const sent = () => ({ lagMs: 0, sentAt: clock.now() + hour });
     source.loaded = { data: 'first', revision: 1, ...sent() };
@@ -171,7 +173,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ provenAt: clock.now(), ahead: hour });
   });
 
-  it('keeps what the stream tells while it loads anew', async () => {
+  it('keeps streamed changes during a reload', async () => {
     const follower = await follow();
     let answer = () => {};
     source.held = new Promise(resolve => {
@@ -190,7 +192,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ status: 'live', data: 'third' });
   });
 
-  it('takes 25 seconds of silence for a lost stream, and resumes after the last revision', async () => {
+  it('treats 25 seconds of silence as a lost stream, and resumes after the last revision', async () => {
     await follow();
     last().send({ type: 'data', data: 'second', revision: 7, lagMs: 0 });
     await clock.advance(24_999);
@@ -230,7 +232,7 @@ describe('LiveFollower', () => {
     expect((state as { error: Error }).error.message).toBe('broken');
   });
 
-  it('asks every five seconds when streams bring nothing, and tries a stream again after a minute', async () => {
+  it('polls every five seconds if streams are empty, and retries the stream after a minute', async () => {
     source.refuseStreams = new Error('a proxy is in the way');
     await follow();
     expect(state.status).toBe('reconnecting');
@@ -249,7 +251,7 @@ describe('LiveFollower', () => {
     expect(last().after).toBe(2);
   });
 
-  it('polls at once, without alarm, while the backend refuses it a stream, and says why', async () => {
+  it('polls at once, without an error, if the backend refuses the stream, and reports why', async () => {
     const states: string[] = [];
     source.refuseStreams = new Error('too many');
     await follow();
@@ -270,7 +272,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ refusal: undefined });
   });
 
-  it('waits between its loads where these are refused, and says why', async () => {
+  it('backs off if loads are refused, and reports why', async () => {
     source.loaded = new Error('too many');
     await follow();
     expect(state).toMatchObject({ status: 'failed', error: source.loaded });
@@ -278,7 +280,7 @@ describe('LiveFollower', () => {
     expect(source.loads).toBe(4);
   });
 
-  it('lets go of the stream while the page is hidden, and comes back where it was', async () => {
+  it('closes the stream while the page is hidden, and resumes from the same revision', async () => {
     await follow();
     await setHidden(true);
     expect(last().signal.aborted).toBe(true);
@@ -293,7 +295,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ status: 'live', data: 'first' });
   });
 
-  it('loads anew when the backend no longer knows what came after', async () => {
+  it('reloads if the backend cannot resume from the revision', async () => {
     await follow();
     source.loaded = { data: 'anew', revision: 99, lagMs: 0 };
     last().send({ type: 'reload', revision: 50 });
@@ -302,7 +304,7 @@ describe('LiveFollower', () => {
     expect(last().after).toBe(99);
   });
 
-  it('says that an app is gone, and sees it come back', async () => {
+  it('reports a deleted app, and notices when it reappears', async () => {
     await follow();
     source.loaded = new Error('404');
     last().send({ type: 'gone', reason: 'It was deleted.', revision: 2 });
@@ -314,7 +316,7 @@ describe('LiveFollower', () => {
     expect(state).toMatchObject({ status: 'live', data: 'back' });
   });
 
-  it('stops for good', async () => {
+  it('stops permanently', async () => {
     await follow();
     stop.abort();
     await clock.advance(100_000);

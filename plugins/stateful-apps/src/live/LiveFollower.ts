@@ -12,8 +12,8 @@ const MAX_RETRY_MS = 30_000;
 const POLL_MS = 5_000;
 /** For how long to poll before a stream is tried again. */
 const POLL_FOR_MS = 60_000;
-/** So many streams in a row that brought nothing mean that something on the way swallows streams. */
-const FUTILE_STREAMS = 2;
+/** This many empty streams in a row mean that a proxy is blocking streams. */
+const MAX_EMPTY_STREAMS = 2;
 
 type Changes<TData, TMessage extends { revision: number }> = NonNullable<
   LiveSource<TData, TMessage>['changes']
@@ -24,7 +24,7 @@ export interface LiveFollowerOptions<
   TMessage extends { revision: number },
 > {
   source: LiveSource<TData, TMessage>;
-  /** The streams that it shares with others; it has one of its own if left out. */
+  /** Stream slots shared with other followers. Default: one slot of its own. */
   slots?: StreamSlots;
   clock: Clock;
   visibility: Visibility;
@@ -41,11 +41,11 @@ export interface LiveFollowerOptions<
 export class LiveFollower<TData, TMessage extends { revision: number }> {
   readonly #options: LiveFollowerOptions<TData, TMessage>;
   readonly #slots: StreamSlots;
-  /** For each reload that is under way, what the stream has brought since. */
+  /** For each pending reload, the messages streamed since it started. */
   readonly #reloads = new Set<TMessage[]>();
   #known?: { data: TData; revision: number };
   #failures = 0;
-  #futileStreams = 0;
+  #emptyStreams = 0;
   #pollUntil = 0;
   #refusal?: string;
 
@@ -54,7 +54,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     this.#slots = options.slots ?? new StreamSlots(1);
   }
 
-  /** Goes on until the signal is aborted; never rejects. */
+  /** Runs until the signal is aborted. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, visibility, dispatch } = this.#options;
     while (!signal.aborted) {
@@ -69,38 +69,44 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     }
   }
 
-  /** Loads anew while the stream goes on; never rejects. */
+  /** Reloads without interrupting the stream. Never rejects. */
   async reload(signal: AbortSignal): Promise<void> {
     const { source, clock } = this.#options;
-    const news: TMessage[] = [];
-    this.#reloads.add(news);
+    const updates: TMessage[] = [];
+    this.#reloads.add(updates);
     try {
       const loaded = await source.load(signal);
-      // It is no longer among them where something newer was loaded meanwhile.
-      if (signal.aborted || !this.#reloads.has(news)) return;
-      this.#receive(this.#withUpdates(loaded, news), 'stream');
+      // A newer load has cleared this reload from the set.
+      if (signal.aborted || !this.#reloads.has(updates)) return;
+      this.#receive(this.#withUpdates(loaded, updates), 'stream');
     } catch (error) {
       if (!signal.aborted) this.#report(toError(error), clock.now());
     } finally {
-      this.#reloads.delete(news);
+      this.#reloads.delete(updates);
     }
   }
 
-  /** An answer may be older than what the stream brought before it, and the stream tells nothing twice. */
+  /**
+   * Replays the streamed messages on a load, which can be older than they are.
+   * The stream does not repeat them.
+   */
   #withUpdates(
     loaded: Loaded<TData>,
-    news: readonly TMessage[],
+    updates: readonly TMessage[],
   ): Loaded<TData> {
     const { changes } = this.#options.source;
-    return news.reduce<Loaded<TData>>((so, message) => {
-      const step = changes?.apply(so.data, message);
+    return updates.reduce<Loaded<TData>>((result, message) => {
+      const step = changes?.apply(result.data, message);
       return step?.type === 'data'
-        ? { ...so, data: step.data, revision: message.revision }
-        : so;
+        ? { ...result, data: step.data, revision: message.revision }
+        : result;
     }, loaded);
   }
 
-  /** One try, as long as it lasts; answers how many milliseconds to wait before the next. */
+  /**
+   * Makes one attempt. Returns the milliseconds to wait before the next
+   * attempt.
+   */
   async #attempt(signal: AbortSignal): Promise<number> {
     const { source, clock } = this.#options;
     const { changes } = source;
@@ -124,7 +130,10 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     }
   }
 
-  /** Follows the stream to its end. Where it is refused nothing is broken, and polling begins at once. */
+  /**
+   * Follows the stream until it ends. A refusal is not an error: polling starts
+   * at once.
+   */
   async #stream(
     changes: Changes<TData, TMessage>,
     signal: AbortSignal,
@@ -165,7 +174,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
   ): Promise<void> {
     const { clock, dispatch } = this.#options;
     const { controller, release } = childController(signal);
-    let heard = false;
+    let hasMessages = false;
     const onSilent = () => {
       dispatch({ type: 'silent' });
       controller.abort();
@@ -175,7 +184,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
       const messages = changes.stream(after, controller.signal);
       const limits = { clock, limitMs: SILENCE_LIMIT_MS, onSilent };
       for await (const message of withIdleTimeout(messages, limits)) {
-        heard = true;
+        hasMessages = true;
         this.#refusal = undefined;
         this.#accept(changes, message);
         if (!this.#known) return;
@@ -183,11 +192,11 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     } finally {
       release();
       controller.abort();
-      if (!signal.aborted) this.#weighStream(heard);
+      if (!signal.aborted) this.#countEmptyStream(hasMessages);
     }
   }
 
-  /** Takes a message in; forgets what is known when it has to be loaded anew. */
+  /** Applies a message. Clears the known data if it must be reloaded. */
   #accept(changes: Changes<TData, TMessage>, message: TMessage): void {
     const { dispatch } = this.#options;
     if (!this.#known) return;
@@ -196,11 +205,11 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
     switch (step.type) {
       case 'data':
         this.#receive({ ...step, revision }, 'stream');
-        for (const news of this.#reloads) news.push(message);
+        for (const updates of this.#reloads) updates.push(message);
         break;
       case 'heartbeat':
         this.#known = { ...this.#known, revision };
-        dispatch({ type: 'heartbeat', ...this.#proofOf(step) });
+        dispatch({ type: 'heartbeat', ...this.#freshnessOf(step) });
         break;
       case 'problem':
         throw new Error(step.message);
@@ -224,20 +233,21 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
       data,
       transport,
       refusal: this.#refusal,
-      ...this.#proofOf(loaded),
+      ...this.#freshnessOf(loaded),
     });
   }
 
-  #proofOf({ lagMs, sentAt }: SendTime): Freshness {
+  #freshnessOf({ lagMs, sentAt }: SendTime): Freshness {
     const now = this.#options.clock.now();
     return { provenAt: now - lagMs, ahead: (sentAt ?? now) - now };
   }
 
-  #weighStream(heard: boolean): void {
-    this.#futileStreams = heard ? 0 : this.#futileStreams + 1;
-    if (this.#futileStreams < FUTILE_STREAMS) return;
-    // After the polling one more futile stream is enough.
-    this.#futileStreams = FUTILE_STREAMS - 1;
+  #countEmptyStream(hasMessages: boolean): void {
+    this.#emptyStreams = hasMessages ? 0 : this.#emptyStreams + 1;
+    if (this.#emptyStreams < MAX_EMPTY_STREAMS) return;
+    // After the polling period, one more empty stream is enough to resume
+    // polling.
+    this.#emptyStreams = MAX_EMPTY_STREAMS - 1;
     this.#pollUntil = this.#options.clock.now() + POLL_FOR_MS;
   }
 

@@ -1,11 +1,11 @@
-/** When something was sent, and how old it was then. */
+/** When a message was sent, and how old its data was then. */
 export interface SendTime {
   lagMs: number;
-  /** By the backend's clock, in milliseconds; left out where it does not tell. */
+  /** Milliseconds on the backend's clock, if the backend reports the time. */
   sentAt?: number;
 }
 
-/** Data as they came. */
+/** The result of a load. */
 export interface Loaded<TData> extends SendTime {
   data: TData;
   revision: number;
@@ -18,32 +18,44 @@ export type LiveStep<TData> =
   | { type: 'reload' }
   | { type: 'gone'; reason: string }
   | { type: 'problem'; message: string }
-  /** A message of a later version: it proves nothing and changes nothing. */
+  /**
+   * A message type from a newer backend. It changes neither the data nor its
+   * age.
+   */
   | { type: 'unknown' };
 
-/** Where live data come from: first loaded whole, then followed. */
+/** A source of live data: one full load, then a stream of changes. */
 export interface LiveSource<TData, TMessage extends { revision: number }> {
   load(signal: AbortSignal): Promise<Loaded<TData>>;
-  /** Left out where there is no stream: then it is loaded again and again. */
+  /** Omit this for a source without a stream, which is polled instead. */
   changes?: {
     stream(after: number, signal: AbortSignal): AsyncIterable<TMessage>;
     apply(data: TData, message: TMessage): LiveStep<TData>;
   };
-  /** Why a stream is refused that others have, where an error says so; it is polled meanwhile. */
+  /**
+   * The reason, if the error means that the stream was refused. The source is
+   * then polled.
+   */
   refusal?(error: Error): string | undefined;
-  /** Why what is followed is not there, where an error says so; it is looked for on. */
+  /**
+   * The reason, if the error means that the object does not exist. Loading
+   * continues in case it reappears.
+   */
   goneReason?(error: Error): string | undefined;
   /** Milliseconds between loads while there is no stream. */
   pollMs?: number;
 }
 
 /**
- * When the backend sent data, and how old they were then. Both instants are of
- * its clock; that of the browser may be hours off. A backend that does not tell
- * when it sent them is taken to have had them new.
+ * When the backend sent data, and how old the data was then. Both timestamps
+ * come from the backend, because the browser's clock can be hours off. Without
+ * `sentAt`, the data counts as new.
  */
-export function sendTimeOf(told: { asOf: string; sentAt?: string }): SendTime {
-  const sentAt = Date.parse(told.sentAt ?? told.asOf);
-  const lag = sentAt - Date.parse(told.asOf);
+export function sendTimeOf(message: {
+  asOf: string;
+  sentAt?: string;
+}): SendTime {
+  const sentAt = Date.parse(message.sentAt ?? message.asOf);
+  const lag = sentAt - Date.parse(message.asOf);
   return { lagMs: lag > 0 ? lag : 0, sentAt };
 }

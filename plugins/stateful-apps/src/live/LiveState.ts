@@ -1,13 +1,13 @@
 /**
- * How the data come: by a stream, or asked for again and again, as no stream
- * gets through or as others on the page hold all that there are.
+ * How the data arrives: by stream, by polling because no stream gets through,
+ * or by polling because the page's stream slots are all taken (`queued`).
  */
 export type Transport = 'stream' | 'polling' | 'queued';
 
 /**
- * Up to when data are proven, by the browser's clock and in milliseconds: when
- * they came, less how old they were then. `ahead` is what is added to that
- * clock to get the backend's.
+ * `provenAt` is when the data was last known to be current: its arrival time
+ * minus its age, in milliseconds on the browser's clock. Add `ahead` to that
+ * clock to get the backend's time.
  */
 export interface Freshness {
   provenAt: number;
@@ -15,8 +15,8 @@ export interface Freshness {
 }
 
 /**
- * What is known of something that is followed live. Data once had are kept
- * under every later trouble.
+ * The state of a live source. Once loaded, data is kept through every later
+ * error.
  */
 export type LiveState<TData> =
   | { status: 'connecting' }
@@ -25,7 +25,7 @@ export type LiveState<TData> =
       status: 'live';
       data: TData;
       transport: Transport;
-      /** Why the backend refuses a stream, where it does. */
+      /** Why the backend refused a stream, if it did. */
       refusal?: string;
     } & Freshness)
   | ({ status: 'stale'; data: TData } & Freshness)
@@ -84,7 +84,8 @@ export function liveReducer<TData>(
       return kept ? { status: 'stale', ...kept } : state;
     }
     case 'lost': {
-      // What is gone stays gone until it is seen again: not finding it is no trouble of the connection.
+      // Failing to load a deleted object is not a connection error, so it stays
+      // gone until it reappears.
       if (state.status === 'gone') return state;
       const { error, retryAt } = event;
       const kept = keptData(state);

@@ -6,7 +6,7 @@ describe('sharedStore', () => {
   const clock = new SteppedClock();
   const visibility = { isHidden: () => false, onChange: () => () => {} };
   const client = {};
-  /** The names of what has a stream. */
+  /** The keys of the stores that have an open stream. */
   const streams = new Set<string>();
 
   function source(name: string): LiveSource<string, { revision: number }> {
@@ -24,7 +24,7 @@ describe('sharedStore', () => {
     };
   }
 
-  it('leaves the browser connections: four have a stream, others are asked until one is free', async () => {
+  it('opens at most four streams, and polls the other sources until a slot is free', async () => {
     const stores = ['a', 'b', 'c', 'd', 'e', 'f'].map(name =>
       sharedStore(client, name, () => ({
         source: source(name),

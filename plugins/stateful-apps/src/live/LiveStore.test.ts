@@ -2,7 +2,7 @@ import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { LiveStore } from './LiveStore';
 
 describe('LiveStore', () => {
-  it('tells of a burst of changes its last, and of a change after a calm at once', async () => {
+  it('emits only the last change of a burst, and an isolated change at once', async () => {
     const clock = new SteppedClock();
     const store = new LiveStore<number, { revision: number }>({
       clock,

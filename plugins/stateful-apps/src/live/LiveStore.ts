@@ -4,19 +4,22 @@ import { LiveSource } from './LiveSource';
 import { LiveEvent, liveReducer, LiveState } from './LiveState';
 import { StreamSlots } from './StreamSlots';
 
-/** How long the connection outlives its last reader, so that going from the card to the tab does not open it anew. */
+/**
+ * How long the connection outlives its last subscriber, so that navigating from
+ * the card to the tab reuses it.
+ */
 const LINGER_MS = 5_000;
 
-/** What a page has for itself between two states, however fast they come. */
+/** Minimum time between two notifications, which keeps the page responsive. */
 const PAUSE_MS = 50;
 
 interface LiveStoreOptions<TData, TMessage extends { revision: number }> {
   source: LiveSource<TData, TMessage>;
-  /** For how long somebody may come back to it; 5 s if left out. */
+  /** How long the connection outlives its last subscriber. Default: 5 s. */
   lingerMs?: number;
-  /** The streams that it shares with others; it has one of its own if left out. */
+  /** Stream slots shared with other stores. Default: one slot of its own. */
   slots?: StreamSlots;
-  /** Called once the last reader has left for good. */
+  /** Called when the connection closes after the last subscriber has left. */
   onStop?: () => void;
   clock?: Clock;
   visibility?: Visibility;
@@ -31,7 +34,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
   #connection?: AbortController;
   #follower?: LiveFollower<TData, TMessage>;
   #linger?: AbortController;
-  #isTelling = false;
+  #isEmitting = false;
 
   constructor(options: LiveStoreOptions<TData, TMessage>) {
     this.#options = options;
@@ -40,7 +43,10 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
   /** The state as of now; the same object until it changes. */
   readonly getState = (): LiveState<TData> => this.#state;
 
-  /** Opens the connection with the first reader; returns how to stop reading. */
+  /**
+   * Opens the connection for the first subscriber. Returns the unsubscribe
+   * function.
+   */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
     this.#linger?.abort();
@@ -51,7 +57,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
     };
   };
 
-  /** Loads the data anew, without a break in the stream. */
+  /** Reloads the data without interrupting the stream. */
   reload(): void {
     if (this.#connection) this.#follower?.reload(this.#connection.signal);
   }
@@ -93,42 +99,48 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
     const next = liveReducer(this.#state, event);
     if (next === this.#state) return;
     this.#state = next;
-    if (!this.#isTelling) this.#emit();
+    if (!this.#isEmitting) this.#emit();
   }
 
   /**
-   * React draws each state that it is told of at once and to its end. Told of
-   * all that come faster than it draws, the page would fall ever further behind
-   * and answer to nothing; so of those it gets the last.
+   * Throttles notifications to the latest state. React renders each
+   * notification synchronously, so a fast stream would otherwise freeze the
+   * page.
    */
   async #emit(): Promise<void> {
     const { clock = systemClock } = this.#options;
     const { signal } = new AbortController();
-    this.#isTelling = true;
-    let told;
-    while (told !== this.#state) {
-      told = this.#state;
+    this.#isEmitting = true;
+    let emitted;
+    while (emitted !== this.#state) {
+      emitted = this.#state;
       for (const listener of this.#listeners) listener();
-      // The pause begins once React has drawn, which it does in a microtask.
+      // Start the pause after React has rendered, which it does in a microtask.
       await Promise.resolve();
       await clock.sleep(PAUSE_MS, signal);
     }
-    this.#isTelling = false;
+    this.#isEmitting = false;
   }
 }
 
-/** Without HTTP/2 a browser has six connections per host, and what is clicked needs some. */
-const MOST_STREAMS = 4;
+/**
+ * Without HTTP/2 a browser has six connections per host, and ordinary requests
+ * need some of them.
+ */
+const MAX_STREAMS = 4;
 
 interface Shared {
-  /** Their types differ by key; each is read back only under the key by which it was made. */
+  /**
+   * Store types differ by key. Each store is only read with the key that
+   * created it.
+   */
   stores: Map<string, unknown>;
   slots: StreamSlots;
 }
 
 const sharedOf = new WeakMap<object, Shared>();
 
-/** The store of a key under one API client; made when nobody reads it yet. */
+/** The store for a key and an API client, created on first use. */
 export function sharedStore<TData, TMessage extends { revision: number }>(
   owner: object,
   key: string,
@@ -136,7 +148,7 @@ export function sharedStore<TData, TMessage extends { revision: number }>(
 ): LiveStore<TData, TMessage> {
   let shared = sharedOf.get(owner);
   if (!shared) {
-    shared = { stores: new Map(), slots: new StreamSlots(MOST_STREAMS) };
+    shared = { stores: new Map(), slots: new StreamSlots(MAX_STREAMS) };
     sharedOf.set(owner, shared);
   }
   const { stores, slots } = shared;

@@ -2,11 +2,14 @@
 export class StreamSlots {
   #free: number;
 
-  constructor(most: number) {
-    this.#free = most;
+  constructor(max: number) {
+    this.#free = max;
   }
 
-  /** Takes one; the answer gives it back. There is none while all are taken. */
+  /**
+   * Takes a slot and returns its release function, or `undefined` if all slots
+   * are taken.
+   */
   take(): (() => void) | undefined {
     if (this.#free === 0) return undefined;
     this.#free -= 1;

@@ -24,10 +24,10 @@ export const systemClock: Clock = {
     }),
 };
 
-/** Whether the reader can see the page. */
+/** Whether the page is visible. */
 export interface Visibility {
   isHidden(): boolean;
-  /** Calls the listener on each change; returns how to stop. */
+  /** Calls the listener on each change. Returns the unsubscribe function. */
   onChange(listener: () => void): () => void;
 }
 

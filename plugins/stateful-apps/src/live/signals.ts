@@ -1,6 +1,9 @@
 import { Clock } from './browser';
 
-/** A controller that is also aborted when its parent is; `release` lets go of the parent. */
+/**
+ * A controller that aborts with its parent. `release` detaches it from the
+ * parent.
+ */
 export function childController(parent: AbortSignal): {
   controller: AbortController;
   release: () => void;
@@ -16,8 +19,8 @@ export function childController(parent: AbortSignal): {
 }
 
 /**
- * Passes messages on until none has come for a while; then calls `onSilent`,
- * which is to abort the stream behind them, and ends.
+ * Yields messages until none arrives for `limitMs`. Then calls `onSilent`,
+ * which must abort the underlying stream, and returns.
  */
 export async function* withIdleTimeout<TMessage>(
   messages: AsyncIterable<TMessage>,
@@ -35,7 +38,8 @@ export async function* withIdleTimeout<TMessage>(
           .then(() => undefined),
       ]).finally(() => watch.abort());
       if (!result) {
-        // The abort that follows makes it reject, and silence has been reported already.
+        // The abort rejects the pending read; `onSilent` already reports the
+        // timeout.
         next.catch(() => undefined);
         options.onSilent();
         return;
@@ -44,7 +48,7 @@ export async function* withIdleTimeout<TMessage>(
       yield result.value;
     }
   } finally {
-    // Not awaited: it is only done once the aborted read is.
+    // Not awaited: it settles only after the aborted read does.
     iterator.return?.().catch(() => undefined);
   }
 }

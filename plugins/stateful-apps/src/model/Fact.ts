@@ -2,7 +2,10 @@ import { Evidence } from '@stateful-apps/backstage-plugin-common';
 import { formatTime } from './format';
 import { visibleSentence, visibleText } from './text';
 
-/** How a value is to be taken; always shown with words, and with a sign unless plain or quiet. */
+/**
+ * The severity of a value. It is always shown with text, and with an icon
+ * unless it is plain or quiet.
+ */
 export type Tone =
   | 'plain'
   | 'quiet'
@@ -18,7 +21,7 @@ interface FactSource {
   object: string;
   /** Path of the field, or the endpoint. */
   field: string;
-  /** The instant; left out where it is that of the view. */
+  /** When the value was read. Default: the time of the view. */
   at?: string;
 }
 
@@ -30,18 +33,23 @@ export interface Fact {
   tone: Tone;
   /** A name, an address or another literal. */
   literal?: boolean;
-  /** An instant; how long ago it was is shown after the text. */
+  /** A timestamp whose age is shown after the text. */
   since?: string;
-  /** Used and whole, for a thin gauge under the text. */
+  /** Used and total amount, for a thin gauge under the text. */
   gauge?: { used: number; whole: number };
-  /** Moves while nothing happens to the app: its changes call for no attention. */
+  /**
+   * The value changes even in an idle app, so its changes are not highlighted.
+   */
   restless?: boolean;
-  /** More about it, for the reader who asks. */
+  /** Extra text for the tooltip. */
   detail?: string;
   sources: FactSource[];
 }
 
-/** A plain fact; `more` changes what is special about it. Instants in its words become those of the reader's clock. */
+/**
+ * Creates a fact, by default with the plain tone. Timestamps in its text are
+ * converted to local time.
+ */
 export function createFact(
   key: string,
   text: string,

@@ -9,7 +9,7 @@ const TONES: Record<HealthState, Tone> = {
   'needs-person': 'bad',
 };
 
-/** The word and the tone by which a state of health is shown. */
+/** The label and tone of a health state. */
 export function stateAppearance(
   state: HealthState,
   t: Translate,
@@ -18,7 +18,7 @@ export function stateAppearance(
   return { word: t(`state.${key}`), tone: TONES[state] };
 }
 
-/** What a volume outlives, in words. */
+/** Describes which events a volume's data survives. */
 export function survivalText(survival: Survival, t: Translate): string {
   switch (survival) {
     case 'survives-pod':

@@ -7,11 +7,11 @@ export interface FailureModel {
   kind: 'not-allowed' | 'not-found' | 'failed';
   title: string;
   next: string;
-  /** What the backend or the browser said. */
+  /** The error message from the backend or the browser. */
   details: string;
 }
 
-/** What an error of the API client means to a person. */
+/** Explains an API client error to the user. */
 export function failureModel(error: Error, t: Translate): FailureModel {
   const status = statusOf(error);
   const details = errorMessage(error);

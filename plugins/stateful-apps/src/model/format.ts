@@ -1,7 +1,10 @@
 import { ClaimView } from '@stateful-apps/backstage-plugin-common';
 import { Translate } from '../translations/Translate';
 
-/** A length of time in its largest unit: `40 s`, `3 h`. Less than nothing, as clocks that differ make it, is `0 s`. */
+/**
+ * A duration in its largest unit: `40 s`, `3 h`. Clock skew can make a duration
+ * negative, which shows as `0 s`.
+ */
 export function formatAge(milliseconds: number, t: Translate): string {
   const seconds = Math.max(0, Math.floor(milliseconds / 1_000));
   if (seconds < 60) return t('age.seconds', { value: String(seconds) });
@@ -25,7 +28,7 @@ export function formatBytes(bytes: number): string {
   return `${Number(value.toFixed(1))} ${UNITS[unit]}`;
 }
 
-/** An instant as the reader's clock shows it, with the date unless it is today. */
+/** A timestamp in local time, with the date unless it is today. */
 export function formatTime(instant: string, now = new Date()): string {
   const date = new Date(instant);
   if (Number.isNaN(date.getTime())) return instant;
@@ -35,13 +38,13 @@ export function formatTime(instant: string, now = new Date()): string {
     : `${date.toLocaleDateString()} ${time}`;
 }
 
-/** What is left of a time, as a kitchen timer shows it: `9:41`, and `0:00` once it is over. */
+/** The remaining time as `9:41`, or `0:00` once it has run out. */
 export function formatCountdown(milliseconds: number): string {
   const seconds = Math.max(0, Math.ceil(milliseconds / 1_000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** The size of a claim, with the one that it asks for where that is another. */
+/** The size of a PVC, with the requested size if that differs. */
 export function claimSize(
   { requestedBytes, actualBytes }: ClaimView,
   t: Translate,

@@ -5,26 +5,29 @@ import { evidenceRows, Tone } from './Fact';
 import { StepModel, stepModel } from './step';
 import { sentenceAfter, visibleSentence } from './text';
 
-/** The sentence on the whole app. */
+/** The status message of an app. */
 export interface HeadlineModel {
   word: string;
   tone: Tone;
   sentence: string;
-  /** What quorum allows; left out where the sentence says it already. */
+  /** The failure tolerance, unless the status message already states it. */
   quorum?: string;
-  /** What is expected next; left out where nothing is. */
+  /** The next step, if there is one. */
   next?: StepModel;
   evidence: ReturnType<typeof evidenceRows>;
 }
 
-/** Verdicts about data that are missing: how many servers more may be lost would sound as if all were well. */
+/**
+ * Reasons that mean data loss. Showing the failure tolerance would make the app
+ * sound healthy.
+ */
 const WITHOUT_QUORUM = ['RecreatedEmpty', 'OutdatedDataLead'];
 
 /**
- * What is concluded about an app, and from what.
+ * An app's status and its evidence.
  *
- * @param repairLink - leads to the repair of the lost quorum, if it runs: it
- * does what would be asked of a person.
+ * @param repairLink - Link to the running quorum repair, if any. It replaces
+ * the manual next step.
  */
 export function headlineModel(
   view: AppView,

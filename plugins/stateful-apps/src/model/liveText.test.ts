@@ -17,11 +17,15 @@ if (!snapshot.ready) throw new Error('The English text is there at once');
 const t = asTranslate(snapshot.t);
 
 describe('liveText', () => {
-  // The browser's clock begins at 1970: what the backend's says must not matter.
+  // The browser's clock starts in 1970, to show that clock skew does not
+  // matter.
   const browser = new SteppedClock();
   const stop = new AbortController();
   const backendStart = Date.UTC(2026, 10, 22, 10);
-  /** Until when the cluster is proven, in milliseconds of the browser's clock; undefined for now. */
+  /**
+   * When the cluster data was last current, on the browser's clock. `undefined`
+   * means now.
+   */
   let frozenAt: number | undefined;
   let state: LiveState<unknown> = { status: 'connecting' };
 
@@ -48,7 +52,7 @@ describe('liveText', () => {
 
   afterAll(() => stop.abort());
 
-  it('lets the data age while the connection lives, and calls them old', async () => {
+  it('marks the data as old if it stops updating while the connection is alive', async () => {
     new LiveFollower({
       source: appSource(api as StatefulAppsApi, appView(1).ref),
       clock: browser,

@@ -3,15 +3,18 @@ import { LiveState } from '../live/LiveState';
 import { Translate } from '../translations/Translate';
 import { formatAge } from './format';
 
-/** Live data are proven anew every ten seconds, and the backend has five more to notice that they are not. */
+/**
+ * Live data is confirmed every 10 s, and the backend needs up to 5 s more to
+ * notice that it is not.
+ */
 const OLD_MS = 20_000;
 
-/** Whether the connection lives and what comes through it is old all the same. */
+/** Whether the data is old although the connection is alive. */
 export function isStale(state: LiveState<unknown>, now: number): boolean {
   return state.status === 'live' && now - state.provenAt > OLD_MS;
 }
 
-/** How current the data are, in words; empty before there are any. */
+/** Describes how current the data is. Empty until data has loaded. */
 export function liveText(
   state: LiveState<unknown>,
   now: number,

@@ -3,17 +3,17 @@ import { Translate } from '../translations/Translate';
 import { formatAge } from './format';
 import { visibleSentence } from './text';
 
-/** What is expected next; instants are of the server's clock, in milliseconds. */
+/** The next step. Times are in milliseconds on the backend's clock. */
 export interface StepModel {
   sentence: string;
-  /** Where it can be watched. */
+  /** Link to the step's progress. */
   link?: string;
   command?: string;
   since?: number;
   by?: number;
 }
 
-/** What is expected next, as it is shown. */
+/** Prepares the next step for display. */
 export function stepModel(next: NextStep | undefined): StepModel | undefined {
   if (!next) return undefined;
   const { sentence, command, since, by } = next;
@@ -26,10 +26,9 @@ export function stepModel(next: NextStep | undefined): StepModel | undefined {
 }
 
 /**
- * How long something still takes, or takes already, in words; empty where no
- * time is known.
+ * The remaining or elapsed time of a step. Empty if no time is known.
  *
- * @param now - by the server's clock, in milliseconds.
+ * @param now - Milliseconds on the backend's clock.
  */
 export function stepTime(
   { since, by }: Pick<StepModel, 'since' | 'by'>,

@@ -6,17 +6,20 @@ import { Translate } from '../translations/Translate';
 import { stateAppearance } from './appearance';
 import { formatTime } from './format';
 
-// Control characters, marks that turn the direction of text, and characters without width:
-// each can make a name look like another one.
+// Control, bidirectional and zero-width characters can make one name look like
+// another.
 const DECEPTIVE =
   // Control characters are what it looks for.
   // eslint-disable-next-line no-control-regex
   /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
 
-/** As much as the backend leaves of a line of a log. */
+/** The backend's length limit for a log line. */
 const MAX_LENGTH = 4_096;
 
-/** Foreign text as it may be shown: characters that deceive the eye are spelt out, and it is cut where it is too long to read. */
+/**
+ * Makes untrusted text safe to read: shows deceptive characters as code points,
+ * and truncates very long text.
+ */
 export function visibleText(text: string): string {
   const cut = text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
   return cut.replace(DECEPTIVE, character => {
@@ -28,14 +31,21 @@ export function visibleText(text: string): string {
   });
 }
 
-const INSTANT = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
+const TIMESTAMP = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
 
-/** A sentence of the backend as it may be shown: its instants are those of the reader's clock, as all others on the page. */
+/**
+ * A backend sentence for display, with its timestamps in local time like all
+ * others on the page.
+ */
 export function visibleSentence(sentence: string): string {
-  return visibleText(sentence).replace(INSTANT, instant => formatTime(instant));
+  return visibleText(sentence).replace(TIMESTAMP, instant =>
+    formatTime(instant),
+  );
 }
 
-/** A verdict's sentence as it follows the word of its state, without saying that word twice. */
+/**
+ * A status message without its leading status label, which is shown separately.
+ */
 export function sentenceAfter(word: string, sentence: string): string {
   const lead = `${word}.`;
   const text = visibleSentence(sentence);
@@ -48,7 +58,10 @@ export function sentenceAfter(word: string, sentence: string): string {
     : text;
 }
 
-/** What a row says after the word of its state; the row of a healthy app may leave it to us. */
+/**
+ * The status message of a list row. The backend can omit it for a healthy app,
+ * so it is built here.
+ */
 export function summarySentence(summary: AppSummary, t: Translate): string {
   const { state, sentence, canLose, identities } = summary;
   if (sentence !== undefined) {
@@ -61,10 +74,16 @@ export function summarySentence(summary: AppSummary, t: Translate): string {
   return t('fleet.healthyReady', { count });
 }
 
-/** These bind no tighter than `&&`: what stands behind them would run after a failure. */
+/**
+ * These operators bind no tighter than `&&`, so the command after them would
+ * run despite an earlier failure.
+ */
 const LOOSE = / (&|\|\|) /;
 
-/** Commands to be pasted as one, which end at the first that fails: a shell would go on with the next line. */
+/**
+ * Joins commands with `&&`, because a shell would run the next pasted line even
+ * after a failure.
+ */
 export function commandBlock(commands: readonly string[]): string {
   return commands
     .map(command => (LOOSE.test(command) ? `{ ${command}; }` : command))

@@ -22,15 +22,16 @@ type Values<TName extends string> = [TName] extends [never]
   : [values: { [Name in TName]: Name extends 'count' ? number : string }];
 
 /**
- * Looks a text of the plugin up. As strict about keys and values as Backstage's
- * `TranslationFunction`, which has the compiler go through all texts at each call.
+ * Looks up a message. Checks keys and values as strictly as Backstage's
+ * `TranslationFunction`, which is slow to compile because each call walks all
+ * messages.
  */
 export type Translate = <TKey extends keyof Names>(
   key: TKey,
   ...values: Values<Names[TKey]>
 ) => string;
 
-/** Backstage's function for our texts, by the type that is quick to check. */
+/** Casts Backstage's translation function to the type that compiles faster. */
 export function asTranslate(
   t: TranslationFunction<typeof statefulAppsTranslationRef.T>,
 ): Translate {

@@ -1,4 +1,4 @@
-/** The English text of what is advised for one app. */
+/** The English text of recommendations. */
 export const adviceMessages = {
   title: 'Recommendations',
   description: 'Changes that make the app more resilient, most severe first.',

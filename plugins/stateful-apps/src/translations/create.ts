@@ -1,4 +1,4 @@
-/** The English text of the form fields by which apps are created. */
+/** The English text of the scaffolder fields. */
 export const createMessages = {
   loading: 'Loading clusters and namespaces',
   failedTitle: 'The choices could not be loaded',

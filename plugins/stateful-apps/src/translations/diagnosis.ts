@@ -1,4 +1,4 @@
-/** The English text of what is expected next. */
+/** The English text of the next step. */
 export const diagnosisMessages = {
   next: 'Next:',
   left: 'about {{age}} left',

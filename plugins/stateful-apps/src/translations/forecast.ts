@@ -1,4 +1,4 @@
-/** The English text of what would happen to one app. */
+/** The English text of the What if sub-tab. */
 export const whatIfMessages = {
   title: 'What if',
   description:

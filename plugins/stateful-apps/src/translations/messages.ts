@@ -19,7 +19,7 @@ import { serverViewsMessages } from './serverViews';
 import { timelineMessages } from './timeline';
 import { titles } from './titles';
 
-/** The English text of the plugin, by the place where it stands. */
+/** The English text of the plugin, grouped by feature. */
 export const messages = {
   title: titles.plugin,
   tab: { title: titles.tab },

@@ -1,4 +1,4 @@
-/** The English text of where the pods and volumes of one app are. */
+/** The English text of pod and volume placement. */
 export const placesMessages = {
   title: 'Placement',
   description:

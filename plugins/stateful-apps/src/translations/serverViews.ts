@@ -1,4 +1,4 @@
-/** The English text of what each server of one app says for itself. */
+/** The English text of the server views. */
 export const serverViewsMessages = {
   title: 'Server views',
   description:

@@ -2,8 +2,8 @@ import { createTranslationRef } from '@backstage/core-plugin-api/alpha';
 import { messages } from './messages';
 
 /**
- * All text of the plugin. What the backend says about an app (its verdicts and
- * reasons) is not among it: that is English.
+ * The translatable text of the plugin. Status messages and reasons come from
+ * the backend and are always in English.
  *
  * @public
  */

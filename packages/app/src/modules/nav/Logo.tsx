@@ -1,4 +1,4 @@
-/** Three identities on one foundation: each keeps its place and its volume. */
+/** Three replicas on one foundation. */
 export const Logo = () => (
   <svg viewBox="0 0 32 32" width="28" height="28" aria-hidden>
     <g fill="#7df3e1">

@@ -2,7 +2,10 @@ import { SidebarItem } from '@backstage/core-components';
 import { NotificationsSidebarItem } from '@backstage/plugin-notifications';
 import NotificationsIcon from '@material-ui/icons/NotificationsNone';
 
-/** The way to the notifications. Backstage's own item shows a count that its accessible name leaves out. */
+/**
+ * The notifications link. Backstage's own item omits the unread count from its
+ * accessible name.
+ */
 export const NotificationsItem = () => (
   <NotificationsSidebarItem
     renderItem={({ unreadCount, to, onClick }) => (
@@ -18,7 +21,7 @@ export const NotificationsItem = () => (
             : 'Notifications'
         }
       >
-        {/* The space keeps it a word of its own, as in the accessible name. */}
+        {/* The space separates the count from the label, as in the accessible name. */}
         {unreadCount > 0 && <span aria-hidden> {unreadCount}</span>}
       </SidebarItem>
     )}

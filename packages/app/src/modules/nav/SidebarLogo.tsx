@@ -26,7 +26,7 @@ const useStyles = makeStyles({
   },
 });
 
-/** The mark of the app, with its name while the sidebar is open. */
+/** The app's logo, with its name while the sidebar is open. */
 export const SidebarLogo = () => {
   const classes = useStyles();
   const { isOpen } = useSidebarOpenState();

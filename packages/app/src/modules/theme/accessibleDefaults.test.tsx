@@ -9,7 +9,7 @@ import { render, screen } from '@testing-library/react';
 import { accessibleDefaults } from './accessibleDefaults';
 
 describe('accessibleDefaults', () => {
-  it('name a progress bar, and let no title skip a level', () => {
+  it('names progress bars, and keeps headings from skipping a level', () => {
     const theme = createUnifiedTheme({
       palette: palettes.light,
       components: accessibleDefaults,

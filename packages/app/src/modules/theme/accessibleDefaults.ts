@@ -1,6 +1,9 @@
 import { UnifiedThemeOptions } from '@backstage/theme';
 
-/** Apart, since the types of Backstage's own components know styles only; the themes pass on both. */
+/**
+ * Declared separately because Backstage's component types allow only styles,
+ * although themes also pass on default props.
+ */
 const TABLE_HEADER = {
   styleOverrides: {},
   // The handle to drag a column is a button inside the button that sorts by it.
@@ -9,7 +12,7 @@ const TABLE_HEADER = {
 
 const AS_TEXT = { color: 'inherit' };
 
-/** What Backstage's pages lack to be accessible, as far as a theme can give it. */
+/** Accessibility fixes for Backstage's pages that a theme can make. */
 export const accessibleDefaults: UnifiedThemeOptions['components'] = {
   BackstageContentHeader: {
     styleOverrides: {
@@ -19,7 +22,8 @@ export const accessibleDefaults: UnifiedThemeOptions['components'] = {
   },
   BackstageLogViewer: {
     styleOverrides: {
-      // These are too pale on paper; a line's level stands there as a word, too.
+      // These colours have too little contrast, and the log level is also shown
+      // as text.
       lineNumber: AS_TEXT,
       modifierForegroundGreen: AS_TEXT,
       modifierForegroundYellow: { ...AS_TEXT, fontWeight: 'bold' },
@@ -52,7 +56,8 @@ export const accessibleDefaults: UnifiedThemeOptions['components'] = {
   },
   MuiToggleButton: {
     styleOverrides: {
-      // Its own colours are those of icons, and too pale for words.
+      // The default colours are meant for icons, and have too little contrast
+      // for text.
       root: ({ theme }) => ({
         color: theme.palette.text.primary,
         '&&.Mui-selected': { color: theme.palette.text.primary },
@@ -61,7 +66,8 @@ export const accessibleDefaults: UnifiedThemeOptions['components'] = {
   },
   MuiTypography: {
     defaultProps: {
-      // A variant says how large a title is, not how deep: none may skip a level.
+      // A variant sets a heading's size, not its level. This mapping avoids
+      // skipped levels.
       variantMapping: {
         h4: 'h2',
         h5: 'h2',

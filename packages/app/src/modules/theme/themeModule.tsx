@@ -10,7 +10,10 @@ import LightIcon from '@material-ui/icons/WbSunny';
 import { ReactElement } from 'react';
 import { accessibleDefaults } from './accessibleDefaults';
 
-/** Takes the place of Backstage's theme of the same name, so that a choice made earlier stays in force. */
+/**
+ * Replaces Backstage's theme of the same name, so that a user's saved choice
+ * still applies.
+ */
 function makeTheme(
   variant: 'light' | 'dark',
   title: string,
@@ -38,7 +41,7 @@ function makeTheme(
   });
 }
 
-/** Backstage's two themes, with what its pages lack to be accessible. */
+/** Backstage's two themes, with accessibility fixes. */
 export const themeModule = createFrontendModule({
   pluginId: 'app',
   extensions: [

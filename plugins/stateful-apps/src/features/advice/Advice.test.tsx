@@ -13,7 +13,7 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
 import { EntityStateful } from '../entity/EntityStateful';
 
-/** What the backend says about the course's Consul without volumes. */
+/** The backend's recommendations for the course's Consul without volumes. */
 function recorded(): AdviceView {
   return { ...advise(loadFixture('consul-no-volume')), asOf: NOW };
 }
@@ -41,14 +41,14 @@ describe('Advice', () => {
     return { ...shown, section };
   }
 
-  it('counts, and asks for nothing before its sub-tab is opened', async () => {
+  it('shows counts, and loads nothing until its sub-tab is opened', async () => {
     const { backend, tab } = await show({ advice: recorded() });
     expect(tab).toHaveTextContent('Recommendations (6)');
     expect(screen.getByText('1 high, 3 medium, 2 low')).toBeVisible();
     expect(backend.adviceAsked).toBe(0);
   });
 
-  it('tells of each what it may cost, what to do and where', async () => {
+  it('shows the risk, fix and location of each recommendation', async () => {
     const { backend, container, section } = await open({ advice: recorded() });
     const entry = (
       await within(section).findByText(/is not on a volume/)
@@ -67,7 +67,7 @@ describe('Advice', () => {
     await expectNoViolations(container);
   });
 
-  it('gives the change to copy, by keyboard too', async () => {
+  it('offers the patch for copying, also by keyboard', async () => {
     const { container, section } = await open({ advice: recorded() });
     const entry = (
       await within(section).findByText(/No PodDisruptionBudget covers/)
@@ -99,7 +99,7 @@ describe('Advice', () => {
     await expectNoViolations(container);
   });
 
-  it('says when a change has the object made anew', async () => {
+  it('warns if a patch recreates the object', async () => {
     const { section } = await open({ advice: recorded() });
     const entry = (
       await within(section).findByText(/is not on a volume/)
@@ -113,7 +113,7 @@ describe('Advice', () => {
     );
   });
 
-  it('says that it loads', async () => {
+  it('shows a loading state', async () => {
     const { backend, container } = await show({ advice: recorded() });
     backend.isSilent = true;
     await openTab('Recommendations');
@@ -123,7 +123,7 @@ describe('Advice', () => {
     await expectNoViolations(container);
   });
 
-  it('says that there is nothing to advise only when all was looked at', async () => {
+  it('reports no recommendations only if all checks ran', async () => {
     const { section } = await open();
     expect(
       await within(section).findByText(/^No recommendations\. All checks ran/),
@@ -131,7 +131,7 @@ describe('Advice', () => {
     expect(section).not.toHaveTextContent('Skipped checks');
   });
 
-  it('names what could not be looked at, and why', async () => {
+  it('lists skipped checks with their reasons', async () => {
     const why =
       'Not known whether there is a disruption budget: poddisruptionbudgets may not be read (missing verb list).';
     const { container, section } = await open({
@@ -148,7 +148,7 @@ describe('Advice', () => {
     await expectNoViolations(container);
   });
 
-  it('says whose source the changes belong in', async () => {
+  it('names the tool that manages the objects', async () => {
     const { section } = await open({
       advice: { ...recorded(), source: { tool: 'Argo CD', name: 'shop' } },
     });
@@ -159,7 +159,7 @@ describe('Advice', () => {
     ).toBeInTheDocument();
   });
 
-  it('says what failed, and tries again when asked', async () => {
+  it('shows a load error, and retries on request', async () => {
     const { backend, container, section } = await open({
       advice: recorded(),
       adviceFailure: { status: 500, name: 'Error', message: 'out of memory' },
@@ -176,7 +176,7 @@ describe('Advice', () => {
     expect(within(section).queryByRole('alert')).not.toBeInTheDocument();
   });
 
-  it('asks again when the app changes, and keeps the last where that fails', async () => {
+  it('reloads when the app changes, and keeps the last result if that fails', async () => {
     const { backend, section, view } = await open({ advice: recorded() });
     await within(section).findByText(/is not on a volume/);
     await backend.streamOpened();

@@ -40,7 +40,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAdviceEntry' },
 );
 
-/** One piece of advice: what is the case, what it may cost, what to do; the facts and the change unfold below. */
+/**
+ * One recommendation with its risk and fix. The evidence and the patch expand
+ * below it.
+ */
 export function AdviceEntry(props: { entry: AdviceEntryModel }) {
   const { tone, word, sentence, risk, remedy, where } = props.entry;
   const { evidence, patch, commands } = props.entry;

@@ -15,11 +15,11 @@ import { visibleSentence, visibleText } from '../../model/text';
 import { AdviceEntry } from './AdviceEntry';
 import { adviceModel } from './model';
 
-const ask = (api: StatefulAppsApi, app: AppRef) => api.getAdvice(app);
+const fetchAdvice = (api: StatefulAppsApi, app: AppRef) => api.getAdvice(app);
 
-/** What is advised for an app, loaded again whenever `mark` changes. */
+/** An app's recommendations, reloaded whenever `mark` changes. */
 function useAdvice(app: AppRef, mark: string): QueryResult<AdviceView> {
-  return useAppQuery(app, mark, ask);
+  return useAppQuery(app, mark, fetchAdvice);
 }
 
 const useStyles = makeStyles(
@@ -31,10 +31,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAdviceList' },
 );
 
-/** The advice itself, with what could not be looked at and why. */
+/** The recommendations, followed by the skipped checks and their reasons. */
 export function AdviceList(props: { view: AppView }) {
   const { ref: app, advice, set, notLive } = props.view;
-  // What can change it: how much there is, the set itself, and what can be read.
+  // Reload when the counts, the StatefulSet or the readable resources change.
   const mark = JSON.stringify([
     advice,
     set.updateRevision ?? set.currentRevision,
@@ -43,12 +43,12 @@ export function AdviceList(props: { view: AppView }) {
   ]);
   return (
     <AsyncContent answer={useAdvice(app, mark)} of="advice">
-      {found => <Found advice={found} />}
+      {found => <LoadedAdvice advice={found} />}
     </AsyncContent>
   );
 }
 
-function Found({ advice }: { advice: AdviceView }) {
+function LoadedAdvice({ advice }: { advice: AdviceView }) {
   const classes = useStyles();
   const t = useText();
   const { items, notChecked, source, asOf } = advice;

@@ -8,7 +8,9 @@ import { evidenceRows, Tone } from '../../model/Fact';
 import { commandBlock, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** How much is advised; what advice is, where it was not counted. */
+/**
+ * The counts by severity, or the section's description if there are no counts.
+ */
 export function adviceCounts({ advice }: AppView, t: Translate): string {
   if (!advice) return t('advice.description');
   const { high, medium, low } = advice;
@@ -19,7 +21,7 @@ export function adviceCounts({ advice }: AppView, t: Translate): string {
   });
 }
 
-/** One piece of advice, ready to be shown. */
+/** One recommendation, ready to be shown. */
 export interface AdviceEntryModel {
   key: string;
   tone: Tone;
@@ -30,7 +32,7 @@ export interface AdviceEntryModel {
   where: string;
   evidence: ReturnType<typeof evidenceRows>;
   patch?: { hint: string; remakes: boolean; yaml: string };
-  /** One script. */
+  /** The commands, joined into one script. */
   commands?: string;
 }
 
@@ -57,7 +59,7 @@ function patchModel(
   };
 }
 
-/** What is advised, as text. */
+/** Prepares recommendations for display. */
 export function adviceModel(
   { items, asOf }: AdviceView,
   t: Translate,

@@ -32,7 +32,7 @@ import { SubTabPanel } from './SubTabPanel';
 import { useSubTabs } from './subTabs';
 import { SummaryStrip } from './SummaryStrip';
 
-/** The app is not there, be it that it is no more or that nobody saw it. */
+/** The alert for an app that was deleted or was never found. */
 function AppGone(props: {
   app: AppRef;
   reason: string;
@@ -153,7 +153,8 @@ function AppBoardBody(props: Placement & { view: AppView }) {
   const tabs = useSubTabs(view, isOneOfSeveral);
   const { linkTo } = useOpenRepair(view.ref);
   const running = runningRepair(repairs.value);
-  // Other operations change one thing, and the status may ask for something else.
+  // Maintenance operations may not address the next step, so only a quorum
+  // repair replaces it.
   const repairLink =
     running?.request.repair === 'quorum'
       ? linkTo({ id: running.id })

@@ -23,13 +23,16 @@ const useNextStepStyles = makeStyles(
       color: toneColor('quiet', theme),
     },
     label: { fontWeight: 600 },
-    // It wraps: a region that scrolls by itself could not be scrolled by keyboard.
+    // Wrap lines, because a keyboard could not scroll this region.
     command: { display: 'block', overflowWrap: 'anywhere' },
   }),
   { name: 'StatefulAppsNextStep' },
 );
 
-/** What is expected next: what it waits for and how long, or what a person has to do. */
+/**
+ * The next step: what the app is waiting for and for how long, or what the user
+ * must do.
+ */
 function NextStep(props: { step: StepModel }) {
   const { step } = props;
   const { sentence, link } = step;
@@ -113,12 +116,12 @@ const useHeadlineStyles = makeStyles(
   { name: 'StatefulAppsHeadline' },
 );
 
-/** The one sentence on the whole app; what it rests on unfolds below. */
+/** An app's status message, with expandable evidence. */
 export function Headline(props: {
   headline: HeadlineModel;
   /** The reason code of the status. */
   reason: string;
-  /** What can be done about it. */
+  /** Actions for this status. */
   children?: ReactNode;
   /** Shown beside the status message, outside its live region. */
   aside?: ReactNode;

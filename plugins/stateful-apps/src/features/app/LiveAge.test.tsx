@@ -17,7 +17,7 @@ describe('LiveAge', () => {
     await screen.findByRole('table', { name: 'Replicas of consul' });
   }
 
-  it('says that the data are old though the backend goes on speaking', async () => {
+  it('marks the data as old although heartbeats continue', async () => {
     const backend = new FakeBackend([consulView(3)]);
     server.use(...backend.handlers);
     await showBoard();
@@ -34,7 +34,7 @@ describe('LiveAge', () => {
     expect(await screen.findByText('· live')).toBeInTheDocument();
   });
 
-  it('goes on without a stream where too many are open, and says so', async () => {
+  it('polls if too many streams are open, and says so', async () => {
     const backend = new FakeBackend([consulView(3)]);
     server.use(
       http.get('*/apps/:cluster/:namespace/:name/events', () =>

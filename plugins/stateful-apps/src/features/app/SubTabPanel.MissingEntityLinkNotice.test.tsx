@@ -9,7 +9,7 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../entity/EntityStateful';
 
-describe('whom changes are told', () => {
+describe('MissingEntityLinkNotice', () => {
   const server = setupServer();
   registerMswTestHooks(server);
 
@@ -26,12 +26,12 @@ describe('whom changes are told', () => {
   const notice = () =>
     screen.queryByText(/is not linked to component:default\/consul,/);
 
-  it('says that owners hear nothing until the StatefulSet points back', async () => {
+  it('warns that owners get no notifications until the StatefulSet is linked', async () => {
     const { backend, container } = await show(
       consulView(3, { pointedAt: ['component:default/shop'] }),
     );
     expect(notice()).toBeInTheDocument();
-    // Whoever it names already stays.
+    // The command keeps the entities that are already linked.
     expect(
       screen.getByText(
         'kubectl -n course annotate statefulset consul --overwrite stateful-apps.io/entity=component:default/shop,component:default/consul',
@@ -45,7 +45,7 @@ describe('whom changes are told', () => {
     await waitFor(() => expect(notice()).not.toBeInTheDocument());
   });
 
-  it('says nothing where it does', async () => {
+  it('is hidden if the StatefulSet is linked', async () => {
     await show(consulView(3));
     expect(notice()).not.toBeInTheDocument();
   });

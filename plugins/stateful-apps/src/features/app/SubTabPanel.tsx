@@ -44,7 +44,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsOwnersNotTold' },
 );
 
-/** That the owners of an entity hear nothing of its app, as the StatefulSet does not name the entity, and how to change that. */
+/**
+ * Warns that the entity's owners get no notifications because the StatefulSet
+ * is not linked to the entity, and shows the fix.
+ */
 function MissingEntityLinkNotice(props: { view: AppView; entityRef: string }) {
   const { view, entityRef } = props;
   const classes = useStyles();

@@ -10,7 +10,7 @@ import { Translate } from '../../translations/Translate';
 export interface Notice {
   key: string;
   text: string;
-  /** Whether it is only a matter of a moment. */
+  /** Whether the resource is only still loading. */
   isLoading: boolean;
 }
 

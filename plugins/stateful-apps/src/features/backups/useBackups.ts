@@ -34,7 +34,8 @@ export function useBackups(
       isNeeded ? api.backups?.list(of) : undefined,
     [isNeeded],
   );
-  // The answer's own `retry` does nothing during a load, which may predate a change.
+  // The query's own `retry` does nothing during a load, which may predate a
+  // change.
   const [reloads, retry] = useReducer((count: number) => count + 1, 0);
   const mark = [backup?.state, backup?.lastAt, verdict?.reason, reloads].join();
   const answer = useAppQuery(ref, isNeeded ? mark : '', list);

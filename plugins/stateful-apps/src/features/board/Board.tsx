@@ -7,8 +7,8 @@ import { BoardModel, IdentityModel } from './model/board';
 import { overviewModel } from './overviewModel';
 import { RowBoard } from './RowBoard';
 
-/** With more identities than this the columns would be too narrow to read. */
-const MOST_COLUMNS = 6;
+/** With more replicas than this, the columns would be too narrow to read. */
+const MAX_COLUMNS = 6;
 
 const Inspector = lazy(() =>
   import('../inspect/Inspector').then(module => ({
@@ -16,7 +16,10 @@ const Inspector = lazy(() =>
   })),
 );
 
-/** The board of one app, in the orientation that suits the number of its identities. */
+/**
+ * The board of one app, with replicas as columns or as rows depending on their
+ * number.
+ */
 export function Board(props: {
   app: AppRef;
   caption: string;
@@ -41,7 +44,7 @@ export function Board(props: {
     [onLogs],
   );
   const Oriented =
-    board.identities.length > MOST_COLUMNS ? RowBoard : ColumnBoard;
+    board.identities.length > MAX_COLUMNS ? RowBoard : ColumnBoard;
   const identity = board.identities.find(
     ({ ordinal }) => ordinal === inspected?.ordinal,
   );

@@ -43,7 +43,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsColumnBoard' },
 );
 
-/** The board with one column for each identity. */
+/** The board with one column per replica. */
 export function ColumnBoard(props: {
   caption: string;
   board: OverviewModel;

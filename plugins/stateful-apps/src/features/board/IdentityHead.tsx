@@ -46,7 +46,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsIdentityHead' },
 );
 
-/** The name of an identity, its state in a word and, where there is more to say, in a sentence. */
+/** A replica's name and status, with its status message if it has one. */
 export function IdentityHead(props: { identity: IdentityModel }) {
   const { ordinal, name, word, tone, sentence, next, absent } = props.identity;
   const classes = useStyles();

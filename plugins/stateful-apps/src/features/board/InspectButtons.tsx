@@ -17,15 +17,15 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsInspectButtons' },
 );
 
-/** What is shown beside the board. */
+/** The tabs of the replica drawer. */
 export type Inspected = 'details' | 'yaml' | 'events';
 
-/** What can be looked at of one identity; the logs have a place of their own. */
+/** The views of one replica. Logs open in their own sub-tab. */
 export type Inspection = Inspected | 'logs';
 
 const INSPECTIONS: Inspection[] = ['details', 'yaml', 'events', 'logs'];
 
-/** Opens the details, the YAML, the events or the logs of an identity's pod. */
+/** Opens the details, YAML, events or logs of a replica's pod. */
 export function InspectButtons(props: {
   identity: IdentityModel;
   hasLogs: boolean;

@@ -4,7 +4,9 @@ import { SmallTable } from '../../components/SmallTable';
 import { useText } from '../../hooks/useText';
 import { memberRows } from './model/members';
 
-/** Members without an identity, as `consul members` lists them. */
+/**
+ * Members that are not replicas of this app, as `consul members` lists them.
+ */
 export function OtherMembers(props: { members: MemberView[] }) {
   const t = useText();
   if (props.members.length === 0) return null;

@@ -27,11 +27,11 @@ const useBoardRowStyles = makeStyles(
   { name: 'StatefulAppsTurnedRow' },
 );
 
-/** One identity of a turned board. */
+/** The row of one replica. */
 const BoardRow = forwardRef<
   HTMLTableRowElement,
   {
-    /** Its place in the current order. */
+    /** The row's position in the current sort order. */
     index: number;
     identity: IdentityModel;
     aspects: BoardModel['aspects'];
@@ -71,10 +71,10 @@ const BoardRow = forwardRef<
 
 BoardRow.displayName = 'TurnedRow';
 
-/** Before it is measured. */
+/** Estimated height of a row that has not been measured yet. */
 const ROW_HEIGHT = 40;
 
-/** Shares of the width; a kind of app has some of them. */
+/** Relative column widths. Each kind of app uses only some of the columns. */
 const WIDTHS = {
   identity: 30,
   pod: 18,
@@ -143,7 +143,10 @@ const useRowBoardStyles = makeStyles(
   { name: 'StatefulAppsTurnedBoard' },
 );
 
-/** The board with one row for each identity, for sets of many; only rows in sight are rendered. */
+/**
+ * The board with one row per replica, for large StatefulSets. Only visible rows
+ * are rendered.
+ */
 export function RowBoard(props: {
   caption: string;
   board: OverviewModel;

@@ -6,7 +6,7 @@ import { createFact } from '../../model/Fact';
 import { SetSection } from './SetSection';
 
 describe('SetSection', () => {
-  it('has its values reached by keyboard, as those of the board', async () => {
+  it('makes its values reachable by keyboard, like the board', async () => {
     const row = (label: string, ...texts: string[]) => ({
       label,
       facts: texts.map(text =>

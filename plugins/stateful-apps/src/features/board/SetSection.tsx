@@ -24,7 +24,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSet' },
 );
 
-/** What the StatefulSet itself says. */
+/** The StatefulSet's own spec and status. */
 export function SetSection(props: {
   rows: Array<{ label: string; facts: Fact[] }>;
   asOf: string;

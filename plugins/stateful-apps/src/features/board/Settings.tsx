@@ -4,7 +4,7 @@ import { SmallTable } from '../../components/SmallTable';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 
-/** The settings of the app, each with the place where it was found. */
+/** The app's settings, each with its source. */
 export function Settings(props: { settings: DetectedSetting[] }) {
   const t = useText();
   if (props.settings.length === 0) return null;

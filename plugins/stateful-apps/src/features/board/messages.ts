@@ -1,4 +1,4 @@
-/** The English text of the condensed board . */
+/** The English text of the condensed board. */
 export const overviewMessages = {
   all: 'All {{total}} replicas',
   volume: '{{path}}: {{survival}}',

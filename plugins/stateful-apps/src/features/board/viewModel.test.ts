@@ -28,7 +28,7 @@ if (!snapshot.ready) throw new Error('The English text is there at once');
 const t = asTranslate(snapshot.t);
 
 describe('visibleText', () => {
-  it('spells out what deceives the eye, and leaves the rest', () => {
+  it('shows deceptive characters as code points, and keeps other text', () => {
     expect(visibleText('consul-0 – é 日本 🙂')).toBe('consul-0 – é 日本 🙂');
     expect(visibleText('a\u001b[31mred\u0000')).toBe(
       'a⟨U+001B⟩[31mred⟨U+0000⟩',
@@ -42,7 +42,7 @@ describe('visibleText', () => {
 });
 
 describe('visibleSentence', () => {
-  it('has instants by the clock of the reader', () => {
+  it('shows timestamps in local time', () => {
     const at = '2026-11-22T10:02:31.118Z';
     const sentence = visibleSentence(`Written after ${at}, and lost.`);
     expect(sentence).toBe(`Written after ${formatTime(at)}, and lost.`);
@@ -76,7 +76,7 @@ describe('formatBytes', () => {
 });
 
 describe('sentenceAfter', () => {
-  it('does not say the word of the state twice', () => {
+  it('does not repeat the status label', () => {
     expect(sentenceAfter('Healthy', 'Healthy. Can lose 1.')).toBe(
       'Can lose 1.',
     );
@@ -91,7 +91,7 @@ describe('sentenceAfter', () => {
 describe('summarySentence', () => {
   const sentenceOf = (view: AppView) => summarySentence(summarizeApp(view), t);
 
-  it('words the row of a healthy app', () => {
+  it('builds the status message of a healthy app', () => {
     expect(sentenceOf(consulView(3))).toBe('Tolerates 1 server failure.');
     expect(sentenceOf(consulView(5))).toBe('Tolerates 2 server failures.');
     expect(sentenceOf(consulView(1))).toBe(
@@ -101,7 +101,7 @@ describe('summarySentence', () => {
     expect(sentenceOf(appView(3))).toBe('3 replicas are ready.');
   });
 
-  it('says of any other what is said of it', () => {
+  it('uses the status message from the backend for other apps', () => {
     const view = consulView(3);
     view.verdict = {
       ...view.verdict,
@@ -114,7 +114,7 @@ describe('summarySentence', () => {
 });
 
 describe('headlineModel', () => {
-  it('has what quorum allows, but not where the data are missing', () => {
+  it('shows the failure tolerance, except after data loss', () => {
     const lost = consulQuorumLost();
     expect(headlineModel(lost, t).quorum).toBe(lost.quorum?.sentence);
     const empty = assessApp(loadFixture('consul-recreated-empty'), 1);
@@ -122,7 +122,7 @@ describe('headlineModel', () => {
     expect(headlineModel(empty, t).quorum).toBeUndefined();
   });
 
-  it('has instants by the clock of the reader, and says nothing twice', () => {
+  it('shows timestamps in local time, and repeats nothing', () => {
     const at = '2026-11-22T10:02:31Z';
     const view = consulView(3);
     view.quorum!.sentence = `No leader since ${at}.`;
@@ -140,7 +140,7 @@ describe('failureModel', () => {
   const failure = (statusCode?: number) =>
     failureModel(Object.assign(new Error('why'), { statusCode }), t);
 
-  it('tells what to do next by what happened', () => {
+  it('suggests a next step for each kind of error', () => {
     expect(failure(403)).toMatchObject({ kind: 'not-allowed' });
     expect(failure(403).next).toContain('stateful-apps.app.read');
     expect(failure(404).next).toContain('plugin is not installed');
@@ -164,9 +164,9 @@ describe('boardModel', () => {
     expect(aspects('other').slice(4)).toEqual([]);
   });
 
-  it('counts only servers that were asked among those who do not see a member', () => {
+  it('counts only responding servers as not seeing a member', () => {
     const view = consulView(3);
-    // consul-2 could not be asked, so nobody knows what it sees.
+    // consul-2 did not respond, so its view is unknown.
     for (const { member } of view.identities) {
       if (member) member.seenAliveBy = [0, 1];
     }
@@ -178,7 +178,7 @@ describe('boardModel', () => {
     );
   });
 
-  it('never shows as fine what is not known', () => {
+  it('never shows an unknown value as healthy', () => {
     const view = consulView(1);
     view.identities[0] = identityView(0, 'consul', {
       member: undefined,
@@ -193,7 +193,7 @@ describe('boardModel', () => {
     expect(toneOf('name')).toBe('unknown');
   });
 
-  it('tells the uid of a pod, and its inodes beside its bytes, to who asks', () => {
+  it('has the pod UID and the inode usage as details', () => {
     const view = appView(1);
     const [identity] = view.identities;
     identity.volumes[0].inodesUsed = 120;
@@ -204,7 +204,7 @@ describe('boardModel', () => {
     expect(used?.detail).toBe('120 of 65536 inodes used');
   });
 
-  it('does not call the disk under a claim its size', () => {
+  it('does not show the disk under a PVC as its capacity', () => {
     const view = appView(1);
     view.identities[0].volumes[0].capacityBytes = 40 * 1024 ** 3;
     const { cells } = boardModel(view, t).identities[0];
@@ -213,7 +213,7 @@ describe('boardModel', () => {
     );
   });
 
-  it('calls a claim that is missing a fault, unless it is made with the next pod', () => {
+  it('shows a missing PVC as an error, unless the next pod creates it', () => {
     const view = appView(3);
     for (const { name, volumes } of view.identities) {
       volumes[0].claim = {
@@ -229,7 +229,7 @@ describe('boardModel', () => {
     expect(tones).toEqual(['bad', 'busy', 'bad']);
   });
 
-  it('says why it is not known how full a claim is', () => {
+  it('explains why the usage of a PVC is unknown', () => {
     const view = appView(1, { usageUnknown: 'The kubelet is not asked.' });
     const [identity] = view.identities;
     const [volume] = identity.volumes;
@@ -255,7 +255,7 @@ describe('boardModel', () => {
     expect(unknown()).toBeUndefined();
   });
 
-  it('tells when a roll-out updates a pod', () => {
+  it('shows the position of a pod in a rollout', () => {
     const view = appView(4);
     view.identities[1].turn = { at: 2, of: 3 };
     expect(texts(boardModel(view, t), 1)).toContain(
@@ -283,7 +283,7 @@ describe('boardModel', () => {
     );
   });
 
-  it('shows what a claim asks for beside what it has, where they differ', () => {
+  it('shows the requested and actual size of a PVC if they differ', () => {
     const view = appView(1);
     expect(texts(boardModel(view, t), 0)).toContain('1 GiB, local-path');
     view.identities[0].volumes[0].claim!.requestedBytes = 2 * 1024 ** 3;
@@ -292,7 +292,7 @@ describe('boardModel', () => {
     );
   });
 
-  it('warns of a page that fails, not of one that wants a login first', () => {
+  it('warns of a failing page, but not of a page that requires a login', () => {
     const toneOf = (status: number) => {
       const view = appView(1, { kind: 'web' });
       view.identities[0].page = { status };
@@ -301,8 +301,9 @@ describe('boardModel', () => {
     expect([200, 401, 503].map(toneOf)).toEqual(['quiet', 'quiet', 'warn']);
   });
 
-  it('has dates as the language of the reader writes them', () => {
-    // Arabic has marks in them that are spelt out in foreign text.
+  it('formats dates in the locale of the user', () => {
+    // Arabic dates contain direction marks, which are escaped in untrusted
+    // text.
     const date = '22\u200f/11\u200f/2020';
     jest.spyOn(Date.prototype, 'toLocaleDateString').mockReturnValue(date);
     const at = '2020-11-22T10:02:31Z';
@@ -320,7 +321,7 @@ describe('boardModel', () => {
     expect(dated).toHaveLength(4);
   });
 
-  it('says for every value where it was read', () => {
+  it('has a source for every value', () => {
     for (const identity of boardModel(consulView(3), t).identities) {
       for (const fact of Object.values(identity.cells).flat()) {
         expect(fact.sources.length).toBeGreaterThan(0);

@@ -37,10 +37,13 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAppLine' },
 );
 
-/** One app in two lines: name, state, squares of its identities, sentence. */
+/**
+ * A compact summary of one app: name, status, replica squares and status
+ * message.
+ */
 export function AppLine(props: {
   summary: AppSummary;
-  /** Stands below them. */
+  /** Shown below the summary. */
   children?: ReactNode;
 }) {
   const { summary } = props;

@@ -12,7 +12,7 @@ describe('EntityApps', () => {
   const server = setupServer();
   registerMswTestHooks(server);
 
-  it('leaves what is read in its place when another app gets worse', async () => {
+  it('keeps the order when another app gets worse', async () => {
     const before = [namedApp('store'), namedApp('queue')];
     const { verdict } = before[1];
     const worse = { ...verdict, state: 'needs-person' as const };

@@ -21,7 +21,9 @@ const useAppAccordionStyles = makeStyles(
   { name: 'StatefulAppsAccordion' },
 );
 
-/** One of several apps; its board, and its stream, only while it is unfolded. */
+/**
+ * One of several apps. Its board and stream exist only while it is expanded.
+ */
 function AppAccordion(props: {
   summary: AppSummary;
   entityRef: string;
@@ -30,9 +32,9 @@ function AppAccordion(props: {
   const { summary, entityRef } = props;
   const classes = useAppAccordionStyles();
   const [parameters] = useSearchParams();
-  // An address may lead to something of this very app, as to one of its repairs.
-  const isMeant = parameters.get('app') === summary.id;
-  const [isOpen, setOpen] = useState(props.isFirst || isMeant);
+  // The URL can link into this app, for example to one of its repairs.
+  const isInUrl = parameters.get('app') === summary.id;
+  const [isOpen, setOpen] = useState(props.isFirst || isInUrl);
   return (
     <Accordion
       variant="outlined"
@@ -66,7 +68,10 @@ const useEntityAppsStyles = makeStyles(
   { name: 'StatefulAppsEntityApps' },
 );
 
-/** The apps of an entity: one board, or a list that begins with the worst, unfolded, and keeps its order. */
+/**
+ * An entity's apps: a single board, or a list that starts with the worst app
+ * expanded and keeps its order.
+ */
 export function EntityApps(props: {
   list: AppListView;
   entityRef: string;

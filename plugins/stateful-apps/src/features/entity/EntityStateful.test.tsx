@@ -34,7 +34,7 @@ describe('EntityStateful', () => {
     return screen.getByRole('row', { name: new RegExp(`^${name}`) });
   }
 
-  it('has the shape of the board while it loads', async () => {
+  it('shows a skeleton while it loads', async () => {
     const { container } = show([consulView(3)], { isSilent: true });
     expect(
       await screen.findByRole('status', { name: 'Loading the stateful apps' }),
@@ -42,7 +42,7 @@ describe('EntityStateful', () => {
     await expectNoViolations(container);
   });
 
-  it('shows each identity with its pod, place, name, volumes and member', async () => {
+  it('shows each replica with its pod, node, DNS name, volumes and member', async () => {
     const { container } = show([consulView(3)]);
     const table = await board();
     expect(
@@ -77,7 +77,7 @@ describe('EntityStateful', () => {
     await expectNoViolations(container);
   });
 
-  it('says what is the matter, and what it rests on', async () => {
+  it('shows the problem and its evidence', async () => {
     const { container } = show([consulQuorumLost()]);
     await board();
     expect(screen.getAllByText(/Quorum lost/)[0]).toBeInTheDocument();
@@ -109,7 +109,7 @@ describe('EntityStateful', () => {
     await expectNoViolations(container);
   });
 
-  it('raises no alarm over what is still being read', async () => {
+  it('does not warn of resources that are still loading', async () => {
     const view = appView(1, {
       verdict: {
         state: 'unknown',
@@ -135,7 +135,7 @@ describe('EntityStateful', () => {
     expect(screen.queryByRole('alert')).not.toBeInTheDocument();
   });
 
-  it('tells what is expected next, how long it still takes, and what to type', async () => {
+  it('shows the next step, its remaining time and its command', async () => {
     const later = (seconds: number) =>
       new Date(Date.parse(NOW) + seconds * 1000).toISOString();
     const view = consulView(3);
@@ -167,7 +167,7 @@ describe('EntityStateful', () => {
     expect(screen.queryByRole('timer')).not.toBeInTheDocument();
   });
 
-  it('changes in place when the backend tells of a change', async () => {
+  it('updates in place when the stream sends a change', async () => {
     const { backend } = show([consulView(3)]);
     await board();
     const header = screen.getByRole('columnheader', { name: /consul-1/ });
@@ -190,7 +190,7 @@ describe('EntityStateful', () => {
     expect(row('Pod')).toHaveTextContent('No pod');
   });
 
-  it('keeps the board under a lost connection, and says how old it is', async () => {
+  it('keeps the board after a lost connection, and shows its age', async () => {
     const { backend } = show([consulView(3)]);
     await board();
     await backend.streamOpened();
@@ -222,8 +222,8 @@ describe('EntityStateful', () => {
     await expectNoViolations(container);
   });
 
-  it('turns the board for more than six identities, and sorts it', async () => {
-    // jsdom lays nothing out: the window needs a height, and so does each row.
+  it('shows more than six replicas as rows, and sorts them', async () => {
+    // jsdom has no layout, so mock the heights of the window and the rows.
     jest.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(600);
     jest
       .spyOn(HTMLElement.prototype, 'offsetHeight', 'get')
@@ -254,7 +254,7 @@ describe('EntityStateful', () => {
     jest.restoreAllMocks();
   });
 
-  it('says of a value where it was read', async () => {
+  it('shows the source of a value', async () => {
     show([consulView(3)]);
     await board();
     await userEvent.hover(within(row('Pod')).getAllByText('Running, ready')[0]);
@@ -263,7 +263,7 @@ describe('EntityStateful', () => {
     expect(tooltip).toHaveTextContent(/read .*\d/);
   });
 
-  it('is one stop of the Tab key, with the arrow keys between its values', async () => {
+  it('is one tab stop, with arrow keys between its values', async () => {
     const view = consulView(3);
     view.identities[1].pod!.restarts = 2;
     show([view]);
@@ -286,7 +286,7 @@ describe('EntityStateful', () => {
     expect(table.querySelectorAll('[tabindex="0"][data-fact]')).toHaveLength(1);
   });
 
-  it('lists several apps with the worst unfolded', async () => {
+  it('lists several apps with the worst expanded', async () => {
     show([appView(2), consulQuorumLost()]);
     expect(
       await screen.findByRole('heading', { name: /2 stateful apps/ }),
@@ -302,7 +302,7 @@ describe('EntityStateful', () => {
     );
   });
 
-  it('unfolds the one of several apps that the address leads to', async () => {
+  it('expands the app that the URL names', async () => {
     const backend = new FakeBackend([appView(2), consulQuorumLost()]);
     server.use(...backend.handlers);
     renderWithBackend(<EntityStateful />, {
@@ -314,7 +314,7 @@ describe('EntityStateful', () => {
     ).toBeInTheDocument();
   });
 
-  it('gives the line to add to an entity that names nothing', async () => {
+  it('shows the annotation to add to an entity without one', async () => {
     const { container } = show([], {}, entity());
     expect(
       await screen.findByText('consul is not linked to a StatefulSet'),
@@ -325,7 +325,7 @@ describe('EntityStateful', () => {
     await expectNoViolations(container);
   });
 
-  it('says what is wrong with an annotation, though another one finds an app', async () => {
+  it('reports an invalid annotation even if another annotation finds an app', async () => {
     const views = [consulView(3)];
     const { list } = new FakeBackend(views, { problems: ['It is malformed.'] });
     const { container } = show(views, { list });

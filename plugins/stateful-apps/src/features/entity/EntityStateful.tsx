@@ -25,7 +25,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsKubernetesTabLink' },
 );
 
-/** The way from our tab of an entity to that of the Kubernetes plugin, where it has one. */
+/** A link to the entity's Kubernetes tab, if it has one. */
 function KubernetesTabLink(props: { entity: Entity }) {
   const { entity } = props;
   const classes = useStyles();

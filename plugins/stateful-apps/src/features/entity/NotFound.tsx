@@ -22,13 +22,19 @@ import {
 } from '../../routes';
 import { entityAnnotations } from './model';
 
-/** Where apps are created from templates, if this Backstage has that; the old frontend system cannot tell. */
+/**
+ * The URL of the templates page, if it is installed. Always `undefined` in the
+ * old frontend system.
+ */
 function useCreateLink(): string | undefined {
   const routes = useApiHolder().get(routeResolutionApiRef);
   return routes?.resolve(createAppRouteRef)?.();
 }
 
-/** Where the fleet page is, if the app has it; the old frontend system cannot tell. */
+/**
+ * The URL of the fleet page, if it is installed. Always `undefined` in the old
+ * frontend system.
+ */
 function useFleetLink(): string | undefined {
   const routes = useApiHolder().get(routeResolutionApiRef);
   return routes?.resolve(rootRouteRef)?.();
@@ -36,7 +42,10 @@ function useFleetLink(): string | undefined {
 
 const NAMESPACE = 'default';
 
-/** Where the form of one of our templates is, if the catalog has it; the old frontend system cannot tell. */
+/**
+ * The URL of a template's form, if the catalog has the template. Always
+ * `undefined` in the old frontend system.
+ */
 function useTemplateLink(templateName: string): string | undefined {
   const apis = useApiHolder();
   const catalogApi = apis.get(catalogApiRef);
@@ -81,7 +90,10 @@ function InvalidAnnotation(props: { entity: Entity; errors: string[] }) {
   );
 }
 
-/** The entity names no StatefulSet: the line to add. */
+/**
+ * The empty state of an entity without an annotation. Shows the annotation to
+ * add.
+ */
 export function NotAnnotated(props: { entity: Entity }) {
   const t = useText();
   const classes = useSnippetStyles();

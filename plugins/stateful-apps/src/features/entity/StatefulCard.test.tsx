@@ -23,7 +23,7 @@ describe('StatefulCard', () => {
     return { backend, container };
   }
 
-  it('has a line for each app, the worst first, and the way to the board', async () => {
+  it('has a line for each app, worst first, and a link to the tab', async () => {
     const { container } = show([appView(2), consulQuorumLost()]);
     const worst = await screen.findByText(/^Quorum lost/);
     const other = screen.getByText('2 replicas are ready.');
@@ -36,7 +36,7 @@ describe('StatefulCard', () => {
     await expectNoViolations(container);
   });
 
-  it('says that it loads', async () => {
+  it('shows a loading state', async () => {
     const { container } = show([consulView(3)], { isSilent: true });
     expect(
       await screen.findByRole('status', { name: 'Loading the stateful apps' }),
@@ -44,7 +44,7 @@ describe('StatefulCard', () => {
     await expectNoViolations(container);
   });
 
-  it('goes on loading while the backend does not know its apps yet', async () => {
+  it('keeps loading while the backend is still discovering apps', async () => {
     const { backend } = show([]);
     const { list } = new FakeBackend([consulView(3)]);
     backend.list = { ...backend.list, loading: true };
@@ -57,7 +57,7 @@ describe('StatefulCard', () => {
     ).toBeInTheDocument();
   });
 
-  it('says that nothing was found, and which cluster could not be asked', async () => {
+  it('reports that nothing was found, and which cluster was unreachable', async () => {
     const { list } = new FakeBackend([], {
       clusters: [
         { name: 'east', state: 'failed', message: 'No route.', notLive: [] },
@@ -71,7 +71,7 @@ describe('StatefulCard', () => {
     await expectNoViolations(container);
   });
 
-  it('says what is wrong with an annotation, though another one finds an app', async () => {
+  it('reports an invalid annotation even if another annotation finds an app', async () => {
     const views = [consulView(3)];
     const { list } = new FakeBackend(views, { problems: ['It is malformed.'] });
     show(views, { list });
@@ -79,7 +79,7 @@ describe('StatefulCard', () => {
     expect(screen.getByRole('alert')).toHaveTextContent('It is malformed.');
   });
 
-  it('keeps what it knows under a lost connection, and says how old it is', async () => {
+  it('keeps its data after a lost connection, and shows its age', async () => {
     // Streams of earlier tests can reach this backend too, so the app has its own name.
     const ref = { cluster: 'practice', namespace: 'course', name: 'cut-off' };
     const { backend } = show([consulView(3, { ref })]);

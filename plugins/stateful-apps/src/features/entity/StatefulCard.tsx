@@ -20,7 +20,7 @@ import { ClusterProblems } from '../fleet/ClusterProblems';
 import { AppLine } from './AppLine';
 import { useEntityApps } from './useEntityApps';
 
-/** One app in a few words, live; shares its stream with the board. */
+/** A live summary of one app. It shares its stream with the board. */
 function LiveAppLine(props: { summary: AppSummary }) {
   const state = useStatefulApp(parseAppId(props.summary.id));
   const view = 'data' in state ? state.data : undefined;
@@ -35,7 +35,7 @@ function LiveAppLine(props: { summary: AppSummary }) {
 }
 
 /** Each live line holds a connection, of which a browser has six per host without HTTP/2. */
-const MOST_LIVE_LINES = 2;
+const MAX_LIVE_LINES = 2;
 
 /** The apps of an entity on its overview page, one line each. */
 export function StatefulCard() {
@@ -88,7 +88,7 @@ function CardBody(props: { entity: Entity }) {
     <>
       <ListProblems problems={problems} />
       {items.map((summary, index) => {
-        const Line = index < MOST_LIVE_LINES ? LiveAppLine : AppLine;
+        const Line = index < MAX_LIVE_LINES ? LiveAppLine : AppLine;
         return <Line key={summary.id} summary={summary} />;
       })}
     </>

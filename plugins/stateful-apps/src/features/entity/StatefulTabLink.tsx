@@ -11,7 +11,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsTabLink' },
 );
 
-/** The way from the Kubernetes tab of an entity to ours. */
+/** A link from an entity's Kubernetes tab to its Stateful tab. */
 export function StatefulTabLink() {
   const { entity } = useEntity();
   const classes = useStyles();

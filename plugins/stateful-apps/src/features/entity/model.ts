@@ -7,7 +7,7 @@ import {
   KUBERNETES_NAMESPACE_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
 
-/** The annotations of an entity by which its apps are found, as they stand. */
+/** The annotations that select an entity's apps, with their raw values. */
 export function entityAnnotations(entity: Entity): Array<[string, string]> {
   const annotations = new Map(
     Object.entries(entity.metadata.annotations ?? {}),

@@ -10,7 +10,10 @@ import { sharedStore } from '../../live/LiveStore';
 
 const POLL_MS = 10_000;
 
-/** Which apps an entity has, the worst first. Asked every ten seconds: sets come and go seldom, and each app has a stream of its own. */
+/**
+ * An entity's apps, worst first. Polling is enough: StatefulSets are rarely
+ * added or removed, and each app has its own stream.
+ */
 export function useEntityApps(entity: Entity): LiveState<AppListView> {
   const api = useApi(statefulAppsApiRef);
   const entityRef = stringifyEntityRef(entity);

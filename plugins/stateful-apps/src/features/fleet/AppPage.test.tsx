@@ -25,7 +25,7 @@ describe('AppPage', () => {
     return { backend, container };
   }
 
-  it('is where the row of an app without an entity leads, and leads back', async () => {
+  it('opens from the row of an app without an entity, and links back', async () => {
     const { container } = show('/');
     const name = await screen.findByRole('rowheader', { name: 'orphan' });
     await userEvent.click(within(name).getByRole('link'));
@@ -51,7 +51,7 @@ describe('AppPage', () => {
     ).toBeInTheDocument();
   });
 
-  it('follows the app that its address names', async () => {
+  it('shows the app that the URL names', async () => {
     const { backend } = show('/east%2F1/course/orphan');
     await screen.findByRole('table', { name: 'Replicas of orphan' });
     await backend.streamOpened();
@@ -60,7 +60,7 @@ describe('AppPage', () => {
     );
   });
 
-  it('names the entity of an app that has one, also where its stream does not', async () => {
+  it('names the entity of an app, even if the stream omits it', async () => {
     const { backend } = show('/practice/course/consul');
     await screen.findByRole('table', { name: 'Replicas of consul' });
     await backend.streamOpened();

@@ -29,7 +29,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAppOwner' },
 );
 
-/** The entities of an app, or the line by which one would claim it. */
+/** An app's entities, or the annotation that would link an entity to it. */
 function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
   const { app, entityRefs } = props;
   const classes = useStyles();
@@ -64,7 +64,7 @@ function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
   );
 }
 
-/** The board of one app by its address, whether or not an entity claims it. */
+/** The board of the app that the URL names, with or without an entity. */
 export function AppPage() {
   const { cluster = '', namespace = '', name = '' } = useParams();
   const app: AppRef = { cluster, namespace, name };

@@ -14,7 +14,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsClusterProblems' },
 );
 
-/** What keeps the list from being whole, cluster by cluster. */
+/** Why the list may be incomplete, per cluster. */
 export function ClusterProblems(props: {
   clusters: ClusterStatusView[];
   problems: string[] | undefined;
@@ -37,7 +37,7 @@ export function ClusterProblems(props: {
       {troubled.map(cluster => {
         const { name, title, state, message, notLive } = cluster;
         const notices = noticesModel({ notLive }, t);
-        // What a moment brings is no trouble; a warning would flash at each start.
+        // Loading is not a problem. A warning would flash at every start.
         const isLoading =
           state === 'loading' ||
           (state === 'partial' && notices.every(notice => notice.isLoading));

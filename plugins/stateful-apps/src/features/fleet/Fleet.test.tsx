@@ -42,7 +42,7 @@ describe('Fleet', () => {
       .closest<HTMLTableRowElement>('tr')!;
   }
 
-  it('shows every app, the worst first, with its identities as words for screen readers', async () => {
+  it('shows every app, worst first, with replica states as text for screen readers', async () => {
     const { container } = show();
     await table();
     expect(names()[0]).toBe('consul');
@@ -63,7 +63,7 @@ describe('Fleet', () => {
     await expectNoViolations(container);
   });
 
-  it('offers the line that would claim an app without an entity', async () => {
+  it('offers the annotation for an app without an entity', async () => {
     document.execCommand = jest.fn().mockReturnValue(true);
     show();
     await table();
@@ -79,7 +79,7 @@ describe('Fleet', () => {
     expect(await screen.findByText('Copied')).toBeInTheDocument();
   });
 
-  it('asks for what the address says, and keeps what is chosen there', async () => {
+  it('reads the filters from the URL, and writes changes back', async () => {
     const { backend } = show({}, '/stateful-apps?kind=consul&state=healthy');
     await table();
     expect(Object.fromEntries(backend.listsAsked[0])).toEqual({
@@ -105,7 +105,7 @@ describe('Fleet', () => {
     );
   });
 
-  it('says what in the address is no filter, and lets go of it', async () => {
+  it('reports unknown filter values in the URL, and removes them', async () => {
     const { backend, container } = show(
       {},
       '/stateful-apps?state=nonsense&kind=foo&cluster=practice',
@@ -126,7 +126,7 @@ describe('Fleet', () => {
     expect(backend.listsAsked.at(-1)!.get('cluster')).toBe('practice');
   });
 
-  it('changes rows in their places, and sorts again when asked', async () => {
+  it('updates rows in place, and sorts again on request', async () => {
     const { backend } = show();
     await table();
     await backend.streamOpened();
@@ -152,7 +152,8 @@ describe('Fleet', () => {
       await screen.findByText('single-0 lost its data.'),
     ).toBeInTheDocument();
     expect(names()).toEqual(before);
-    // What the stream says of entities is not what the catalog does.
+    // The stream's entity refs do not come from the catalog, so they are
+    // ignored.
     expect(row('single')).toHaveTextContent('no entity');
     expect(
       screen.getByRole('button', { name: 'Action required 2' }),
@@ -165,7 +166,7 @@ describe('Fleet', () => {
     );
   });
 
-  it('filters by a namespace that no row at hand has', async () => {
+  it('filters by a namespace that no loaded row has', async () => {
     const { backend } = show();
     await table();
     const field = screen.getByRole('combobox', { name: 'Namespace' });
@@ -179,7 +180,7 @@ describe('Fleet', () => {
     );
   });
 
-  it('lets go of a row that has left the state which is filtered by', async () => {
+  it('removes a row that no longer matches the status filter', async () => {
     const { backend } = show({}, '/stateful-apps?state=healthy');
     await table();
     await backend.streamOpened();
@@ -202,7 +203,7 @@ describe('Fleet', () => {
     await waitFor(() => expect(names()).not.toContain('single'));
   });
 
-  it('brings in an app that is new, at the end', async () => {
+  it('appends a new app', async () => {
     const { backend } = show();
     await table();
     await backend.streamOpened();
@@ -222,7 +223,7 @@ describe('Fleet', () => {
     expect(names()[0]).toBe('consul');
   });
 
-  it('keeps what is told while the list is loaded, and loads it again for what is new', async () => {
+  it('keeps changes streamed during a load, and reloads for new apps', async () => {
     const { backend } = show();
     await table();
     await backend.streamOpened();
@@ -267,7 +268,7 @@ describe('Fleet', () => {
     await waitFor(() => expect(names()).toContain('second-new'));
   });
 
-  it('leaves the focus on the state that is chosen while its apps are loaded', async () => {
+  it('keeps the focus on the chosen status while its apps load', async () => {
     const { backend } = show();
     await table();
     backend.isSilent = true;
@@ -278,7 +279,7 @@ describe('Fleet', () => {
     expect(healthy).toHaveAttribute('aria-pressed', 'true');
   });
 
-  it('tells by the backend’s clock how long ago an app has changed', async () => {
+  it('shows the age of a change by the backend’s clock', async () => {
     const sentAt = new Date(Date.parse(NOW) + 5.5 * 60_000).toISOString();
     show({ sentAt });
     await table();
@@ -311,7 +312,7 @@ describe('Fleet', () => {
     await expectNoViolations(container);
   });
 
-  it('raises no alarm over a cluster that is still being read', async () => {
+  it('does not warn of a cluster that is still loading', async () => {
     show({
       clusters: [
         {
@@ -329,7 +330,7 @@ describe('Fleet', () => {
     expect(notice).toHaveClass('MuiAlert-outlinedInfo');
   });
 
-  it('says that it loads', async () => {
+  it('shows a loading state', async () => {
     const { backend, container } = show();
     backend.isSilent = true;
     expect(
@@ -355,7 +356,7 @@ describe('Fleet', () => {
     expect(row('consul')).toHaveTextContent('Action required');
   });
 
-  it('says when nothing matches, and lets go of the filters', async () => {
+  it('says when nothing matches, and clears the filters', async () => {
     const { backend } = show(
       { items: [], total: 0 },
       '/stateful-apps?cluster=west',

@@ -24,7 +24,7 @@ const useFleetSkeletonStyles = makeStyles(
   { name: 'StatefulAppsFleetSkeleton' },
 );
 
-/** The table before anything is known. */
+/** A placeholder in the shape of the table. */
 function FleetSkeleton(props: { label: string }) {
   const classes = useFleetSkeletonStyles();
   return (
@@ -46,7 +46,7 @@ const useUnknownFiltersStyles = makeStyles(
   { name: 'StatefulAppsUnknownFilters' },
 );
 
-/** What the address filters by and nobody knows, and the way to be rid of it. */
+/** Lists unknown filter values in the URL, with a button that removes them. */
 function UnknownFilters(props: {
   filters: UnknownFilter[];
   onClear: () => void;
@@ -70,7 +70,7 @@ function UnknownFilters(props: {
   );
 }
 
-/** All stateful apps that the reader may see, the worst first. */
+/** All stateful apps that the user may see, worst first. */
 export function Fleet() {
   const t = useText();
   const [filters, setFilters, unknown] = useFleetFilters();
@@ -78,7 +78,8 @@ export function Fleet() {
   const { sort, order, ...restrictions } = filters;
   const known = 'data' in state ? state : undefined;
   const data = known?.data;
-  // A new filter begins without data, and its button must not go with the focus on it.
+  // A new filter starts without data. Keep the old counts, so that the focused
+  // button stays mounted.
   const [counts, setCounts] = useState(data?.counts);
   if (data && data.counts !== counts) setCounts(data.counts);
   // A new order also begins without data. The old rows stay meanwhile, so that the header keeps the focus.

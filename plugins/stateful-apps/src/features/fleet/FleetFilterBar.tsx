@@ -42,7 +42,7 @@ const useStyles = makeStyles(
 );
 
 const TYPING_PAUSE_MS = 300;
-/** The backend takes no longer ones. */
+/** The backend's limit. */
 const MAX_SEARCH_LENGTH = 100;
 
 /** Search and filters of the fleet page. */

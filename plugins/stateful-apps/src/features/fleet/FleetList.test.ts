@@ -23,7 +23,7 @@ describe('FleetList', () => {
   let apps: AppView[];
   let list: FleetList;
 
-  /** Gives pages as the backend does: worst first, and at most 200 rows. */
+  /** Returns pages like the backend: worst first, and at most 200 rows. */
   const listApps: StatefulAppsApi['listApps'] = async ({ limit, cursor }) => {
     const { items, ...rest } = appList(apps);
     const start = Number(cursor ?? 0);
@@ -42,14 +42,14 @@ describe('FleetList', () => {
     list = new FleetList({ listApps } as StatefulAppsApi, {});
   });
 
-  it('lets go of an app that has left the rows which are shown', async () => {
+  it('drops an app that is no longer among the shown rows', async () => {
     apps.push(app('lost', 'needs-person'));
     expect((await names())[0]).toBe('lost');
     apps[240] = app('lost');
     expect(await names()).toEqual(apps.slice(0, 50).map(({ ref }) => ref.name));
   });
 
-  it('loads all rows anew that are shown, more than one page has', async () => {
+  it('reloads all shown rows, across several pages', async () => {
     expect(await names()).toHaveLength(50);
     for (let more = 0; more < 4; more += 1) list.showMore();
     expect(await names()).toHaveLength(240);
@@ -67,7 +67,7 @@ describe('FleetList', () => {
     expect((await names())[0]).toBe('app-3');
   });
 
-  describe('given by a replica that has yet to notice what another one tells', () => {
+  describe('with a list from a backend replica that lags behind the stream', () => {
     const clock = new SteppedClock();
     let messages: AsyncGenerator<FleetStreamMessage>;
     let endStream: () => void;
@@ -80,7 +80,7 @@ describe('FleetList', () => {
       removed: [],
     });
 
-    /** Begins a list whose stream has brought the first of its messages. */
+    /** Starts a list whose stream has delivered its first message. */
     async function follow(news: Changes[], query: AppListQuery = {}) {
       const isOver = new Promise<void>(resolve => {
         endStream = resolve;
@@ -102,7 +102,7 @@ describe('FleetList', () => {
 
     beforeEach(() => follow([told('app-3', 'needs-person')]));
 
-    it('has what was told, in its place and in the counts', async () => {
+    it('applies streamed changes to the rows and the counts', async () => {
       const { data } = await list.load(new AbortController().signal);
       expect(parseAppId(data.items[0].id).name).toBe('app-3');
       expect(data.items[0].state).toBe('needs-person');
@@ -110,7 +110,7 @@ describe('FleetList', () => {
       expect(data.outdatedSince).toBeUndefined();
     });
 
-    it('believes the list again after two minutes, when each has noticed', async () => {
+    it('trusts the list again after two minutes', async () => {
       await clock.advance(119_999);
       list.sortAgain();
       expect((await names())[0]).toBe('app-3');
@@ -119,13 +119,13 @@ describe('FleetList', () => {
       expect((await names())[0]).toBe('app-0');
     });
 
-    it('believes the list again once nobody tells what comes next', async () => {
+    it('trusts the list again once the stream has closed', async () => {
       endStream();
       await messages.next();
       expect((await names())[0]).toBe('app-0');
     });
 
-    it('awaits an app that is worse than its last row, until each has noticed', async () => {
+    it('awaits an app that is worse than the last row, until the backend replicas have caught up', async () => {
       await follow([told('app-200', 'needs-person')]);
       await clock.advance(119_999);
       expect(await awaited()).toEqual(['app-200']);
@@ -133,7 +133,7 @@ describe('FleetList', () => {
       expect(await awaited()).toBeUndefined();
     });
 
-    it('awaits nothing that it has, or that may be on a later page', async () => {
+    it('does not await an app that is listed, or that may be on a later page', async () => {
       await follow([told('app-200', 'needs-person')]);
       apps[200] = app('app-200', 'needs-person');
       expect(await awaited()).toBeUndefined();
@@ -141,7 +141,7 @@ describe('FleetList', () => {
       expect(await awaited()).toBeUndefined();
     });
 
-    it('awaits a new app where there is no later page, until it is deleted', async () => {
+    it('awaits a new app if there is no later page, until the app is deleted', async () => {
       apps = apps.slice(0, 10);
       const news = told('app-new', 'healthy');
       const removed = [app('app-new').ref];
@@ -151,7 +151,7 @@ describe('FleetList', () => {
       expect(await awaited()).toBeUndefined();
     });
 
-    it('lacks a deleted app until it is told of again, or each has noticed', async () => {
+    it('omits a deleted app until it is streamed again or the backend replicas have caught up', async () => {
       const news = told('app-3', 'healthy');
       const gone = { ...news, changed: [], removed: [app('app-3').ref] };
       await follow([gone, news, gone]);
@@ -171,7 +171,7 @@ describe('FleetList', () => {
       { kind: 'consul' },
       { state: 'healthy' },
       { search: 'other' },
-    ])('awaits no app that is not asked for by %j', async query => {
+    ])('does not await an app that %j filters out', async query => {
       await follow([told('app-200', 'needs-person')], query);
       expect(await awaited()).toBeUndefined();
     });

@@ -18,19 +18,22 @@ import {
 } from './fleetData';
 import { StreamedRows } from './StreamedRows';
 
-/** How many rows are shown at first, and added when more are asked for. */
+/** How many rows are shown at first, and added by "Show more". */
 const STEP = 50;
-/** As many as the backend gives at once. */
+/** The backend's maximum page size. */
 const PAGE = 200;
 
-/** The rows that match a query, as they are and as they change; rows keep their place until they are sorted again. */
+/**
+ * The live source of the rows that match a query. Rows keep their position
+ * until they are sorted again.
+ */
 export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
   readonly #api: StatefulAppsApi;
   readonly #query: AppListQuery;
-  /** What the stream that is open has told lately. */
+  /** Recent changes from the open stream. */
   readonly #streamed: StreamedRows;
   #wanted = STEP;
-  /** What was loaded last, in the order in which it is shown. */
+  /** The last loaded rows, in display order. */
   #placed: readonly AppSummary[] = [];
 
   constructor(
@@ -79,12 +82,12 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     },
   };
 
-  /** The next load brings the rows worst first. */
+  /** Makes the next load sort the rows. */
   sortAgain(): void {
     this.#placed = [];
   }
 
-  /** The next load brings more rows. */
+  /** Makes the next load return more rows. */
   showMore(): void {
     this.#wanted += STEP;
   }
@@ -102,15 +105,19 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
         yield message;
       }
     } finally {
-      // Without it nobody tells when they change again.
+      // Without the stream, the remembered rows would go stale.
       this.#streamed.clear();
     }
   }
 
-  /** The replica that gives a list may have yet to notice what the one behind the stream has told, and will not tell again. */
+  /**
+   * Applies recent streamed changes to a list. The backend replica that served
+   * the list can lag behind the streaming replica, which does not repeat
+   * changes.
+   */
   #withStreamed(list: AppListView): FleetData {
-    const told = this.#streamed.of(list.items);
-    if (told.changed.length + told.removed.length === 0) return list;
+    const streamed = this.#streamed.of(list.items);
+    if (streamed.changed.length + streamed.removed.length === 0) return list;
     const { revision, asOf, sentAt } = list;
     const data = this.#matching(
       applyFleetChanges(list, {
@@ -118,13 +125,13 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
         revision,
         asOf,
         sentAt,
-        ...told,
+        ...streamed,
       }),
     );
     return { ...data, items: data.items.sort(fleetOrder(this.#query)) };
   }
 
-  /** What was told of apps that are not in a list and belong there. */
+  /** Streamed rows that belong in the list but are missing from it. */
   #awaitedIn({ items, nextCursor, asOf }: FleetData): AppSummary[] | undefined {
     // A row that sorts after the last row may be on a page that is not loaded.
     const last = nextCursor ? items.at(-1) : undefined;
@@ -135,7 +142,7 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     return awaited.length > 0 ? awaited : undefined;
   }
 
-  /** Page by page; more may be wanted by the time that one comes. */
+  /** Loads page by page. The wanted row count can grow in between. */
   async #listWanted(signal: AbortSignal): Promise<AppListView> {
     const items: AppSummary[] = [];
     const limit = () => Math.min(PAGE, this.#wanted - items.length);

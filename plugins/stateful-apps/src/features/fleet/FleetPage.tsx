@@ -1,6 +1,8 @@
 import { FleetRoutes } from './FleetRoutes';
 
-/** The fleet below the header that the app brings; the header is not part of the main content. */
+/**
+ * The fleet page as the main landmark. The app renders the header outside it.
+ */
 export function FleetPage() {
   return (
     <main>

@@ -2,7 +2,7 @@ import { Route, Routes } from 'react-router-dom';
 import { AppPage } from './AppPage';
 import { Fleet } from './Fleet';
 
-/** What is below the path of the page: all apps, and the board of each. */
+/** The routes of the fleet page: the list, and the board of each app. */
 export function FleetRoutes() {
   return (
     <Routes>

@@ -6,19 +6,19 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../../live/browser';
 
-/** For so long another replica of the backend may not have noticed what one has told. */
-const BEHIND_MS = 2 * 60_000;
+/** How long one backend replica can lag behind another. */
+const MAX_LAG_MS = 2 * 60_000;
 
-/** So many apps are remembered; the oldest are forgotten first. */
-const MOST = 1_000;
+/** Maximum number of remembered apps. The oldest are dropped first. */
+const MAX_APPS = 1_000;
 
-/** What was told of one app; it is gone where there is no row. */
+/** The last streamed change of one app. Without `row`, the app was deleted. */
 interface StreamedRow {
   row?: AppSummary;
   until: number;
 }
 
-/** The rows that a stream has told lately, and the apps that are gone. */
+/** The rows and deletions that a stream has sent recently. */
 export class StreamedRows {
   readonly #clock: Clock;
   /** The oldest first. */
@@ -32,12 +32,12 @@ export class StreamedRows {
     for (const row of rows) this.#remember(row.id, row);
   }
 
-  /** These apps are gone. */
+  /** Records that these apps were deleted. */
   remove(apps: readonly AppRef[]): void {
     for (const app of apps) this.#remember(stringifyAppRef(app));
   }
 
-  /** What was told of these apps. */
+  /** The recent changes to these apps. */
   of(rows: readonly AppSummary[]): {
     changed: AppSummary[];
     removed: AppRef[];
@@ -45,14 +45,14 @@ export class StreamedRows {
     const changed: AppSummary[] = [];
     const removed: AppRef[] = [];
     for (const { id } of rows) {
-      const told = this.#recent(id);
-      if (told?.row) changed.push(told.row);
-      else if (told) removed.push(parseAppId(id));
+      const entry = this.#recent(id);
+      if (entry?.row) changed.push(entry.row);
+      else if (entry) removed.push(parseAppId(id));
     }
     return { changed, removed };
   }
 
-  /** The rows that were told of all other apps. */
+  /** The recently streamed rows of all other apps. */
   beyond(rows: readonly AppSummary[]): AppSummary[] {
     const ids = new Set(rows.map(({ id }) => id));
     return [...this.#streamed.keys()]
@@ -66,13 +66,13 @@ export class StreamedRows {
 
   #remember(id: string, row?: AppSummary): void {
     this.#streamed.delete(id);
-    this.#streamed.set(id, { row, until: this.#clock.now() + BEHIND_MS });
+    this.#streamed.set(id, { row, until: this.#clock.now() + MAX_LAG_MS });
     const [oldest] = this.#streamed.keys();
-    if (this.#streamed.size > MOST) this.#streamed.delete(oldest);
+    if (this.#streamed.size > MAX_APPS) this.#streamed.delete(oldest);
   }
 
   #recent(id: string): StreamedRow | undefined {
-    const told = this.#streamed.get(id);
-    return told && this.#clock.now() < told.until ? told : undefined;
+    const entry = this.#streamed.get(id);
+    return entry && this.#clock.now() < entry.until ? entry : undefined;
   }
 }

@@ -6,13 +6,13 @@ import { toneColor } from '../../components/useToneStyles';
 import { useDebounced } from '../../hooks/useDebounced';
 import { useText } from '../../hooks/useText';
 
-/** The look of one filter of the fleet page. */
+/** Styles that the fleet filters share. */
 const useFilterStyles = makeStyles(
   theme => ({
     root: {
       minWidth: 132,
       backgroundColor: theme.palette.background.paper,
-      // What is not filtered by looks the same in all of them.
+      // Makes the "any" placeholder match the other filters.
       '& input::placeholder': { opacity: 1 },
     },
     label: { color: toneColor('quiet', theme) },
@@ -44,7 +44,7 @@ export function FilterSelect(props: {
       label={label}
       InputLabelProps={{ className: classes.label }}
       value={value ?? ANY}
-      // The name of the select is not tied to its label by Material UI itself.
+      // Material UI does not link the select to its label.
       SelectProps={{
         SelectDisplayProps: { 'aria-labelledby': `${id}-label ${id}` },
       }}
@@ -67,13 +67,16 @@ export function FilterSelect(props: {
 
 const ID = 'stateful-apps-namespace';
 
-/** Kubernetes has no longer names. */
+/** The Kubernetes limit for a namespace name. */
 const MAX_LENGTH = 63;
 
-/** The filter by namespace: any can be typed, as the rows at hand need not have all. */
+/**
+ * The namespace filter. It takes free text, because the loaded rows may not
+ * cover all namespaces.
+ */
 export function NamespaceFilter(props: {
   value: string | undefined;
-  /** Namespaces of the rows at hand. */
+  /** Namespaces of the loaded rows. */
   listed: readonly string[];
   onChange: (value: string | undefined) => void;
 }) {
@@ -81,7 +84,7 @@ export function NamespaceFilter(props: {
   const classes = useFilterStyles();
   const t = useText();
   const [typed, setTyped] = useDebounced(value);
-  // Rows that are filtered have one namespace only.
+  // Filtered rows have only one namespace, so keep the earlier suggestions.
   const [known, setKnown] = useState(listed);
   if (!value && listed.join() !== known.join()) setKnown(listed);
   const apply = (text: string) => {
@@ -101,8 +104,8 @@ export function NamespaceFilter(props: {
         value={typed}
         onChange={({ target }) => {
           setTyped(target.value);
-          const isWhole = !target.value || known.includes(target.value);
-          if (isWhole) apply(target.value);
+          const isComplete = !target.value || known.includes(target.value);
+          if (isComplete) apply(target.value);
         }}
         onBlur={() => apply(typed.trim())}
         onKeyDown={({ key }) => {

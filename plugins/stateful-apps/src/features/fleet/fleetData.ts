@@ -11,15 +11,24 @@ import { AppListQuery } from '../../api';
 
 /** The list as it is shown. */
 export interface FleetData extends AppListView {
-  /** The first revision that the rows at hand cannot tell of: a new app, or one on a page that is not loaded. Loading again mends it. */
+  /**
+   * The first revision that changed an app outside the loaded rows, such as a
+   * new app. A reload clears it.
+   */
   outdatedSince?: number;
-  /** What was told of apps that belong among the rows, while the replica that gave these has yet to notice. Each load answers it anew. */
+  /**
+   * Streamed apps that belong in the list, but that the backend replica serving
+   * it does not know yet. Each load recomputes this.
+   */
   awaited?: readonly AppSummary[];
 }
 
 type Changes = Extract<FleetStreamMessage, { type: 'changes' }>;
 
-/** The list after some changes; rows change in their places, and keep their entities: the stream does not know what the catalog says. */
+/**
+ * Applies changes in place. Rows keep their entity refs, because the stream has
+ * no catalog data.
+ */
 export function applyFleetChanges(
   data: FleetData,
   message: Changes,
@@ -60,7 +69,7 @@ export function applyFleetChanges(
   };
 }
 
-/** Whether an app is among those that a query asks for, as far as its row tells. */
+/** Whether an app matches a query, judging by its row alone. */
 export function matchesFleetQuery(
   row: AppSummary,
   query: AppListQuery,
@@ -80,7 +89,10 @@ export function matchesFleetQuery(
   );
 }
 
-/** Apps in the places that they have on the page, new ones at the end: what somebody reads does not jump. */
+/**
+ * Keeps apps in their current positions and appends new apps, so that rows do
+ * not jump.
+ */
 export function preserveOrder(
   fresh: readonly AppSummary[],
   placed: readonly AppSummary[],

@@ -20,15 +20,18 @@ export interface FleetRow {
   word: string;
   tone: Tone;
   sentence: string;
-  /** As in the summary. */
+  /** Encoded replica states, as in `AppSummary`. */
   identities: string;
   canLose: string;
   storage: string;
   storageTone: Tone;
   entityRefs: string[];
-  /** Where its board is below the fleet page. */
+  /** The path of the app's board below the fleet page. */
   boardPath: string;
-  /** The annotation that would make the app an entity's own; left out where one has it. */
+  /**
+   * The annotation that links an entity to the app. Omitted if the app has an
+   * entity.
+   */
   claimLine?: string;
   changedAt?: string;
   backup?: BackupStatus;

@@ -20,7 +20,7 @@ describe('useFleet', () => {
     jest.useRealTimers();
   });
 
-  it('finds an app beyond its rows that needs a person, however late the replica notices that gives them', async () => {
+  it('finds an unlisted app that requires action, however far the backend replica lags', async () => {
     let apps = Array.from({ length: 240 }, (_, index) =>
       namedApp(`app-${index}`),
     );
@@ -51,7 +51,8 @@ describe('useFleet', () => {
       return data?.items.map(({ id }) => parseAppId(id).name);
     };
     expect(await namesAfter(0)).toHaveLength(50);
-    // The change, which comes right behind the list, is told after a pause.
+    // The change arrives right after the list, and is emitted after the
+    // throttle interval.
     expect(await namesAfter(100)).toHaveLength(50);
     expect(await namesAfter(1_500)).not.toContain('app-200');
     expect(await namesAfter(5_000)).not.toContain('app-200');

@@ -8,13 +8,13 @@ import { FleetList } from './FleetList';
 
 /** Changes come in bursts; the list is loaded again once for all of them. */
 const RELOAD_DELAY_MS = 1_500;
-/** As often as where there is no stream. */
+/** The same interval as polling. */
 const AWAITED_DELAY_MS = 5_000;
 
 /** The apps that match a query, live. */
 export function useFleet(query: AppListQuery): {
   state: LiveState<FleetData>;
-  /** Brings the rows into their order again. */
+  /** Sorts the rows again. */
   sortAgain: () => void;
   /** Adds the next rows. */
   showMore: () => void;
@@ -23,7 +23,8 @@ export function useFleet(query: AppListQuery): {
   const queryKey = JSON.stringify(query);
   const { list, store } = useMemo(() => {
     const fleetList = new FleetList(api, JSON.parse(queryKey) as AppListQuery);
-    // Nobody else reads it, and browsers open few streams at once.
+    // The store is not shared and streams are scarce, so close the stream at
+    // once.
     const options = { source: fleetList, lingerMs: 0 };
     return { list: fleetList, store: new LiveStore(options) };
   }, [api, queryKey]);
@@ -49,7 +50,7 @@ export function useFleet(query: AppListQuery): {
   );
 }
 
-/** Loads again a while after there is a reason, and after each new one. */
+/** Reloads `delayMs` after `reason` is set or changes. */
 function useReload(
   store: { reload(): void },
   reason: unknown,

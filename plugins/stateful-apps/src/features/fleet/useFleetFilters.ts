@@ -31,7 +31,10 @@ export interface UnknownFilter {
   value: string;
 }
 
-/** The filters in the URL, how to change some of them, and what in the URL is none. */
+/**
+ * The filters in the URL, a function that updates them, and the unknown values
+ * in the URL.
+ */
 export function useFleetFilters(): [
   FleetFilters,
   (change: FleetFilters) => void,

@@ -32,7 +32,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsForecastAnswer' },
 );
 
-/** How it would end, and step by step how it would come to that. */
+/** A forecast's outcome, and the steps that lead to it. */
 export function ForecastAnswer(props: {
   view: AppView;
   question: ForecastQuestion;

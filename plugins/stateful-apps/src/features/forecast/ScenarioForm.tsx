@@ -27,7 +27,7 @@ interface DetailsProps {
   onChange: (draft: QuestionDraft) => void;
 }
 
-/** Which pods, which node or which size the question is about. */
+/** The scenario's pods, node or replica count. */
 function ScenarioFields(props: DetailsProps) {
   switch (props.draft.type) {
     case 'lose-pods':
@@ -140,21 +140,21 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsQuestions' },
 );
 
-/** The question, and below it what would happen. */
+/** The scenario form, with its forecast below it. */
 export function ScenarioForm({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();
   const id = useId();
   const [draft, setDraft] = useState(() => firstDraft(view));
-  const [asked, setAsked] = useState<ForecastQuestion>();
+  const [submitted, setAsked] = useState<ForecastQuestion>();
   const question = draftQuestion(draft);
-  const ask = (event: FormEvent) => {
+  const submit = (event: FormEvent) => {
     event.preventDefault();
     setAsked(question);
   };
   return (
     <>
-      <form onSubmit={ask}>
+      <form onSubmit={submit}>
         <div className={classes.form}>
           <div className={classes.type}>
             <ChoiceSelect
@@ -185,12 +185,12 @@ export function ScenarioForm({ view }: { view: AppView }) {
           {t('whatIf.ask')}
         </Button>
       </form>
-      {/* Another question is another answer: nothing of the last one stays. */}
-      {asked && JSON.stringify(asked) === JSON.stringify(question) && (
+      {/* The key resets the forecast, so that a new scenario never shows the previous result. */}
+      {submitted && JSON.stringify(submitted) === JSON.stringify(question) && (
         <ForecastAnswer
-          key={JSON.stringify(asked)}
+          key={JSON.stringify(submitted)}
           view={view}
-          question={asked}
+          question={submitted}
         />
       )}
     </>

@@ -17,7 +17,7 @@ import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../entity/EntityStateful';
 
-/** What the backend says of the course's Consul without volumes. */
+/** The backend's forecast for the course's Consul without volumes. */
 function recorded(question: ForecastQuestion): ForecastView {
   const inputs = loadFixture('consul-no-volume');
   return { ...forecast(inputs, question), question, asOf: NOW };
@@ -55,12 +55,12 @@ describe('WhatIf', () => {
     await user.click(screen.getByRole('option', { name: type }));
   }
 
-  it('asks nothing before the reader does', async () => {
+  it('requests nothing until the form is submitted', async () => {
     const { asked } = await show();
     expect(asked).toEqual([]);
   });
 
-  it('tells what the loss of two pods would do, step by step', async () => {
+  it('forecasts the loss of two pods, step by step', async () => {
     const { asked, container, section } = await show();
     await user.click(screen.getByRole('checkbox', { name: 'consul-1' }));
     await ask();
@@ -79,7 +79,7 @@ describe('WhatIf', () => {
     expect(section).not.toHaveTextContent('Quorum lost.');
   });
 
-  it('is asked by keyboard alone', async () => {
+  it('works by keyboard alone', async () => {
     const { asked } = await show();
     screen.getByRole('tab', { selected: true }).focus();
     await user.tab();
@@ -93,7 +93,7 @@ describe('WhatIf', () => {
     expect(asked).toEqual([{ type: 'scale', replicas: 1 }]);
   });
 
-  it('takes no size that the backend would refuse', async () => {
+  it('rejects a replica count that the backend would refuse', async () => {
     await show();
     await choose('the app is scaled');
     const size = screen.getByRole('spinbutton', { name: 'Replicas' });
@@ -116,7 +116,7 @@ describe('WhatIf', () => {
     );
   });
 
-  it('says that it loads, what failed, and tries again when asked', async () => {
+  it('shows loading and errors, and retries on request', async () => {
     const { backend, container, section } = await show({
       forecastFailure: { status: 500, name: 'Error', message: 'out of memory' },
     });
@@ -139,7 +139,7 @@ describe('WhatIf', () => {
     await expectNoViolations(container);
   });
 
-  it('asks again when the app stands differently, and keeps the last answer where that fails', async () => {
+  it('reloads when the app changes, and keeps the last forecast if that fails', async () => {
     const { asked, backend, section, view } = await show();
     await ask();
     await within(section).findByText('Stays available.');

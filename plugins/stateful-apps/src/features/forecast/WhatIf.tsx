@@ -12,7 +12,9 @@ import { drainRows } from './model';
 import { ScenarioForm } from './ScenarioForm';
 import { useDrainOrder } from './useForecast';
 
-/** In which order to drain all nodes, for an upgrade of theirs. */
+/**
+ * The order in which to drain the app's nodes, for example for a node upgrade.
+ */
 function DrainOrder({ view }: { view: AppView }) {
   const t = useText();
   return (
@@ -53,7 +55,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsWhatIf' },
 );
 
-/** What a loss, a drain, another size or a roll-out would do; asked only when the reader asks. */
+/**
+ * Forecasts a failure, drain, scale or rollout. Nothing is requested until the
+ * user submits the form.
+ */
 export function WhatIf({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();

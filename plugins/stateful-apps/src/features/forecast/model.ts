@@ -10,10 +10,10 @@ import { Tone } from '../../model/Fact';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** As many replicas as the backend looks at. */
+/** The backend's limit. */
 export const MAX_REPLICAS = 100;
 
-/** What the reader has chosen so far; parts of another question are kept. */
+/** The form's values. Values of other scenario types are kept. */
 export interface QuestionDraft {
   type: ForecastQuestion['type'];
   ordinals: readonly number[];
@@ -22,7 +22,7 @@ export interface QuestionDraft {
   replicas: string;
 }
 
-/** What is chosen before the reader chooses: the loss of the pod with the highest ordinal. */
+/** The default scenario: the loss of the pod with the highest ordinal. */
 export function firstDraft({ identities, set }: AppView): QuestionDraft {
   const last = identities.at(-1);
   return {
@@ -33,7 +33,7 @@ export function firstDraft({ identities, set }: AppView): QuestionDraft {
   };
 }
 
-/** The question of a draft; `undefined` as long as something of it is missing. */
+/** The request for a draft, or `undefined` while the draft is incomplete. */
 export function draftQuestion(
   draft: QuestionDraft,
 ): ForecastQuestion | undefined {
@@ -68,7 +68,7 @@ const TONES: Record<ForecastOutcome, Tone> = {
   'data-lost': 'bad',
 };
 
-/** The word and the tone by which an outcome is shown. */
+/** The label and tone of an outcome. */
 function outcomeAppearance(
   outcome: ForecastOutcome,
   t: Translate,
@@ -76,7 +76,7 @@ function outcomeAppearance(
   return { word: t(`whatIf.outcome.${outcome}`), tone: TONES[outcome] };
 }
 
-/** The nodes to drain, the first one first. */
+/** The nodes in drain order. */
 export function drainRows(
   { nodes }: DrainOrderView,
   t: Translate,
@@ -128,7 +128,9 @@ function textOf(sentences: readonly string[], t: Translate): string {
     : t('whatIf.nothing');
 }
 
-/** What would happen, ready to be shown. Apps without a quorum have no columns for it. */
+/**
+ * Prepares a forecast for display. Apps without a quorum get no quorum columns.
+ */
 export function forecastModel(forecast: Forecast, t: Translate): ForecastModel {
   const { outcome, sentence, steps, notKnown } = forecast;
   const hasQuorum = steps.some(({ writes }) => writes !== undefined);

@@ -8,7 +8,7 @@ import { useCallback } from 'react';
 import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 
-/** What a forecast starts from, as far as the view tells it: it is the same as long as this is. */
+/** The parts of the view that a forecast depends on. */
 function forecastCacheKey(view: AppView): string {
   const { identities, notLive, quorum, set, verdict } = view;
   return JSON.stringify([
@@ -27,23 +27,25 @@ function forecastCacheKey(view: AppView): string {
   ]);
 }
 
-/** What would happen to an app, asked again whenever it stands differently. */
+/** A forecast, reloaded whenever the app's state changes. */
 export function useForecast(
   view: AppView,
   question: ForecastQuestion,
 ): QueryResult<ForecastView> {
-  const ask = useCallback(
+  const load = useCallback(
     (api: StatefulAppsApi, app: AppView['ref']) =>
       api.getForecast(app, question),
     [question],
   );
-  return useAppQuery(view.ref, forecastCacheKey(view), ask);
+  return useAppQuery(view.ref, forecastCacheKey(view), load);
 }
 
 const fetchDrainOrder = (api: StatefulAppsApi, app: AppView['ref']) =>
   api.getDrainOrder(app);
 
-/** In which order to drain the nodes of an app, asked again whenever it stands differently. */
+/**
+ * The drain order of an app's nodes, reloaded whenever the app's state changes.
+ */
 export function useDrainOrder(view: AppView): QueryResult<DrainOrderView> {
   return useAppQuery(view.ref, forecastCacheKey(view), fetchDrainOrder);
 }

@@ -15,14 +15,14 @@ function show(status: number, body: object) {
 }
 
 describe('IdentityEvents', () => {
-  it('spells out what deceives the eye in an event, and cuts what has no end', async () => {
+  it('escapes deceptive characters in an event, and truncates long text', async () => {
     const message = `<b>\u202egnp.exe${'x'.repeat(100_000)}`;
     show(200, { items: [{ metadata: {}, reason: 'Pulled', message }] });
     const line = await screen.findByText(/^Pulled: <b>⟨U\+202E⟩gnp\.exe/);
     expect(line.textContent!.length).toBeLessThan(5_000);
   });
 
-  it('has the newest first', async () => {
+  it('lists the newest event first', async () => {
     const items = ['10:05', '09:00', '10:07', '10:07'].map((time, index) => ({
       metadata: {
         creationTimestamp: `2026-11-22T${time}:00Z`,
@@ -41,7 +41,7 @@ describe('IdentityEvents', () => {
     ]);
   });
 
-  it('says why events cannot be read, and what it takes', async () => {
+  it('says why events cannot be read, and which permissions they require', async () => {
     show(403, { kind: 'Status', message: 'events is forbidden' });
     expect(await screen.findByRole('alert')).toHaveTextContent(
       /Events of course\/web-0 could not be read from east: events is forbidden.*kubernetes\.proxy/,

@@ -24,7 +24,7 @@ import { ReplicaDetails } from '../board/ReplicaDetails';
 import { eventsModel } from './model';
 import { useKubernetesRead } from './useKubernetesRead';
 
-/** What of a pod could not be read, why, and what it needs. */
+/** The error for a pod's YAML or events, with the required permissions. */
 function InspectFailed(props: {
   app: AppRef;
   what: Inspected;
@@ -45,7 +45,7 @@ function InspectFailed(props: {
   );
 }
 
-/** The events of an identity's pod, also of one that is gone. */
+/** The events of a replica's pod, even if the pod was deleted. */
 export function IdentityEvents(props: {
   app: AppRef;
   identity: Pick<IdentityModel, 'name' | 'hasPod'>;

@@ -3,7 +3,10 @@ import { kubernetesApiRef } from '@backstage/plugin-kubernetes-react';
 import useAsync from 'react-use/esm/useAsync';
 import { readThroughKubernetes } from '../../api/readThroughKubernetes';
 
-/** What a cluster's API has at a path, read once through the Kubernetes plugin. Neither value nor error while it is read. */
+/**
+ * Reads a Kubernetes API path once, through the Kubernetes plugin. Returns
+ * neither value nor error while loading.
+ */
 export function useKubernetesRead<T extends object>(
   cluster: string,
   path: string,

@@ -9,19 +9,19 @@ import { LogList } from './LogList';
 import { logProblems, LogSelection, logText, selectLogEntries } from './model';
 import { LogData, ShownLogEntry } from './useLogs';
 
-/** What is shown of lines that go on coming. */
+/** The displayed lines of a live log that can be paused. */
 export interface PausedLogs {
   entries: readonly ShownLogEntry[];
   isHeld: boolean;
-  /** Lines that came since they are held. */
+  /** Whether a line arrived after the pause. */
   isNew: (entry: ShownLogEntry) => boolean;
   hold: () => void;
   follow: () => void;
-  /** A reader who scrolls back wants to read in peace; at the end the lines go on. */
+  /** Scrolling up pauses the log, and scrolling to the end resumes it. */
   onScroll: (isAtEnd: boolean) => void;
 }
 
-/** Lets the reader stop the lines while they go on coming. */
+/** Freezes the displayed lines while new lines keep arriving. */
 function usePausedLogs(live: readonly ShownLogEntry[]): PausedLogs {
   const [held, setHeld] = useState<{
     entries: readonly ShownLogEntry[];
@@ -56,7 +56,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsFollowedLogs' },
 );
 
-/** Lines as they come, until the reader holds them. */
+/** A live log that the user can pause. */
 export function FollowedLogs(props: {
   app: string;
   data: LogData;
@@ -64,7 +64,7 @@ export function FollowedLogs(props: {
   colors: ReadonlyMap<string, string>;
   isPrevious: boolean;
   isWrapped: boolean;
-  /** How current they are. */
+  /** Shows how current the lines are. */
   children: ReactNode;
 }) {
   const { app, data, selection, colors, isPrevious, isWrapped } = props;

@@ -16,7 +16,7 @@ const useChoiceChipsStyles = makeStyles(
   { name: 'StatefulAppsChoiceChips' },
 );
 
-/** Names to choose from, any number of them. */
+/** A multi-select made of chips. */
 function ChoiceChips<T extends string>(props: {
   label: string;
   names: readonly T[];
@@ -57,7 +57,7 @@ const useLogChoicesStyles = makeStyles(
       flexWrap: 'wrap',
       alignItems: 'center',
       gap: theme.spacing(1, 2),
-      // The label of the search stands above its field.
+      // Leaves room for the label above the search field.
       margin: theme.spacing(2, 0, 1),
     },
     switch: {
@@ -68,7 +68,7 @@ const useLogChoicesStyles = makeStyles(
   { name: 'StatefulAppsLogChoices' },
 );
 
-/** Which lines to show, and how. */
+/** The log filters and display options. */
 export function LogChoices(props: {
   names: readonly string[];
   colors: ReadonlyMap<string, string>;

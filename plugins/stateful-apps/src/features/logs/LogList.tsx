@@ -18,12 +18,12 @@ const useLogLineStyles = makeStyles(
   { name: 'StatefulAppsLogLine' },
 );
 
-/** One entry of the logs: when, who and what. */
+/** One log entry: time, pod and text. */
 const LogLine = forwardRef<
   HTMLDivElement,
   {
     entry: ShownLogEntry;
-    /** Its place in the list. */
+    /** The entry's position in the list. */
     index: number;
     color?: string;
     isContainerShown: boolean;
@@ -51,10 +51,10 @@ const LogLine = forwardRef<
 
 LogLine.displayName = 'LogLine';
 
-/** Before it is measured. */
+/** Estimated height of a line that has not been measured yet. */
 const LINE_HEIGHT = 20;
 
-/** So near to the end counts as the end. */
+/** A scroll position this close to the end counts as the end. */
 const NEAR_PX = 30;
 
 const useLogListStyles = makeStyles(
@@ -77,14 +77,17 @@ const useLogListStyles = makeStyles(
   { name: 'StatefulAppsLogList' },
 );
 
-/** The lines, with their end in sight for as long as they are followed; only those in sight are rendered. */
+/**
+ * The log lines, scrolled to the end while they are followed. Only visible
+ * lines are rendered.
+ */
 export function LogList(props: {
   label: string;
   entries: readonly ShownLogEntry[];
   colors: ReadonlyMap<string, string>;
   isWrapped: boolean;
   isFollowed: boolean;
-  /** Whether the reader has come to the end, or has left it. */
+  /** Called when the user scrolls to the end or away from it. */
   onScroll: (isAtEnd: boolean) => void;
 }) {
   const { label, entries, colors, isWrapped, isFollowed, onScroll } = props;
@@ -98,7 +101,7 @@ export function LogList(props: {
     estimateSize: () => LINE_HEIGHT,
     overscan: 20,
   });
-  // Lines that are not in sight keep their heights until they are measured again.
+  // Off-screen lines would keep their old heights, so measure again.
   useLayoutEffect(() => virtualizer.measure(), [virtualizer, isWrapped]);
   const items = virtualizer.getVirtualItems();
   const height = virtualizer.getTotalSize();
@@ -112,7 +115,8 @@ export function LogList(props: {
     const isUp = scrollTop < lastTop.current;
     lastTop.current = scrollTop;
     if (scrollHeight - scrollTop - clientHeight < NEAR_PX) onScroll(true);
-    // Lines that wrap or grow move the end away, and the reader has not moved.
+    // Only scrolling up counts: growing or wrapping lines also move the end
+    // away.
     else if (isUp) onScroll(false);
   };
 
@@ -128,8 +132,8 @@ export function LogList(props: {
     0,
   );
   return (
-    // It scrolls by itself: without a place in the order of focus no keyboard
-    // could. Its role would have every line read out, several a second.
+    // The region must be focusable for keyboard scrolling. `aria-live` is off,
+    // because the log role would read out every line.
     <div
       ref={region}
       role="log"

@@ -45,7 +45,7 @@ describe('Logs', () => {
   const user = userEvent.setup();
 
   beforeEach(() => {
-    // jsdom lays nothing out: the window needs a height, and so does each line.
+    // jsdom has no layout, so mock the heights of the window and the lines.
     jest.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(600);
     jest
       .spyOn(HTMLElement.prototype, 'offsetHeight', 'get')
@@ -77,7 +77,7 @@ describe('Logs', () => {
   }
 
   const region = () => screen.findByRole('log', { name: 'Logs of consul' });
-  /** The lines without their instants, which are those of the reader's clock. */
+  /** The lines without their timestamps, which are in local time. */
   async function lines(): Promise<string[]> {
     const all = (await region()).querySelectorAll('[data-index]');
     return Array.from(all, line =>
@@ -87,7 +87,7 @@ describe('Logs', () => {
         .replace(`${PREFIX}`, '…'),
     );
   }
-  /** What the stream brings is drawn after a pause. */
+  /** Waits, because streamed lines are rendered after the throttle interval. */
   const linesOnceThereAre = (count: number) =>
     waitFor(async () => {
       const all = await lines();
@@ -101,13 +101,13 @@ describe('Logs', () => {
       ),
     );
 
-  it('gives each identity a colour of its own', async () => {
+  it('gives each replica its own colour', async () => {
     await open();
     const names = await within(await region()).findAllByText(/^consul-\d$/);
     expect(new Set(names.map(({ style }) => style.color)).size).toBe(3);
   });
 
-  it('reads nothing before its sub-tab is opened, then goes on with what is written', async () => {
+  it('reads nothing until its sub-tab is opened, then follows new lines', async () => {
     const { backend, container, write } = await show({ logs: THREE });
     expect(backend.streamsAsked.join()).not.toContain('logs');
     await openTab('Logs');
@@ -120,7 +120,7 @@ describe('Logs', () => {
     await write(
       { ...entry('consul-1', 5, 'OOMKilled'), note: 'ended' },
       { ...entry('consul-1', 6, ''), note: 'started' },
-      // It took longer on its way.
+      // This line arrives out of order.
       entry('consul-0', 4, 'late'),
     );
     expect((await linesOnceThereAre(6)).slice(3)).toEqual([
@@ -136,7 +136,7 @@ describe('Logs', () => {
     ]);
   });
 
-  it('shows some identities, parts of Consul, or lines with a text', async () => {
+  it('filters by replica, Consul subsystem and text', async () => {
     const { section } = await open();
     await region();
     const chip = (name: string) =>
@@ -158,17 +158,17 @@ describe('Logs', () => {
     );
   });
 
-  it('says once when a line was written', async () => {
+  it('does not repeat the timestamp of a line', async () => {
     const text = `${PREFIX}: New leader elected`;
     await open({ logs: logsOf([0, 1].map(at => entry('consul-0', at, text))) });
     expect(await lines()).toEqual([
       'consul-0 [INFO]  agent.server: New leader elected',
-      // It was held up somewhere, which the reader has to see.
+      // This line was delayed, so its own timestamp stays visible.
       'consul-0 …: New leader elected',
     ]);
   });
 
-  it('opens for one identity from its place on the board', async () => {
+  it('opens for one replica from the board', async () => {
     const { section } = await show({ logs: THREE });
     await user.click(screen.getByRole('button', { name: 'Logs of consul-2' }));
     expect(await lines()).toEqual(['consul-2 …: New leader elected']);
@@ -178,7 +178,7 @@ describe('Logs', () => {
     expect(await lines()).toEqual(['consul-0 ….raft: entering leader state']);
   });
 
-  it('holds the lines while they are paused, and counts those that come', async () => {
+  it('freezes the lines while paused, and counts new lines', async () => {
     const { backend, section, write } = await open();
     await region();
     await followed(backend);
@@ -193,7 +193,7 @@ describe('Logs', () => {
     expect((await lines()).slice(3)).toEqual(['consul-0 one', 'consul-1 two']);
   });
 
-  it('lets a reader who scrolls back read in peace, until the end is reached again', async () => {
+  it('pauses when the user scrolls up, and resumes at the end', async () => {
     const { backend, section, write } = await open();
     const log = await region();
     await followed(backend);
@@ -212,11 +212,11 @@ describe('Logs', () => {
     expect(await lines()).toHaveLength(3);
     scrollTo(800);
     expect(await lines()).toHaveLength(4);
-    // The end stays in sight.
+    // The end stays in view.
     expect(log.scrollTop).toBe(1_000);
   });
 
-  it('says how many lines were left out where they were', async () => {
+  it('marks where lines were dropped, and how many', async () => {
     const { backend } = await open();
     await region();
     await followed(backend);
@@ -274,7 +274,7 @@ describe('Logs', () => {
     );
   });
 
-  it('names each cause once for which logs cannot be read, and shows the others', async () => {
+  it('reports each cause of unreadable logs once, and shows the other logs', async () => {
     const message = 'may not get pods/log in namespace course.';
     const { container, section } = await open({
       logs: logsOf(THREE.entries, {
@@ -293,7 +293,7 @@ describe('Logs', () => {
     await expectNoViolations(container);
   });
 
-  it('says that it loads, that there is nothing, and why it fails', async () => {
+  it('shows the loading, empty and error states', async () => {
     const { backend, container, section } = await show({ isSilent: false });
     backend.isSilent = true;
     await openTab('Logs');
@@ -311,7 +311,7 @@ describe('Logs', () => {
     );
   });
 
-  it('says in the words of the backend who may read them', async () => {
+  it('shows the permission error from the backend', async () => {
     const message = 'Logs may hold secrets: stateful-apps.diagnostics.read';
     const { container, section } = await open({
       logsFailure: { status: 403, name: 'NotAllowedError', message },

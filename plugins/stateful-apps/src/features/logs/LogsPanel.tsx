@@ -12,7 +12,7 @@ import { LogChoices } from './LogChoices';
 import { LogTopic } from './model';
 import { useLogs } from './useLogs';
 
-// Each at least 4.5 to 1 on the paper and on the page of its theme.
+// Each colour has a contrast of at least 4.5:1 on the theme's paper and page.
 const LIGHT = [
   '#1066c8',
   '#9a561b',
@@ -38,7 +38,10 @@ const DARK = [
   '#f2b2f2',
 ];
 
-/** A colour for each name, by its place. Names stand beside it: with many of them colours come again. */
+/**
+ * A colour per name, by position. Colours repeat for many replicas, so the name
+ * is always shown too.
+ */
 function useIdentityColors(
   names: readonly string[],
 ): ReadonlyMap<string, string> {
@@ -48,7 +51,9 @@ function useIdentityColors(
   );
 }
 
-/** The logs of an app with all that can be chosen; read for as long as it is there. */
+/**
+ * An app's logs with their filters. They are read only while this is mounted.
+ */
 export function LogsPanel(props: {
   view: AppView;
   pods: readonly string[];

@@ -8,7 +8,10 @@ import { ShownLogEntry } from './useLogs';
 
 const two = (value: number) => String(value).padStart(2, '0');
 
-/** The instant of a line by the reader's clock, in milliseconds and always of one width; with the date unless it is today. */
+/**
+ * A line's timestamp in local time, with milliseconds and a fixed width.
+ * Includes the date unless it is today.
+ */
 export function formatLogTime(instant: string, now = new Date()): string {
   const date = new Date(instant);
   if (Number.isNaN(date.getTime())) return '';
@@ -23,7 +26,9 @@ export function formatLogTime(instant: string, now = new Date()): string {
   return `${day}${time}.${milliseconds}`;
 }
 
-/** What an entry says that is no line of a log; nothing for one that is. */
+/**
+ * The text of a gap or a container event. `undefined` for an ordinary log line.
+ */
 export function logNote(
   { note, container, text, leftOut }: ShownLogEntry,
   t: Translate,
@@ -36,7 +41,7 @@ export function logNote(
     : t('logs.ended', { container });
 }
 
-const MOST_NAMES = 5;
+const MAX_NAMES = 5;
 
 /** One sentence for each reason why logs cannot be read, with the containers concerned. */
 export function logProblems(
@@ -50,8 +55,8 @@ export function logProblems(
     byMessage.set(message, [...names, `${pod} (${container})`]);
   }
   return [...byMessage].map(([message, names]) => {
-    const shown = names.slice(0, MOST_NAMES).join(', ');
-    const rest = names.length > MOST_NAMES ? ', …' : '';
+    const shown = names.slice(0, MAX_NAMES).join(', ');
+    const rest = names.length > MAX_NAMES ? ', …' : '';
     return t('logs.unreadable', {
       names: visibleText(`${shown}${rest}`),
       message: visibleText(message),
@@ -59,7 +64,9 @@ export function logProblems(
   });
 }
 
-/** Entries as plain text, a line each that begins with its instant in UTC. */
+/**
+ * Entries as plain text, one per line, each starting with its UTC timestamp.
+ */
 export function logText(
   entries: readonly ShownLogEntry[],
   t: Translate,
@@ -74,7 +81,7 @@ export function logText(
     .join('');
 }
 
-/** Parts of Consul whose lines can be looked at by themselves. */
+/** The Consul subsystems that logs can be filtered by. */
 export const LOG_TOPICS = ['raft', 'serf', 'autopilot'] as const;
 
 /** @see LOG_TOPICS */
@@ -83,24 +90,27 @@ export type LogTopic = (typeof LOG_TOPICS)[number];
 /** Which logger wrote a line, in Consul's own format or its JSON. */
 const LOGGER = /^\S+ \[\w+\] +([\w.]+):|"@module":"([\w.]+)"/;
 
-/** The part of Consul that a line is about; nothing for every other line. */
+/** The Consul subsystem that wrote a line, if it is one of `LOG_TOPICS`. */
 function logTopicOf(text: string): LogTopic | undefined {
   const [, plain, json] = LOGGER.exec(text) ?? [];
   const parts = (plain ?? json)?.split('.') ?? [];
-  // Gossip is serf's, and memberlist is what serf is made of.
+  // Serf is built on memberlist.
   if (parts.includes('memberlist')) return 'serf';
   return LOG_TOPICS.find(topic => parts.includes(topic));
 }
 
-/** Which entries to show; an empty choice is no choice. */
+/** The log filters. An empty filter matches everything. */
 export interface LogSelection {
-  /** Part of a line, of a pod's name or of a container's, or `started` and `ended`; letter case does not count. */
+  /**
+   * Case-insensitive text to find in a line, a pod or container name, or the
+   * notes `started` and `ended`.
+   */
   search: string;
   pods: readonly string[];
   topics: readonly LogTopic[];
 }
 
-/** The entries that match. A gap is shown unless a text is looked for. */
+/** The matching entries. Gaps are kept unless there is a text filter. */
 export function selectLogEntries(
   entries: readonly ShownLogEntry[],
   { search, pods, topics }: LogSelection,
@@ -122,18 +132,21 @@ export function selectLogEntries(
   });
 }
 
-/** As Consul and most others begin a line. */
-const INSTANT = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*)\s+/;
+/** A leading timestamp, as Consul and most other programs write it. */
+const TIMESTAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*)\s+/;
 
-/** A line is on its way to the container's runtime for less than this. */
+/** A line normally reaches the container runtime within this time. */
 const SAME_MS = 100;
 
-/** The text of a line, without an instant at its beginning that says what already stands beside it. */
+/**
+ * A line's text, without its leading timestamp if that matches the time shown
+ * beside it.
+ */
 export function textAfterTime({
   time,
   text,
 }: Pick<LogEntry, 'time' | 'text'>): string {
-  const [start, own] = INSTANT.exec(text) ?? [];
+  const [start, own] = TIMESTAMP.exec(text) ?? [];
   if (!start || !own) return text;
   const apart = Math.abs(Date.parse(own) - Date.parse(time));
   return apart < SAME_MS ? text.slice(start.length) : text;

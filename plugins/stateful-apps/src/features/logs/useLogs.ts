@@ -16,13 +16,13 @@ import { sharedStore } from '../../live/LiveStore';
 
 /** A line, a note, or a gap where lines are missing. */
 export interface ShownLogEntry extends LogEntry {
-  /** Counts up as entries come, so that it tells which are new. */
+  /** Increases in order of arrival. */
   key: number;
-  /** How many lines are missing here; then there is no text. */
+  /** The number of lines dropped here. Such an entry has no text. */
   leftOut?: number;
 }
 
-/** The logs of an app as the browser has them. */
+/** The logs of an app that the browser holds. */
 export interface LogData {
   /** By time, the newest last. */
   entries: ShownLogEntry[];
@@ -30,10 +30,10 @@ export interface LogData {
   nextKey: number;
 }
 
-/** A browser shows this many lines without delay; older ones are let go. */
-const MOST_LINES = 3_000;
+/** A browser renders this many lines without delay. Older lines are dropped. */
+const MAX_LINES = 3_000;
 
-/** The logs with what came, each entry where it belongs by time. */
+/** Inserts new entries in time order. */
 function addLogEntries(
   data: LogData,
   entries: readonly LogEntry[],
@@ -52,12 +52,12 @@ function addLogEntries(
   );
   return {
     ...data,
-    entries: insertLogEntries(data.entries, added).slice(-MOST_LINES),
+    entries: insertLogEntries(data.entries, added).slice(-MAX_LINES),
     nextKey: nextKey + added.length,
   };
 }
 
-/** The logs of one app, as they are and as they grow. */
+/** The live source of one app's logs. */
 function logSource(
   api: StatefulAppsApi,
   ref: AppRef,
@@ -104,7 +104,10 @@ function applyMessage(
   }
 }
 
-/** The logs of an app, live; `previous` are those before the last restart of each container. */
+/**
+ * An app's live logs. `previous` selects the logs from before each container's
+ * last restart.
+ */
 export function useLogs(ref: AppRef, previous: boolean): LiveState<LogData> {
   const api = useApi(statefulAppsApiRef);
   const key = `logs:${previous}:${stringifyAppRef(ref)}`;

@@ -18,7 +18,7 @@ describe('Placement', () => {
     return { container, rows };
   }
 
-  it('lays nodes and zones against the pods and volumes of each identity', async () => {
+  it('shows the pods and volumes of each replica by node and zone', async () => {
     const { container, rows } = await show(view => {
       view.set.apart = {
         verdict: 'kept',
@@ -34,7 +34,7 @@ describe('Placement', () => {
     await expectNoViolations(container);
   });
 
-  it('shows the volume of a pod that is gone, and who shares a node', async () => {
+  it('shows the volume of a missing pod, and pods that share a node', async () => {
     const { container, rows } = await show(view => {
       const [, second, third] = view.identities;
       second.place = view.identities[0].place;

@@ -26,7 +26,7 @@ const usePlacedIdentitiesStyles = makeStyles(
       border: `1px solid ${theme.palette.divider}`,
       borderRadius: theme.shape.borderRadius,
     },
-    // Only the volume is here: the pod is elsewhere, or nowhere.
+    // Only the volume is on this node. The pod is elsewhere or missing.
     away: { borderStyle: 'dashed', color: toneColor('quiet', theme) },
     what: { color: toneColor('quiet', theme) },
     sign: { width: 12, height: 12, flex: 'none' },
@@ -34,7 +34,10 @@ const usePlacedIdentitiesStyles = makeStyles(
   { name: 'StatefulAppsPlacedIdentities' },
 );
 
-/** The identities of one node: a disc for a pod, a cylinder for a volume, and both in words. */
+/**
+ * The replicas on one node: a disc for a pod and a cylinder for a volume, each
+ * with a label.
+ */
 function PlacedIdentities(props: { identities: PlacedIdentity[] }) {
   const classes = usePlacedIdentitiesStyles();
   return (
@@ -78,13 +81,13 @@ const usePlacementStyles = makeStyles(
     },
     icon: { fontSize: '1.25rem', flex: 'none' },
     word: { fontWeight: 700 },
-    // Else a long row of identities would break the names beside it.
+    // Otherwise a long row of replicas would wrap the zone and node names.
     table: { maxWidth: 860, '& td:not(:last-child)': { width: '20%' } },
   }),
   { name: 'StatefulAppsPlaces' },
 );
 
-/** Nodes and zones against identities, and whether one node may take several of them. */
+/** Replicas by node and zone, and whether their spread is enforced. */
 export function Placement({ view }: { view: AppView }) {
   const classes = usePlacementStyles();
   const tones = useToneStyles();

@@ -3,13 +3,13 @@ import { Tone } from '../../model/Fact';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** What one identity has on one node. */
+/** What one replica has on one node. */
 export interface PlacedIdentity {
   name: string;
   hasPod: boolean;
-  /** A volume of it can be used here, and not everywhere. */
+  /** Whether a volume of the replica is pinned to this node or its zone. */
   hasVolume: boolean;
-  /** The same in words. */
+  /** `hasPod` and `hasVolume` as text. */
   what: string;
 }
 
@@ -17,7 +17,7 @@ export interface PlacedIdentity {
 export interface PlacedNode {
   node: string;
   zone: string;
-  /** Why nothing can be relied on there; left out where the node is ready. */
+  /** The node's problem. Omitted if the node is ready. */
   trouble?: string;
   identities: PlacedIdentity[];
 }
@@ -26,14 +26,14 @@ export interface PlacedNode {
 export interface PlacesModel {
   verdict?: { tone: Tone; word: string; sentence: string };
   nodes: PlacedNode[];
-  /** Names of the identities whose pods have no node. */
+  /** Names of the replicas whose pods are not scheduled. */
   notPlaced: string[];
 }
 
 const TONES = { kept: 'good', 'by-chance': 'warn', shared: 'bad' } as const;
 const TROUBLES = { False: 'nodeNotReady', Unknown: 'nodeUnknown' } as const;
 
-/** Nodes or zones outside of which volumes of an identity cannot be used. */
+/** The nodes or zones that a replica's volumes are pinned to. */
 function pinsOf({ volumes }: IdentityView): string[] {
   return volumes.flatMap(({ claim }) => claim?.pinnedTo ?? []);
 }
@@ -54,7 +54,7 @@ function placed(
   return [{ name, hasPod, hasVolume, what: what.join(', ') }];
 }
 
-/** Nodes and zones against identities and the volumes that are pinned to them. */
+/** Groups replicas and their pinned volumes by node and zone. */
 export function placesModel(view: AppView, t: Translate): PlacesModel {
   const { identities, set } = view;
   const nodes = new Map<string, Omit<PlacedNode, 'identities'>>();

@@ -10,24 +10,27 @@ import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Approval } from './useApproval';
 
-/** As much as the backend keeps. */
+/** The backend's limit. */
 const MAX_REASON = 500;
 
-/** What somebody has to give before a plan is carried out. */
+/** The input that the user must give to approve a plan. */
 export interface ConsentDraft {
-  /** Id of the plan whose loss is accepted: that of another one is not. */
+  /**
+   * ID of the plan whose data loss is accepted. The acceptance does not carry
+   * over to another plan.
+   */
   acceptsLossOf?: string;
-  /** The same for a survivor that is stale. */
+  /** ID of the plan whose stale surviving server is accepted. */
   acceptsStaleOf?: string;
-  /** The same for a backup of an app with another owner. */
+  /** ID of the plan whose backup from an app with another owner is accepted. */
   acceptsForeignOf?: string;
   name: string;
   reason: string;
 }
 
-/** Where the loss is accepted, the name typed and a reason given. */
+/** The approval form: accept the data loss, type the name and give a reason. */
 export function Consent(props: {
-  /** Of the form, for the button that submits it. */
+  /** The form's ID, for its submit button. */
   id: string;
   plan: Pick<RepairPlanView, 'id' | 'loss' | 'survivors'>;
   setName: string;
@@ -98,7 +101,7 @@ export function Consent(props: {
 function Acceptance(props: {
   label: string;
   planId: string;
-  /** Id of the plan for which it was ticked. */
+  /** ID of the plan for which the box was ticked. */
   acceptedId?: string;
   onChange: (acceptedId?: string) => void;
 }) {
@@ -130,11 +133,14 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsPlanActions' },
 );
 
-/** What is still missing before it can begin, and the button by which it does. */
+/**
+ * The dialog's footer: the missing input, and the button that starts the
+ * repair.
+ */
 export function PlanActions(props: {
-  /** Of the button that begins. */
+  /** The label of the start button. */
   label: string;
-  /** Id of the form with the consent; left out where nobody can begin it. */
+  /** ID of the approval form. Omitted if the repair cannot be started. */
   form?: string;
   approval: Approval;
   onRenew: () => void;

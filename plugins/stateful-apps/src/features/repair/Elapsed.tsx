@@ -3,7 +3,10 @@ import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { formatAge } from '../../model/format';
 
-/** How long something took, or has taken so far; instants by the backend's clock, in milliseconds. */
+/**
+ * A duration, which keeps counting if `to` is omitted. Times are in
+ * milliseconds on the backend's clock.
+ */
 export function Elapsed({ from, to }: { from: number; to?: number }) {
   const t = useText();
   const ahead = useContext(ServerClock);

@@ -23,7 +23,9 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsGuardEntry' },
 );
 
-/** One thing that has to hold, whether it does, and how to see it. */
+/**
+ * One precheck, with its outcome, evidence and a command to check it manually.
+ */
 export function GuardEntry(props: {
   guard: Omit<RepairModel['guards'][number], 'key'>;
 }) {

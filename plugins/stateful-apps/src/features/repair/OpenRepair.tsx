@@ -31,7 +31,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsRunningRepair' },
 );
 
-/** That a repair runs, since when and by whom, and the way to it. */
+/**
+ * A banner for a running repair: when it started, who approved it, and a link
+ * to its progress.
+ */
 function RunningRepair({ run }: { run: RepairRun }) {
   const classes = useStyles();
   const tones = useToneStyles();
@@ -59,7 +62,10 @@ const RunPanel = lazy(() =>
   import('./RunPanel').then(module => ({ default: module.RunPanel })),
 );
 
-/** The plan or the repair that the address asks for; else that one runs, where one does. */
+/**
+ * The plan or repair that the URL names, and a banner for a running repair that
+ * is not open.
+ */
 export function OpenRepair(props: {
   view: AppView;
   repairs: QueryResult<RepairsView>;

@@ -12,9 +12,9 @@ import { visibleText } from '../../model/text';
 import { runModel } from './model/run';
 import { useOpenRepair } from './useOpenRepair';
 
-const MOST = 5;
+const MAX_ROWS = 5;
 
-/** The last repairs of an app, with the way to the report of each. */
+/** An app's latest finished repairs, each with a link to its report. */
 export function PastRepairs(props: {
   view: AppView;
   repairs: QueryResult<RepairsView>;
@@ -24,7 +24,7 @@ export function PastRepairs(props: {
   const { linkTo } = useOpenRepair(props.view.ref);
   const ended = (value?.repairs ?? [])
     .filter(({ state }) => state !== 'running')
-    .slice(0, MOST);
+    .slice(0, MAX_ROWS);
   if (error && !value) {
     return (
       <Section title={t('repair.past.title')}>

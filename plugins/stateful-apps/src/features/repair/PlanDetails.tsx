@@ -29,10 +29,10 @@ const useStepEntryStyles = makeStyles(
   { name: 'StatefulAppsStepEntry' },
 );
 
-/** One step of a plan; the commands that do it unfold below. */
+/** One step of a plan, with expandable commands. */
 function StepEntry(props: {
   step: RepairModel['steps'][number];
-  /** Whether a person has to do it. */
+  /** Whether the user must run the step manually. */
   isByHand: boolean;
 }) {
   const { number, sentence, commands, expects, isPointOfNoReturn } = props.step;
@@ -81,7 +81,7 @@ const usePlanDetailsStyles = makeStyles(
         gridTemplateRows: 'auto 1fr',
       },
     },
-    // It may be longer than what stands beside it.
+    // The steps can be longer than the column beside them.
     steps: { gridRow: 'span 2' },
     heading: { marginBottom: theme.spacing(0.5), fontWeight: 600 },
     guards: { listStyle: 'none', margin: 0, padding: 0 },
@@ -92,13 +92,13 @@ const usePlanDetailsStyles = makeStyles(
   { name: 'StatefulAppsPlanDetails' },
 );
 
-/** What will be done, what is checked first, and what can be lost. */
+/** A plan's steps, prechecks and possible data loss. */
 export function PlanDetails(props: {
   plan: RepairPlanView;
-  /** Why nobody can start it from here. */
+  /** Why the repair cannot be started from Backstage. */
   off?: string;
   isAnother: boolean;
-  /** Stands below what can be lost. */
+  /** Shown below the possible data loss. */
   children?: ReactNode;
 }) {
   const { plan, off, isAnother, children } = props;

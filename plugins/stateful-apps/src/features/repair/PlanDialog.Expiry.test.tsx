@@ -4,7 +4,7 @@ import { ServerClock } from '../../hooks/useNow';
 import { Expiry } from './PlanDialog';
 
 describe('Expiry', () => {
-  it('gives a plan no longer than it was made for, though the clocks differ', async () => {
+  it('never shows more than the full lifetime of a plan, despite clock skew', async () => {
     const now = Date.now();
     const plan = {
       madeAt: new Date(now).toISOString(),

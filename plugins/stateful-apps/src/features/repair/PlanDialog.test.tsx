@@ -91,7 +91,7 @@ describe('the plan of a repair', () => {
     await expectNoViolations(dialog);
   });
 
-  it('begins once the loss is accepted, the name typed and a reason given', async () => {
+  it('starts once the data loss is accepted, the name typed and a reason given', async () => {
     const { backend, dialog } = await open({
       approve: () => approvedRun(planOf(quorumLostInputs())),
     });
@@ -122,7 +122,7 @@ describe('the plan of a repair', () => {
     ]);
   });
 
-  it('wants old data to be accepted by themselves', async () => {
+  it('requires a separate acceptance of stale data', async () => {
     const highest = { lastTerm: 3, lastIndex: 50, nodeId: 'lost', ordinal: 1 };
     const raft = { highest: { ...highest, at: NOW }, servers: [] };
     const repairPlan = planOf(onEmptyDir({ ...quorumLostInputs(), raft }));
@@ -151,7 +151,7 @@ describe('the plan of a repair', () => {
     ]);
   });
 
-  it('says what the backend refuses, keeps what was typed, and leads to the repair that runs', async () => {
+  it('shows a refusal, keeps the input, and links to the running repair', async () => {
     const message = 'A repair by user:default/bob runs already.';
     const running = approvedRun(planOf(quorumLostInputs()), { id: 'bobs' });
     const { backend, dialog } = await open({
@@ -178,7 +178,7 @@ describe('the plan of a repair', () => {
     await within(panel).findByText(/^Recover from quorum loss:/);
   });
 
-  it('approves the same repair again where no answer came', async () => {
+  it('retries an approval with the same ID if no response arrived', async () => {
     const { backend, dialog } = await open({
       approvalFailure: { status: 502, name: 'Error', message: 'Bad gateway' },
     });
@@ -193,7 +193,7 @@ describe('the plan of a repair', () => {
     expect(second).toEqual(first);
   });
 
-  it('tells when the plan became another one, whose loss is not accepted yet', async () => {
+  it('reports a changed plan, whose data loss must be accepted again', async () => {
     const { backend, dialog } = await open();
     await user.click(within(dialog).getByRole('checkbox'));
     const another = planOf(onEmptyDir(quorumLostInputs()), { id: 'another' });
@@ -213,7 +213,7 @@ describe('the plan of a repair', () => {
     expect(within(dialog).getByRole('checkbox')).not.toBeChecked();
   });
 
-  it('is not carried out once it has expired, until it is made anew', async () => {
+  it('cannot be approved after it expires, until it is refreshed', async () => {
     const { backend, dialog } = await open({
       repairPlan: planOf(quorumLostInputs(), { expiresAt: EARLIER }),
     });
@@ -221,7 +221,7 @@ describe('the plan of a repair', () => {
       await within(dialog).findByText(/The plan has expired/),
     ).toBeVisible();
     expect(approveButton(dialog)).toBeDisabled();
-    // The same plan by its id, with words by which its arrival shows.
+    // The same plan ID with different text, so that the test can see it arrive.
     backend.repairPlan = planOf(onEmptyDir(quorumLostInputs()));
     await backend.streamOpened();
     await act(async () =>
@@ -241,7 +241,7 @@ describe('the plan of a repair', () => {
     expect(await within(dialog).findByText(/Still required/)).toBeVisible();
   });
 
-  it('names the guard that refuses, and asks for nothing then', async () => {
+  it('names the failed precheck, and shows no approval form', async () => {
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { dialog } = await open({ repairPlan: planOf(inputs) });
     expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
@@ -252,7 +252,7 @@ describe('the plan of a repair', () => {
     await expectNoViolations(dialog);
   });
 
-  it('says why nobody can start it from here, and has the commands for a person', async () => {
+  it('says why it cannot be started from Backstage, and shows the manual commands', async () => {
     const off = 'Repairs are off: set statefulApps.repair.enabled.';
     const { dialog } = await open({ repairs: { repairs: [], off } });
     expect(dialog).toHaveTextContent(off);

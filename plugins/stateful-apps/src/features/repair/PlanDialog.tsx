@@ -35,7 +35,7 @@ const useReplicasFieldStyles = makeStyles(
   { name: 'StatefulAppsReplicasField' },
 );
 
-/** The size that is wanted; `undefined` for what is none. */
+/** The target replica count. Reports `undefined` for invalid input. */
 function ReplicasField(props: {
   replicas: number;
   onChange: (replicas: number | undefined) => void;
@@ -77,7 +77,7 @@ const useExpiryStyles = makeStyles(
   { name: 'StatefulAppsExpiry' },
 );
 
-/** For how long a plan is still valid, counting down. */
+/** A countdown until the plan expires. */
 export function Expiry(props: {
   plan: Pick<RepairPlan, 'madeAt' | 'expiresAt'>;
 }) {
@@ -86,7 +86,8 @@ export function Expiry(props: {
   const t = useText();
   const ahead = useContext(ServerClock);
   const left = useNow(now => {
-    // The clocks are compared only roughly, and no plan is of the future.
+    // The clock offset is approximate, so never assume a time before the plan
+    // was made.
     const backendNow = Math.max(now + ahead, Date.parse(madeAt));
     return formatCountdown(Date.parse(expiresAt) - backendNow);
   });
@@ -99,7 +100,7 @@ export function Expiry(props: {
 
 const usePlanDialogStyles = makeStyles(
   theme => ({
-    // Outside of the board, whose font it has.
+    // The dialog renders outside the board, so it does not inherit the font.
     paper: { fontFamily: theme.typography.fontFamily },
     title: {
       display: 'flex',
@@ -114,13 +115,13 @@ const usePlanDialogStyles = makeStyles(
   { name: 'StatefulAppsPlanDialog' },
 );
 
-/** The plan of a repair, and the consent by which it begins. */
+/** A repair's plan and its approval form. */
 export function PlanDialog(props: {
   view: AppView;
   request: RepairRequest;
-  /** Why nobody can start it from here. */
+  /** Why the repair cannot be started from Backstage. */
   off?: string;
-  /** Asks for another plan. */
+  /** Requests another plan. */
   onAsk: (request: RepairRequest) => void;
   onApproved: (run: RepairRun) => void;
   onClose: () => void;
@@ -133,13 +134,13 @@ export function PlanDialog(props: {
   const { value: backups } = useBackups(view, request.repair === 'restore');
   const off = props.off ?? backups?.denied.restore;
   const answer = useRepairPlan(view, request);
-  const read = useDisplayedPlan(request, answer.value);
-  const approval = useApproval(view, request, read, props.onApproved);
+  const displayed = useDisplayedPlan(request, answer.value);
+  const approval = useApproval(view, request, displayed, props.onApproved);
   const { linkTo } = useOpenRepair(ref);
   const running = approval.error && conflictingRepairId(approval.error);
-  const { plan } = read;
-  const [isAsked, setIsAsked] = useState(true);
-  const canBegin = plan && !plan.refusedBy && off === undefined && isAsked;
+  const { plan } = displayed;
+  const [isInputValid, setInputValid] = useState(true);
+  const canStart = plan && !plan.refusedBy && off === undefined && isInputValid;
   const name = repairName(request, ref, t);
   return (
     <Dialog
@@ -159,14 +160,14 @@ export function PlanDialog(props: {
             {t('board.subtitle', { ...ref })}
           </span>
         </div>
-        {canBegin && !approval.isExpired && <Expiry plan={plan} />}
+        {canStart && !approval.isExpired && <Expiry plan={plan} />}
       </DialogTitle>
       <DialogContent dividers>
         {request.repair === 'scale' && (
           <ReplicasField
             replicas={request.replicas}
             onChange={replicas => {
-              setIsAsked(replicas !== undefined);
+              setInputValid(replicas !== undefined);
               if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
             }}
           />
@@ -176,8 +177,8 @@ export function PlanDialog(props: {
         )}
         <AsyncContent answer={{ ...answer, value: plan }} of="repair">
           {shown => (
-            <PlanDetails plan={shown} off={off} isAnother={read.isAnother}>
-              {canBegin && (
+            <PlanDetails plan={shown} off={off} isAnother={displayed.isAnother}>
+              {canStart && (
                 <Consent
                   id={`${id}-consent`}
                   plan={shown}
@@ -203,9 +204,9 @@ export function PlanDialog(props: {
       </DialogContent>
       <PlanActions
         label={name}
-        form={canBegin ? `${id}-consent` : undefined}
+        form={canStart ? `${id}-consent` : undefined}
         approval={approval}
-        onRenew={read.renew}
+        onRenew={displayed.renew}
         onClose={onClose}
       />
     </Dialog>

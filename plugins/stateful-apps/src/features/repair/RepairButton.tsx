@@ -11,8 +11,8 @@ import { useOpenRepair } from './useOpenRepair';
 import { useRepairPlan } from './usePlan';
 import { runningRepair } from './useRepairs';
 
-/** What a plan can be made for, or can say what keeps it from being made. */
-const REPAIRED = ['QuorumLost', 'QuorumAway', 'AllLost'];
+/** Reasons that have a quorum repair plan, even if its prechecks block it. */
+const REPAIRABLE_REASONS = ['QuorumLost', 'QuorumAway', 'AllLost'];
 const QUORUM: RepairRequest = { repair: 'quorum' };
 
 const useStyles = makeStyles(
@@ -26,11 +26,13 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsRepairButton' },
 );
 
-/** Names the repair of a lost quorum, and opens its plan; not while one runs. */
+/**
+ * Names the quorum repair and opens its plan. Hidden while a repair is running.
+ */
 export function RepairButton(props: { view: AppView; repairs?: RepairsView }) {
   const { view, repairs } = props;
   if (runningRepair(repairs)) return null;
-  if (!REPAIRED.includes(view.verdict.reason)) return null;
+  if (!REPAIRABLE_REASONS.includes(view.verdict.reason)) return null;
   return <NamedButton view={view} />;
 }
 

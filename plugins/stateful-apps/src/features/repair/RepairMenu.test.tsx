@@ -36,7 +36,7 @@ const plan: RepairPlanView = {
   untouched: [],
 };
 
-describe('what can be done to an app and to its identities', () => {
+describe('RepairMenu', () => {
   const server = setupServer();
   registerMswTestHooks(server);
   const user = userEvent.setup();
@@ -59,7 +59,7 @@ describe('what can be done to an app and to its identities', () => {
     return { backend, dialog, names };
   }
 
-  it('restarts one pod, by keyboard alone; where nothing can be lost no loss is accepted', async () => {
+  it('restarts one pod by keyboard alone, without accepting data loss if there is none', async () => {
     const { backend, dialog, names } = await choose(
       'Actions for consul-1',
       'Delete pod consul-1 to restart it',
@@ -90,7 +90,7 @@ describe('what can be done to an app and to its identities', () => {
     );
   });
 
-  it('has the command by which a person can see what was checked', async () => {
+  it('shows the command to run a precheck manually', async () => {
     const { dialog } = await choose(
       'Actions for consul-1',
       'Delete pod consul-1 to restart it',
@@ -101,7 +101,7 @@ describe('what can be done to an app and to its identities', () => {
     expect(dialog).toHaveTextContent('consul operator raft list-peers');
   });
 
-  it('asks how many replicas are wanted, and shows the plan for each number', async () => {
+  it('asks for the replica count, and shows the plan for each count', async () => {
     const { backend, dialog, names } = await choose(
       'Actions for consul',
       'Scale the StatefulSet',
@@ -127,7 +127,7 @@ describe('what can be done to an app and to its identities', () => {
     await expectNoViolations(dialog);
     const begin = { name: 'Scale the StatefulSet' };
     expect(within(dialog).getByRole('button', begin)).toBeVisible();
-    // What stands in the field is not what the plan below is for.
+    // The field is now invalid, so it no longer matches the plan below it.
     await user.type(size, '000');
     expect(size).toBeInvalid();
     expect(within(dialog).queryByRole('button', begin)).toBeNull();

@@ -11,7 +11,7 @@ import { useText } from '../../hooks/useText';
 import { repairName } from './model/repairName';
 import { useOpenRepair } from './useOpenRepair';
 
-/** What can be asked for of the app whose board this is. */
+/** The operations that are offered for the current app. */
 export const RepairOffers = createContext<{
   app?: AppRef;
   requests: readonly RepairRequest[];
@@ -30,7 +30,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsRepairMenu' },
 );
 
-/** What can be done to one identity or, without an ordinal, to the app; each opens its plan. */
+/**
+ * The operations on one replica or, without an ordinal, on the app. Each opens
+ * its plan.
+ */
 export function RepairMenu(props: { name: string; ordinal?: number }) {
   const { app, requests } = useContext(RepairOffers);
   const offered = requests.filter(

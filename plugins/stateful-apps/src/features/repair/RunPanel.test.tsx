@@ -18,7 +18,7 @@ import { EntityStateful } from '../entity/EntityStateful';
 const AT = '2026-11-22T10:02:21Z';
 const plan = planRepair(quorumLostInputs())!;
 
-/** At its second step. */
+/** A repair at its second step. */
 function running(): RepairRun {
   const run = approvedRun(plan, { approvedAt: AT, why: 'consul-1 is asked' });
   run.steps[0] = {
@@ -49,7 +49,7 @@ describe('a repair that was approved', () => {
 
   const findPanel = () => screen.findByRole('region', { name: 'Repair' });
 
-  it('is told to those who did not start it, with the way to its steps', async () => {
+  it('is announced to other users, with a link to its progress', async () => {
     show(running());
     const link = await screen.findByRole('link', { name: 'View progress' });
     expect(link.parentElement).toHaveTextContent(
@@ -92,7 +92,7 @@ describe('a repair that was approved', () => {
     ).toHaveLength(steps.length - 2);
   });
 
-  it('takes the place of what would be asked of a person', async () => {
+  it('replaces the manual next step', async () => {
     const view = consulQuorumLost();
     view.verdict.next = { sentence: 'Save the data of consul-0.' };
     show(running(), undefined, view);
@@ -102,7 +102,7 @@ describe('a repair that was approved', () => {
     expect(screen.queryByText(/Save the data of consul-0/)).toBeNull();
   });
 
-  it('leaves what is asked of a person where it changes something else', async () => {
+  it('keeps the manual next step if it is not a quorum repair', async () => {
     const view = consulQuorumLost();
     view.verdict.next = { sentence: 'Correct the image of consul-1.' };
     const request = { repair: 'restart-pod' as const, ordinal: 1 };
@@ -112,7 +112,7 @@ describe('a repair that was approved', () => {
     expect(screen.queryByText('A repair is in progress.')).toBeNull();
   });
 
-  it('is ended before its next step, and then has a report', async () => {
+  it('can be cancelled before its next step, and then has a report', async () => {
     const run = running();
     const backend = show(run, '/?repair=run-1');
     const panel = await findPanel();
@@ -142,7 +142,7 @@ describe('a repair that was approved', () => {
     await expectNoViolations(panel);
   });
 
-  it('cannot be ended any more after the point of no return', async () => {
+  it('cannot be cancelled after the point of no return', async () => {
     const run = running();
     const point = plan.steps.findIndex(step => step.isPointOfNoReturn);
     run.steps[point].startedAt = AT;
@@ -154,7 +154,7 @@ describe('a repair that was approved', () => {
     expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
   });
 
-  it('keeps what is known while the backend does not answer', async () => {
+  it('keeps its last state while the backend does not respond', async () => {
     const backend = show(running(), '/?repair=run-1');
     const panel = await findPanel();
     await within(panel).findByText(/^Recover from quorum loss:/);
@@ -165,7 +165,7 @@ describe('a repair that was approved', () => {
     expect(panel).toHaveTextContent('done, took 3 s');
   });
 
-  it('stands in a list once it is over', async () => {
+  it('is listed once it has finished', async () => {
     show(
       { ...running(), state: 'done', why: 'All 3 servers vote.' },
       '/?tab=history',
@@ -183,7 +183,7 @@ describe('a repair that was approved', () => {
     expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
   });
 
-  it('does not say that it was verified where that is left to a person', async () => {
+  it('does not claim to be verified if the user must verify it', async () => {
     const run = running();
     run.steps[1] = { ...run.steps[1], endedAt: AT, outcome: 'unfinished' };
     const why = 'Not verified, as no repairToken is set.';
@@ -194,7 +194,7 @@ describe('a repair that was approved', () => {
     expect(panel).toHaveTextContent('not finished, took');
   });
 
-  it('says of a step that was cut short for how long it was tried', async () => {
+  it('shows how long an interrupted step ran', async () => {
     const endedAt = '2026-11-22T10:02:54Z';
     show(
       { ...running(), state: 'stopped', why: 'It was cancelled.', endedAt },
@@ -208,7 +208,7 @@ describe('a repair that was approved', () => {
     );
   });
 
-  it('gives the data that it saved to those who may have them', async () => {
+  it('offers its backup to users who may download it', async () => {
     const ended: RepairRun = { ...running(), state: 'done' };
     const backend = show(ended, '/?repair=run-1');
     const name = 'consul-0-data.tar.gz';
@@ -230,7 +230,7 @@ describe('a repair that was approved', () => {
     jest.restoreAllMocks();
   });
 
-  it('says why somebody cannot have the data that it saved', async () => {
+  it('says why a user cannot download its backup', async () => {
     const ended: RepairRun = { ...running(), state: 'done' };
     const backend = show(ended, '/?repair=run-1');
     const backups = [{ name: 'consul-0.snap', bytes: 9, sha256: 'a' }];
@@ -239,7 +239,7 @@ describe('a repair that was approved', () => {
     expect(screen.queryByRole('button', { name: /^Download/ })).toBeNull();
   });
 
-  it('is not held for absent where the list cannot be loaded', async () => {
+  it('is not assumed absent if the list cannot be loaded', async () => {
     const backend = new FakeBackend([consulView(3)]);
     const message = 'the database is locked';
     backend.repairsFailure = { status: 500, name: 'Error', message };

@@ -23,7 +23,7 @@ const useCancelButtonStyles = makeStyles(
   { name: 'StatefulAppsCancelButton' },
 );
 
-/** Has a repair end where nothing is half done. */
+/** Cancels a repair before its next step. */
 function CancelButton({ run }: { run: RepairRun }) {
   const { ref, id } = run;
   const classes = useCancelButtonStyles();
@@ -89,7 +89,7 @@ const useRunPanelStyles = makeStyles(
   { name: 'StatefulAppsRunPanel' },
 );
 
-/** One repair above the board, which changes under it. */
+/** The progress of one repair, shown above the live board. */
 export function RunPanel(props: {
   app: AppRef;
   id: string;
@@ -100,10 +100,11 @@ export function RunPanel(props: {
   const titleId = useId();
   const title = useRef<HTMLHeadingElement>(null);
   const state = useRepairRun(props.app, props.id);
-  // Who opened it, or came by its address, goes on reading here.
+  // Move the focus to the panel, whether it was opened by a click or by its
+  // URL.
   useEffect(() => {
     title.current?.focus({ preventScroll: true });
-    // With the verdict above it and the board below.
+    // Scroll to the whole app, to keep the status and the board in view.
     title.current?.closest('article')?.scrollIntoView?.();
   }, []);
   const run = 'data' in state ? state.data : undefined;

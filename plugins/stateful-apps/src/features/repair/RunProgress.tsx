@@ -31,7 +31,7 @@ const useRunReportStyles = makeStyles(
   { name: 'StatefulAppsRunReport' },
 );
 
-/** The report of a repair: to read, to copy and to save. */
+/** A repair's report, with buttons to copy and save it. */
 function RunReport({ run }: { run: RepairRun }) {
   const classes = useRunReportStyles();
   const t = useText();
@@ -58,7 +58,7 @@ function RunReport({ run }: { run: RepairRun }) {
       >
         <MarkdownContent
           className={classes.report}
-          // Its headings stand below that of the repair.
+          // Shifts the report's headings below the panel's heading.
           content={report.replace(/^(?=#)/gm, '##')}
         />
       </Collapsible>
@@ -97,7 +97,10 @@ const useRunProgressStyles = makeStyles(
   { name: 'StatefulAppsRunProgress' },
 );
 
-/** How far a repair is, step by step; once it is over, how it ended and its report. */
+/**
+ * A repair's progress by step. Once it has finished, also its result and
+ * report.
+ */
 export function RunProgress({ run }: { run: RepairRun }) {
   const classes = useRunProgressStyles();
   const tones = useToneStyles();
@@ -114,7 +117,7 @@ export function RunProgress({ run }: { run: RepairRun }) {
       <div className={classes.state}>
         <ToneIcon tone={tone} className={`${classes.icon} ${tones[tone]}`} />
         <div>
-          {/* Read out once a step, not each second. */}
+          {/* The elapsed time is outside the live region, so that it is not announced every second. */}
           <span role="status">
             {name}:{' '}
             <span className={`${classes.word} ${tones[tone]}`}>{word}.</span>{' '}

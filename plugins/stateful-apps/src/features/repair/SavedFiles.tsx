@@ -30,17 +30,20 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSavedFiles' },
 );
 
-/** The data that a repair saved first, for those who may have them. */
+/**
+ * The files that a repair backed up, as downloads if the user has the
+ * permission.
+ */
 export function SavedFiles({ run }: { run: RepairRun }) {
   const { ref, id } = run;
   const classes = useStyles();
   const t = useText();
   const api = useApi(statefulAppsApiRef);
-  const ask = useCallback(
+  const load = useCallback(
     (from: StatefulAppsApi, app: AppRef) => from.getRepairBackups(app, id),
     [id],
   );
-  const answer = useAppQuery(ref, id, ask);
+  const answer = useAppQuery(ref, id, load);
   const [{ error = answer.error, loading }, download] = useAsyncFn(
     async (name: string) =>
       saveFile(name, await api.readRepairBackup(ref, id, name)),

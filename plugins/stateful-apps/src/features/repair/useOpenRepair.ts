@@ -8,11 +8,11 @@ import { useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { repairQuery } from '../../api/repairQuery';
 
-/** What is open of an app's repairs: the plan of one that is asked for, or one that was approved. */
+/** What the page has open: the plan for a request, or an approved repair. */
 type OpenRepair = { request: RepairRequest } | { id: string };
 
-/** What each kind of repair has to know beside its kind. */
-const ABOUT: Record<
+/** The parameter that each kind of repair requires. */
+const PARAMETER_OF: Record<
   Exclude<RepairKind, 'restore'>,
   'ordinal' | 'replicas' | 'nodeId' | 'member' | undefined
 > = {
@@ -28,8 +28,8 @@ const ABOUT: Record<
   scale: 'replicas',
   'roll-back': undefined,
 };
-const KINDS = new Map(Object.entries(ABOUT));
-const OURS = [
+const KINDS = new Map(Object.entries(PARAMETER_OF));
+const REPAIR_PARAMETERS = [
   'app',
   'repair',
   'ordinal',
@@ -43,8 +43,8 @@ const OURS = [
 ];
 
 /**
- * What an address says is open of an app's repairs. A plan is named as in the
- * API: `?repair=restart-pod&ordinal=1`. What is not known there is refused by it.
+ * Reads the open plan or repair from the URL. Plans use the API's parameters:
+ * `?repair=restart-pod&ordinal=1`. The backend validates the values.
  */
 export function readOpenRepair(
   parameters: URLSearchParams,
@@ -55,14 +55,14 @@ export function readOpenRepair(
   if (!repair || (parameters.get('app') ?? id) !== id) return undefined;
   if (repair === 'restore') return { request: readRestore(parameters) };
   if (!KINDS.has(repair)) return { id: repair };
-  const about = KINDS.get(repair);
-  if (!about) return { request: { repair } as RepairRequest };
-  const value = parameters.get(about) ?? '';
-  const isCount = about === 'ordinal' || about === 'replicas';
+  const parameter = KINDS.get(repair);
+  if (!parameter) return { request: { repair } as RepairRequest };
+  const value = parameters.get(parameter) ?? '';
+  const isCount = parameter === 'ordinal' || parameter === 'replicas';
   return {
     request: {
       repair,
-      [about]: isCount ? parseInt(value, 10) : value,
+      [parameter]: isCount ? parseInt(value, 10) : value,
     } as RepairRequest,
   };
 }
@@ -79,7 +79,7 @@ function readRestore(parameters: URLSearchParams): RepairRequest {
   };
 }
 
-/** An address with something else open of an app's repairs, or nothing. */
+/** The query parameters with another plan or repair open, or with none. */
 export function writeOpenRepair(
   parameters: URLSearchParams,
   app: AppRef,
@@ -88,7 +88,7 @@ export function writeOpenRepair(
   const next = new URLSearchParams(parameters);
   const id = stringifyAppRef(app);
   const addressed = parameters.get('app');
-  for (const name of OURS) next.delete(name);
+  for (const name of REPAIR_PARAMETERS) next.delete(name);
   // `tab` and `pod` belong to the app that `app` names.
   if (addressed && addressed !== id) {
     next.delete('tab');
@@ -106,11 +106,14 @@ export function writeOpenRepair(
   return next;
 }
 
-/** What is open of an app's repairs. It stands in the address, so that it can be sent to somebody else. */
+/**
+ * The open plan or repair of an app. It is kept in the URL, so that it can be
+ * shared.
+ */
 export function useOpenRepair(app: AppRef): {
   open?: OpenRepair;
   show(open: OpenRepair | undefined): void;
-  /** The address that shows something. */
+  /** The URL that opens a plan or repair. */
   linkTo(open: OpenRepair): string;
 } {
   const [parameters, setParameters] = useSearchParams();
@@ -123,7 +126,8 @@ export function useOpenRepair(app: AppRef): {
     open,
     show: next =>
       setParameters(before => writeOpenRepair(before, app, next), {
-        // One step back leads to the board, whatever was open in between.
+        // Back always returns to the board, however many plans were open in
+        // between.
         replace: open !== undefined,
       }),
     linkTo: next => `?${writeOpenRepair(parameters, app, next)}`,

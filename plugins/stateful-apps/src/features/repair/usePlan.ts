@@ -8,17 +8,24 @@ import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 import { useNow } from '../../hooks/useNow';
 
-/** The plan that somebody reads while it is made again and again. */
+/**
+ * The plan that the user is reading while it is refreshed in the background.
+ */
 export interface DisplayedPlan {
-  /** The newest; valid as long as when this plan was first shown. */
+  /** The latest plan, with the expiry time from when it was first shown. */
   plan?: RepairPlanView;
-  /** Whether it took the place of one that could have been approved. */
+  /**
+   * Whether the plan replaced a different plan that could have been approved.
+   */
   isAnother: boolean;
-  /** Takes the newest with a validity of its own. */
+  /** Adopts the latest plan's expiry time. */
   renew(): void;
 }
 
-/** Keeps in mind which plan the reader has seen first, and whether another one took its place. */
+/**
+ * Remembers which plan the user saw first, and whether a different plan
+ * replaced it.
+ */
 export function useDisplayedPlan(
   request: RepairRequest,
   newest: RepairPlanView | undefined,
@@ -45,22 +52,25 @@ export function useDisplayedPlan(
   };
 }
 
-const AGAIN_MS = 10_000;
+const REFRESH_MS = 10_000;
 
-/** What would be done to repair an app; made again as time passes, since some guards wait for it. */
+/**
+ * The plan for a repair. It is refreshed periodically, because some prechecks
+ * depend on elapsed time.
+ */
 export function useRepairPlan(
   { ref, revision }: AppView,
   request: RepairRequest,
 ): QueryResult<RepairPlanView> {
-  const turn = useNow(now => Math.floor(now / AGAIN_MS));
-  const ask = useCallback(
+  const turn = useNow(now => Math.floor(now / REFRESH_MS));
+  const load = useCallback(
     async (api: StatefulAppsApi, app: AppView['ref']) => ({
       request,
       plan: await api.getRepairPlan(app, request),
     }),
     [request],
   );
-  const { value, ...answer } = useAppQuery(ref, `${revision} ${turn}`, ask);
+  const { value, ...answer } = useAppQuery(ref, `${revision} ${turn}`, load);
   // The plan of another request says nothing about this one.
   return value?.request === request ? { ...answer, value: value.plan } : answer;
 }

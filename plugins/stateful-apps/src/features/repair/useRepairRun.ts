@@ -12,10 +12,10 @@ import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
 
 const RUNNING_MS = 1_000;
-/** One that has ended stays as it is; a page is not open for longer. */
+/** A finished repair does not change, so polling effectively stops. */
 const ENDED_MS = 24 * 60 * 60_000;
 
-/** One repair, asked for each second while it runs. */
+/** One repair, polled every second while it runs. */
 function repairSource(
   api: StatefulAppsApi,
   ref: AppRef,

@@ -21,13 +21,13 @@ describe('useRepairs', () => {
     jest.useRealTimers();
   });
 
-  it('sees a repair end that another replica of the backend carries out', async () => {
+  it('notices the end of a repair that another backend replica runs', async () => {
     const run = approvedRun(planRepair(quorumLostInputs())!);
     let state: RepairRun['state'] = 'running';
     const getRepairs = jest.fn(
       async (): Promise<RepairsView> => ({ repairs: [{ ...run, state }] }),
     );
-    // The replica that is asked raises no number of a timeline.
+    // The queried backend replica never advances the timeline counter.
     const view = consulView(3);
     const wrapper = withApi({ getRepairs });
     const { result } = renderHook(() => useRepairs(view), { wrapper });

@@ -9,13 +9,13 @@ import { CreateOptionsGate } from './CreateOptionsGate';
 import { NamespaceInput } from './NamespaceInput';
 import { Place } from './values';
 
-/** A choice of one field with its words. */
+/** The options and help text of a select. */
 interface SelectModel {
   choices: Array<{ value: string; label: string }>;
   help: string;
 }
 
-/** What the two selects of a place offer, and what the present choice means. */
+/** The options and help text of the cluster and namespace selects. */
 export function placeFields(
   clusters: ClusterChoice[],
   place: Place,
@@ -26,7 +26,7 @@ export function placeFields(
   const namespace = namespaces.find(({ name }) => name === place.namespace);
   return {
     cluster: {
-      choices: withPresent(
+      choices: withCurrent(
         clusters.map(({ name, title }) => ({
           value: name,
           label: visibleText(title ? `${title} (${name})` : name),
@@ -37,7 +37,7 @@ export function placeFields(
       help: cluster ? nodesHelp(cluster, t) : t('create.place.clusterHelp'),
     },
     namespace: {
-      choices: withPresent(
+      choices: withCurrent(
         namespaces.map(({ name, exists }) => ({
           value: name,
           label:
@@ -68,23 +68,23 @@ function namespaceHelp(
   return t('create.place.namespaceHelp');
 }
 
-/** What was chosen before stays in sight where it is no longer offered. */
-function withPresent(
+/** Keeps the current value visible if it is no longer offered. */
+function withCurrent(
   choices: SelectModel['choices'],
-  present: string | undefined,
+  current: string | undefined,
   t: Translate,
 ): SelectModel['choices'] {
-  if (!present || choices.some(({ value }) => value === present)) {
+  if (!current || choices.some(({ value }) => value === current)) {
     return choices;
   }
-  const name = visibleText(present);
+  const name = visibleText(current);
   return [
     ...choices,
-    { value: present, label: t('create.place.gone', { name }) },
+    { value: current, label: t('create.place.gone', { name }) },
   ];
 }
 
-/** The cluster and the namespace in which the reader may create an app. */
+/** Picks a cluster and namespace in which the user may create an app. */
 export function ClusterNamespacePicker(
   props: FieldExtensionComponentProps<Place>,
 ) {
@@ -104,7 +104,7 @@ function PlaceSelects(
   const { cluster, namespace } = formData;
   const choice = clusters.find(({ name }) => name === cluster);
 
-  // Where there is one choice only, nobody is asked for it.
+  // Preselect the obvious choice, if there is one.
   useEffect(() => {
     const onlyCluster = clusters.length === 1 ? clusters[0].name : undefined;
     const chosen = cluster ?? onlyCluster;

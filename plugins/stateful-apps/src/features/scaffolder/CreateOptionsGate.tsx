@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
 
-/** Where the reader may create apps; asked once for each field that is shown. */
+/** Where the user may create apps. Loaded once per mounted field. */
 function useCreateOptions(): {
   value?: CreateOptionsView;
   error?: Error;
@@ -25,7 +25,10 @@ function useCreateOptions(): {
   return useAsyncRetry(() => api.getCreateOptions(), [api]);
 }
 
-/** Shows a field once it is known where apps may be created, and until then why not. */
+/**
+ * Renders a field once the available clusters have loaded. Otherwise renders
+ * the loading, error or empty state.
+ */
 export function CreateOptionsGate(props: {
   children: (clusters: ClusterChoice[]) => ReactNode;
 }) {
@@ -41,7 +44,7 @@ export function CreateOptionsGate(props: {
       </div>
     );
   }
-  const again = (
+  const retryButton = (
     <Button variant="outlined" color="primary" onClick={retry}>
       {t('failed.retry')}
     </Button>
@@ -58,7 +61,7 @@ export function CreateOptionsGate(props: {
         <Typography variant="body2" color="textSecondary" paragraph>
           {t('failed.details')}: {visibleText(failure.details)}
         </Typography>
-        {again}
+        {retryButton}
       </StateMessage>
     );
   }
@@ -72,7 +75,7 @@ export function CreateOptionsGate(props: {
         <Typography paragraph>
           {value?.message ? visibleText(value.message) : t('create.nowhere')}
         </Typography>
-        {again}
+        {retryButton}
       </StateMessage>
     );
   }

@@ -3,7 +3,7 @@ import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { InlinePages } from './IdentityPagesPicker';
 
-it('shows the page of an identity that there is no more, to be taken away', async () => {
+it('shows the page of a removed replica, so that it can be cleared', async () => {
   const onChange = jest.fn();
   renderInTestApp(
     <InlinePages

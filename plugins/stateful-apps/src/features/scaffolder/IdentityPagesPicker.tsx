@@ -10,10 +10,10 @@ import { useText } from '../../hooks/useText';
 import { readPath } from './readPath';
 import { PagesOptions, PagesValue } from './values';
 
-/** More would make the form endless; the others get generated pages. */
+/** Keeps the form short. Further replicas get generated pages. */
 const MAX_SHOWN = 10;
 
-/** One text for the page of each identity. */
+/** One HTML field per replica. */
 export function InlinePages(props: {
   id: string;
   replicas: number;
@@ -24,7 +24,8 @@ export function InlinePages(props: {
   const t = useText();
   const count = Math.max(1, Math.min(replicas, MAX_SHOWN));
   const ordinals = Array.from({ length: count }, (_, ordinal) => `${ordinal}`);
-  // Written for more identities than there are by now: it has to be seen to be taken away.
+  // Pages beyond the current replica count stay visible, so that the user can
+  // clear them.
   const beyond = Object.keys(pages).filter(it => !ordinals.includes(it));
   return (
     <>
@@ -96,7 +97,7 @@ function RepositoryFields(props: {
 
 const SOURCES = ['generated', 'inline', 'git'] as const;
 
-/** What each identity of a web app shall serve. */
+/** Picks the page that each replica of a web app serves. */
 export function IdentityPagesPicker(
   props: FieldExtensionComponentProps<PagesValue, PagesOptions>,
 ) {
@@ -105,11 +106,11 @@ export function IdentityPagesPicker(
   const { source, pages = {}, repository, ref } = formData ?? {};
   const path = uiSchema['ui:options']?.replicasField ?? 'replicas';
   const replicas = Number(readPath(formContext?.formData, path) ?? 1);
-  // One arrow key leaves a choice: what was typed there is kept for its return.
-  const left = useRef<Partial<Record<string, PagesValue>>>({});
+  // A single arrow key switches the source, so keep each source's input.
+  const drafts = useRef<Partial<Record<string, PagesValue>>>({});
   const choose = (next: string) => {
-    if (formData?.source) left.current[formData.source] = formData;
-    onChange(left.current[next] ?? { source: next as PagesValue['source'] });
+    if (formData?.source) drafts.current[formData.source] = formData;
+    onChange(drafts.current[next] ?? { source: next as PagesValue['source'] });
   };
 
   useEffect(() => {

@@ -37,7 +37,7 @@ const usePreflightFindingsStyles = makeStyles(
   { name: 'StatefulAppsPreflightFindings' },
 );
 
-/** Every finding with its sign, its word, and what to do about it. */
+/** Every finding with its icon, level and fix. */
 function PreflightFindings(props: { findings: PreflightFinding[] }) {
   const t = useText();
   const classes = usePreflightFindingsStyles();
@@ -66,7 +66,7 @@ function PreflightFindings(props: { findings: PreflightFinding[] }) {
   );
 }
 
-/** What looking at the cluster has shown, in one message with all findings. */
+/** The result of the preflight checks, with all findings. */
 export function PreflightResult({ state }: { state: PreflightState }) {
   const t = useText();
   if (state.status === 'running') {
@@ -151,14 +151,14 @@ const usePreflightReviewStyles = makeStyles(
   { name: 'StatefulAppsPreflightReview' },
 );
 
-/** Whether what the form asks for can be created, before anything is written. */
+/** Checks whether the form's app can be created, before anything is written. */
 export function PreflightReview(
   props: FieldExtensionComponentProps<PreflightValue, PreflightOptions>,
 ) {
   const { formContext, formData, onChange, uiSchema, name } = props;
   const t = useText();
   const classes = usePreflightReviewStyles();
-  // Its own answer is no part of what is asked.
+  // Exclude this field's own value, which would retrigger the checks.
   const { [name]: _own, ...data } = formContext?.formData ?? {};
   const { action, input, unless } = uiSchema['ui:options'] ?? {};
   const { state, again } = usePreflight({ action, input, unless }, data);

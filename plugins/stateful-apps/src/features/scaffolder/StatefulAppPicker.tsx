@@ -16,25 +16,28 @@ import { useText } from '../../hooks/useText';
 import { stateAppearance } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
 
-/** As many as the backend gives at once; whoever looks for one that is ill finds it among the first. */
-const MOST = 200;
+/**
+ * The backend's maximum page size. Unhealthy apps sort first, so they are on
+ * this page.
+ */
+const MAX_APPS = 200;
 
 function useKnownApps(kind?: AppKindName) {
   const api = useApi(statefulAppsApiRef);
   const [found, setFound] = useState<{ list?: AppListView; error?: Error }>({});
   useEffect(() => {
-    const gone = new AbortController();
+    const controller = new AbortController();
     setFound({});
-    listKnownApps(api, { kind, limit: MOST }, gone.signal).then(
+    listKnownApps(api, { kind, limit: MAX_APPS }, controller.signal).then(
       list => setFound({ list }),
-      error => gone.signal.aborted || setFound({ error }),
+      error => controller.signal.aborted || setFound({ error }),
     );
-    return () => gone.abort();
+    return () => controller.abort();
   }, [api, kind]);
   return found;
 }
 
-/** One of the apps that the reader may see, the worst first. */
+/** Picks one of the apps that the user may see, listed worst first. */
 export function StatefulAppPicker(
   props: FieldExtensionComponentProps<Partial<AppRef>, { kind?: AppKindName }>,
 ) {
@@ -54,7 +57,7 @@ export function StatefulAppPicker(
     <ChoiceSelect
       id={`${idSchema.$id}_app`}
       label={t('create.app.title')}
-      // What is not offered cannot be shown as chosen.
+      // A select cannot show a value that is not among its options.
       value={chosen && id}
       choices={items.map(item => ({
         value: item.id,

@@ -20,7 +20,7 @@ import { readPath } from './readPath';
 import { StorageChoice, storageChoices, storageKey } from './storageChoices';
 import { StorageOptions, StorageValue } from './values';
 
-/** How large each claim is, and who may use it at once. */
+/** The size and access mode of each PVC. */
 export function ClaimFields(props: {
   id: string;
   value: StorageValue;
@@ -71,7 +71,7 @@ export function ClaimFields(props: {
 
 const ALL_TYPES = ['claim', 'emptyDir', 'none'] as const;
 
-/** The ways to keep data in one cluster. */
+/** The storage options of one cluster. */
 export function StorageFields(
   props: FieldExtensionComponentProps<StorageValue, StorageOptions> & {
     cluster: ClusterChoice;
@@ -143,7 +143,10 @@ export function StorageFields(
   );
 }
 
-/** Where the data of each identity shall lie, with what each way means for them. */
+/**
+ * Picks where each replica stores its data, and explains each option's
+ * durability.
+ */
 export function StorageClassPicker(
   props: FieldExtensionComponentProps<StorageValue, StorageOptions>,
 ) {

@@ -3,7 +3,7 @@ import { appSchema } from './schemas';
 import { StatefulAppPicker } from './StatefulAppPicker';
 import { validateApp } from './validate';
 
-/** StatefulAppPicker with its rules. */
+/** StatefulAppPicker with its validation and schema. */
 export const appField = createFormField({
   name: 'StatefulAppPicker',
   component: StatefulAppPicker,

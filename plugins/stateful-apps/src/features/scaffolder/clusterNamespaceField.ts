@@ -3,7 +3,7 @@ import { ClusterNamespacePicker } from './ClusterNamespacePicker';
 import { placeSchema } from './schemas';
 import { validatePlace } from './validate';
 
-/** ClusterNamespacePicker with its rules. */
+/** ClusterNamespacePicker with its validation and schema. */
 export const clusterNamespaceField = createFormField({
   name: 'ClusterNamespacePicker',
   component: ClusterNamespacePicker,

@@ -2,7 +2,7 @@ import { statefulAppsAppCreatePermission } from '@stateful-apps/backstage-plugin
 import { failureModel } from '../../model/failureModel';
 import { Translate } from '../../translations/Translate';
 
-/** What an error means to a person who is about to create an app. */
+/** Explains an API error to a user who is creating an app. */
 export function createFailure(
   error: Error,
   t: Translate,

@@ -52,7 +52,7 @@ const bare: ClusterChoice = {
   storageClasses: [],
 };
 
-describe('the fields by which apps are created', () => {
+describe('the scaffolder fields', () => {
   const server = setupServer();
   registerMswTestHooks(server);
 
@@ -109,7 +109,7 @@ describe('the fields by which apps are created', () => {
       await expectNoViolations(container);
     });
 
-    it('does not ask where there is one choice only', async () => {
+    it('preselects the only choice', async () => {
       offer([bare]);
       await show();
       await screen.findByRole('button', { name: /^Namespace/ });
@@ -165,7 +165,7 @@ describe('the fields by which apps are created', () => {
         />,
       );
 
-    it('offers the apps of a kind with their state, and says how the chosen one is', async () => {
+    it('offers the apps of a kind, and shows the status of the chosen app', async () => {
       const backend = new FakeBackend([consulView(3)]);
       server.use(...backend.handlers);
       const { container } = await show();
@@ -205,7 +205,7 @@ describe('the fields by which apps are created', () => {
         />,
       );
 
-    it('offers each class with what it means, the default first', async () => {
+    it('explains each StorageClass, with the default first', async () => {
       offer([east]);
       const { container } = await show('east');
       const choices = await screen.findAllByRole('radio');
@@ -232,7 +232,7 @@ describe('the fields by which apps are created', () => {
       await expectNoViolations(container);
     });
 
-    it('says that data die with the pod where there is no storage provider', async () => {
+    it('warns that data is lost with the pod if there is no StorageClass', async () => {
       offer([bare]);
       await show('bare');
       expect(
@@ -241,7 +241,7 @@ describe('the fields by which apps are created', () => {
       await waitFor(() => expect(data().storage).toEqual({ type: 'emptyDir' }));
     });
 
-    it('does not pass over a class that the cluster does not have', async () => {
+    it('reports a StorageClass that the cluster does not have', async () => {
       offer([bare]);
       await show('bare', { type: 'claim', storageClass: 'gone', size: '1Gi' });
       expect(await screen.findByRole('alert')).toHaveTextContent(
@@ -257,7 +257,7 @@ describe('the fields by which apps are created', () => {
   });
 
   describe('IdentityPagesPicker', () => {
-    it('asks for a page of each identity, or for a repository', async () => {
+    it('asks for a page per replica, or for a repository', async () => {
       await renderWithBackend(
         <FieldHarness
           name="html"
@@ -281,7 +281,8 @@ describe('the fields by which apps are created', () => {
       );
       expect(screen.getByText(/contains a user or password/)).toBeVisible();
       expect(Object.keys(data().html)).toEqual(['source', 'repository']);
-      // An arrow key is enough to leave a choice by accident.
+      // The input survives a switch, because an arrow key can cause one by
+      // accident.
       await userEvent.click(screen.getByLabelText(/^Inline HTML/));
       expect(data().html).toEqual(written);
     });
@@ -321,7 +322,7 @@ describe('the fields by which apps are created', () => {
       return asked;
     }
 
-    it('asks for what the action will ask for, and shows every finding', async () => {
+    it('checks the same input as the action, and shows every finding', async () => {
       const asked = answer({
         allowed: true,
         findings: [
@@ -356,7 +357,7 @@ describe('the fields by which apps are created', () => {
       await expectNoViolations(container);
     });
 
-    it('keeps the form from going on where something is refused, until it is looked at again', async () => {
+    it('blocks the form after a refusal, until the checks pass', async () => {
       answer({
         allowed: false,
         findings: [
@@ -376,7 +377,7 @@ describe('the fields by which apps are created', () => {
       await waitFor(() => expect(data().preflight).toBe('allowed'));
     });
 
-    it('names the fields that are wrong and asks nobody', async () => {
+    it('names invalid fields without calling the backend', async () => {
       const asked = answer({ allowed: true, findings: [] });
       await show({ servers: 4, name: 'my_app' });
       const alert = await screen.findByRole('alert');
@@ -386,7 +387,7 @@ describe('the fields by which apps are created', () => {
       await waitFor(() => expect(data().preflight).toBe('refused'));
     });
 
-    it('lets the form go on where it could not be looked at, and says so', async () => {
+    it('lets the form continue if the checks could not run, and says so', async () => {
       refuse('/create/preflight', 503, 'The gateway is away.');
       await show({});
       const alert = await screen.findByRole('alert');

@@ -3,7 +3,7 @@ import { IdentityPagesPicker } from './IdentityPagesPicker';
 import { pagesSchema } from './schemas';
 import { validatePages } from './validate';
 
-/** IdentityPagesPicker with its rules. */
+/** IdentityPagesPicker with its validation and schema. */
 export const pagesField = createFormField({
   name: 'IdentityPagesPicker',
   component: IdentityPagesPicker,

@@ -3,7 +3,7 @@ import { PreflightReview } from './PreflightReview';
 import { preflightSchema } from './schemas';
 import { validatePreflight } from './validate';
 
-/** PreflightReview with its rules. */
+/** PreflightReview with its validation and schema. */
 export const preflightField = createFormField({
   name: 'PreflightReview',
   component: PreflightReview,

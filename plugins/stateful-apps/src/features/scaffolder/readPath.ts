@@ -1,7 +1,6 @@
 /**
- * The value at a path of the form's data, such as `place.cluster`.
- *
- * @returns `undefined` where there is none.
+ * The value at a path in the form data, such as `place.cluster`, or
+ * `undefined`.
  */
 export function readPath(data: unknown, path: string): unknown {
   let value = data;

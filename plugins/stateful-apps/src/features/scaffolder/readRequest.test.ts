@@ -14,13 +14,13 @@ const OPTIONS = {
 
 const entity = { owner: 'group:default/guests' };
 
-describe('what a form asks for', () => {
+describe('readRequest', () => {
   it.each([
     [undefined, entity],
     ['', entity],
     ['course/pages', undefined],
   ])(
-    'has the component described unless a repository does: %j',
+    'includes the entity description unless a repository provides it: %j',
     (repository, described) => {
       const form = { name: 'pages', ...entity, repository };
       expect(readRequest(OPTIONS, form).entity).toEqual(described);

@@ -10,8 +10,8 @@ const WHOLE = /^\{([^{}]+)\}$/;
 const PART = /\{([^{}]+)\}/g;
 
 /**
- * The input of an action as the template makes it of the form's data. What the
- * form leaves open is left out.
+ * Builds an action's input from the template and the form data. Empty values
+ * are omitted.
  */
 function readInput(
   template: InputTemplate,
@@ -26,7 +26,10 @@ function readInput(
   return input;
 }
 
-/** A path alone keeps the type of its value; within a text all must be given. */
+/**
+ * A lone `{path}` keeps the type of its value. Text with placeholders requires
+ * all of their values.
+ */
 function fillIn(text: string, data: unknown): unknown {
   const whole = WHOLE.exec(text);
   if (whole) return readPath(data, whole[1]);
@@ -39,16 +42,16 @@ function fillIn(text: string, data: unknown): unknown {
   return isComplete ? filled : undefined;
 }
 
-/** Forms leave empty texts and objects behind where nothing was entered. */
+/** Forms leave empty strings and objects where nothing was entered. */
 function isGiven(value: unknown): boolean {
   if (value === undefined || value === null || value === '') return false;
   return typeof value !== 'object' || Object.keys(value).length > 0;
 }
 
 /**
- * What the form asks for, read as the action will read it.
+ * Parses the form data the way the action will.
  *
- * @throws InputError with all that is wrong, field by field.
+ * @throws InputError listing every invalid field.
  */
 export function readRequest(
   { action, input = {}, unless = {} }: PreflightOptions,
@@ -63,9 +66,9 @@ export function readRequest(
       return parseNginxInput(read);
     default:
       throw new TypeError(
-        `PreflightReview knows no action ${JSON.stringify(
+        `PreflightReview does not support the action ${JSON.stringify(
           action,
-        )}: name stateful-apps:nginx:create or stateful-apps:consul:create in its ui:options.`,
+        )}. Set ui:options.action to stateful-apps:nginx:create or stateful-apps:consul:create.`,
       );
   }
 }

@@ -1,6 +1,6 @@
 import { makeFieldSchema } from '@backstage/plugin-scaffolder-react';
 
-/** What StatefulAppPicker answers, and its options. */
+/** The output and options of StatefulAppPicker. */
 export const appSchema = makeFieldSchema({
   output: z =>
     z.object({
@@ -13,11 +13,11 @@ export const appSchema = makeFieldSchema({
       kind: z
         .enum(['consul', 'web', 'other'])
         .optional()
-        .describe('Only apps of this kind; all if left out'),
+        .describe('List only apps of this kind. Default: all kinds'),
     }),
 });
 
-/** What IdentityPagesPicker answers, and its options. */
+/** The output and options of IdentityPagesPicker. */
 export const pagesSchema = makeFieldSchema({
   output: z =>
     z.object({
@@ -28,15 +28,12 @@ export const pagesSchema = makeFieldSchema({
       pages: z
         .record(z.string())
         .optional()
-        .describe('Of inline: html by ordinal'),
+        .describe('For inline: the HTML of each page, by ordinal'),
       repository: z
         .string()
         .optional()
-        .describe('Of git: a repository with a folder for each ordinal'),
-      ref: z
-        .string()
-        .optional()
-        .describe('Of git: a branch, a tag or a commit'),
+        .describe('For git: a repository with one folder per ordinal'),
+      ref: z.string().optional().describe('For git: a branch, tag or commit'),
     }),
   uiOptions: z =>
     z.object({
@@ -44,12 +41,12 @@ export const pagesSchema = makeFieldSchema({
         .string()
         .optional()
         .describe(
-          "Path of the number of identities in the form's data; replicas if left out",
+          'Path of the replica count in the form data. Default: replicas',
         ),
     }),
 });
 
-/** What ClusterNamespacePicker answers. */
+/** The output of ClusterNamespacePicker. */
 export const placeSchema = makeFieldSchema({
   output: z =>
     z.object({
@@ -58,7 +55,7 @@ export const placeSchema = makeFieldSchema({
     }),
 });
 
-/** What PreflightReview answers, and its options. */
+/** The output and options of PreflightReview. */
 export const preflightSchema = makeFieldSchema({
   output: z => z.enum(['allowed', 'refused', 'unknown']),
   uiOptions: z =>
@@ -66,38 +63,40 @@ export const preflightSchema = makeFieldSchema({
       action: z
         .enum(['stateful-apps:nginx:create', 'stateful-apps:consul:create'])
         .optional()
-        .describe('The action whose input is looked at'),
+        .describe('The action whose input is checked'),
       input: z
         .record(z.any())
         .optional()
         .describe(
-          "The action's input, with paths of the form's data in braces, such as cluster: '{place.cluster}'",
+          "The action's input, with form data paths in braces, such as cluster: '{place.cluster}'",
         ),
       unless: z
         .record(z.any())
         .optional()
         .describe(
-          "Fields of the input that are left out once the form has what is named here, such as entity: '{repository}'",
+          "Input fields to omit if the named form value is set, such as entity: '{repository}'",
         ),
     }),
 });
 
 const TYPES = ['none', 'emptyDir', 'claim'] as const;
 
-/** What StorageClassPicker answers, and its options. */
+/** The output and options of StorageClassPicker. */
 export const storageSchema = makeFieldSchema({
   output: z =>
     z.object({
-      type: z.enum(TYPES).optional().describe('Where the data lie'),
+      type: z.enum(TYPES).optional().describe('Where the data is stored'),
       storageClass: z
         .string()
         .optional()
-        .describe('Left out: the default class of the cluster'),
-      size: z.string().optional().describe('Size of each claim, such as 1Gi'),
+        .describe(
+          'The StorageClass. Default: the default StorageClass of the cluster',
+        ),
+      size: z.string().optional().describe('Size of each PVC, such as 1Gi'),
       accessMode: z
         .enum(['ReadWriteOnce', 'ReadWriteOncePod', 'ReadWriteMany'])
         .optional()
-        .describe('Who may mount the volume at a time'),
+        .describe('Access mode of each PVC'),
     }),
   uiOptions: z =>
     z.object({
@@ -105,17 +104,12 @@ export const storageSchema = makeFieldSchema({
         .string()
         .optional()
         .describe(
-          "Path of the cluster's name in the form's data; place.cluster if left out",
+          'Path of the cluster name in the form data. Default: place.cluster',
         ),
       types: z
         .array(z.enum(TYPES))
         .optional()
-        .describe(
-          'The ways to keep data that the app can have; all if left out',
-        ),
-      size: z
-        .string()
-        .optional()
-        .describe('The size that is proposed; 1Gi if left out'),
+        .describe('The storage types to offer. Default: all'),
+      size: z.string().optional().describe('The initial size. Default: 1Gi'),
     }),
 });

@@ -6,9 +6,12 @@ import {
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** One way to keep data, with what it means. */
+/** One storage option, with its explanation. */
 export interface StorageChoice {
-  /** `none`, `emptyDir`, `claim` (of the default class) or `claim:<class>`. */
+  /**
+   * `none`, `emptyDir`, `claim` (default StorageClass) or
+   * `claim:<StorageClass>`.
+   */
   key: string;
   type: PersistenceOptions['type'];
   storageClass?: string;
@@ -27,8 +30,8 @@ export function storageKey(value: {
 }
 
 /**
- * The ways to keep data that a cluster offers, of the types that the app can
- * have; the default class first.
+ * A cluster's storage options of the given types, with the default StorageClass
+ * first.
  */
 export function storageChoices(
   cluster: ClusterChoice,

@@ -3,7 +3,7 @@ import { storageSchema } from './schemas';
 import { StorageClassPicker } from './StorageClassPicker';
 import { validateStorage } from './validate';
 
-/** StorageClassPicker with its rules. */
+/** StorageClassPicker with its validation and schema. */
 export const storageClassField = createFormField({
   name: 'StorageClassPicker',
   component: StorageClassPicker,

@@ -5,14 +5,16 @@ import { statefulAppsApiRef } from '../../api';
 import { readRequest } from './readRequest';
 import { PreflightOptions } from './values';
 
-/** How far looking at the cluster has come. */
+/** The state of the preflight checks. */
 export type PreflightState =
   | { status: 'running' }
   | { status: 'invalid'; problems: string[] }
   | { status: 'failed'; error: Error }
   | { status: 'done'; report: PreflightReport };
 
-/** Looks whether what the form asks for can be created, again whenever that changes. */
+/**
+ * Runs the preflight checks for the form data, and again whenever it changes.
+ */
 export function usePreflight(
   options: PreflightOptions,
   data: unknown,
@@ -20,17 +22,18 @@ export function usePreflight(
   const api = useApi(statefulAppsApiRef);
   const [state, setState] = useState<PreflightState>({ status: 'running' });
   const [turn, setTurn] = useState(0);
-  // The form gives new objects with each of its changes, most of them equal.
-  const question = JSON.stringify({ options, data });
+  // The form creates new, mostly equal objects on each change, so compare as
+  // JSON.
+  const inputJson = JSON.stringify({ options, data });
 
   useEffect(() => {
     const abort = new AbortController();
-    const asked = JSON.parse(question);
+    const input = JSON.parse(inputJson);
     setState({ status: 'running' });
-    const look = async (): Promise<PreflightState> => {
+    const check = async (): Promise<PreflightState> => {
       let request;
       try {
-        request = readRequest(asked.options, asked.data);
+        request = readRequest(input.options, input.data);
       } catch (error) {
         return {
           status: 'invalid',
@@ -43,13 +46,13 @@ export function usePreflight(
         report: await api.preflight(request, { signal }),
       };
     };
-    look()
+    check()
       .catch((error): PreflightState => ({ status: 'failed', error }))
       .then(next => {
         if (!abort.signal.aborted) setState(next);
       });
     return () => abort.abort();
-  }, [api, question, turn]);
+  }, [api, inputJson, turn]);
 
   const again = useCallback(() => setTurn(current => current + 1), []);
   return { state, again };

@@ -20,16 +20,16 @@ import {
 } from './values';
 
 /**
- * The text of the plugin outside of components.
+ * Translates messages outside React components.
  *
- * @throws Error while the reader's language is still being loaded.
+ * @throws Error while the user's language is still loading.
  */
 function translatorOf(apis: ApiHolder): Translate {
   const snapshot = apis
     .get(translationApiRef)
     ?.getTranslation(statefulAppsTranslationRef);
   if (!snapshot?.ready) {
-    throw new Error('The texts of the plugin are not loaded. Try again.');
+    throw new Error('The plugin translations have not loaded yet. Try again.');
   }
   return asTranslate(snapshot.t);
 }
@@ -55,7 +55,7 @@ export const validateApp: CustomFieldValidator<Partial<AppRef>> = (
     field.addError(translatorOf(apiHolder)('create.app.choose'));
 };
 
-/** Whether it is chosen where the data lie, and the size of a claim is one. */
+/** Whether a storage type is chosen, and the PVC size is valid. */
 export const validateStorage: CustomFieldValidator<
   StorageValue,
   StorageOptions

@@ -1,24 +1,24 @@
 import { PersistenceOptions } from '@stateful-apps/backstage-plugin-common';
 
-/** Where an app shall run: the value of the field ClusterNamespacePicker. @public */
+/** The value of the ClusterNamespacePicker field. @public */
 export interface Place {
   cluster?: string;
   namespace?: string;
 }
 
-/** The value of the field IdentityPagesPicker: what each identity serves, which may not be complete yet. @public */
+/** The value of the IdentityPagesPicker field. It can be incomplete. @public */
 export interface PagesValue {
   source?: 'generated' | 'inline' | 'git';
-  /** Of `inline`: html by ordinal. */
+  /** For `inline`: the HTML of each page, by ordinal. */
   pages?: Record<string, string>;
-  /** Of `git`. */
+  /** For `git`: the repository URL. */
   repository?: string;
   ref?: string;
 }
 
 /** `ui:options` of the field IdentityPagesPicker. */
 export interface PagesOptions {
-  /** Path of the number of identities in the form's data; `replicas` if left out. */
+  /** Path of the replica count in the form data. Default: `replicas`. */
   replicasField?: string;
 }
 
@@ -32,15 +32,15 @@ export interface StorageValue {
 
 /** `ui:options` of the field StorageClassPicker. */
 export interface StorageOptions {
-  /** Path of the cluster's name in the form's data; `place.cluster` if left out. */
+  /** Path of the cluster name in the form data. Default: `place.cluster`. */
   clusterField?: string;
-  /** The ways to keep data that the app can have; all if left out. */
+  /** The storage types to offer. Default: all. */
   types?: Array<PersistenceOptions['type']>;
-  /** The size that is proposed; `1Gi` if left out. */
+  /** The initial size. Default: `1Gi`. */
   size?: string;
 }
 
-/** The actions whose inputs can be looked at beforehand. */
+/** The actions that have preflight checks. */
 export type CreateActionId =
   | 'stateful-apps:nginx:create'
   | 'stateful-apps:consul:create';
@@ -58,11 +58,16 @@ export interface PreflightOptions {
   action?: CreateActionId;
   input?: InputTemplate;
   /**
-   * Fields of the input that are left out once the form has what is named here,
-   * such as `{ entity: '{repository}' }`.
+   * Input fields to omit if the named form value is set, such as
+   * `{ entity: '{repository}' }`.
    */
   unless?: InputTemplate;
 }
 
-/** The value of the field; `unknown` where it could not be looked at. @public */
+/**
+ * The value of the PreflightReview field. `unknown` means that the checks could
+ * not run.
+ *
+ * @public
+ */
 export type PreflightValue = 'allowed' | 'refused' | 'unknown';

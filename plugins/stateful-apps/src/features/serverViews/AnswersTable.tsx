@@ -16,7 +16,7 @@ const useStyles = makeStyles(
         textAlign: 'left',
         verticalAlign: 'top',
         border: `1px solid ${theme.palette.divider}`,
-        // Narrow pages scroll the table; only what is longer than this breaks.
+        // The table scrolls on narrow pages, so only wider content wraps.
         maxWidth: 280,
         overflowWrap: 'break-word',
       },
@@ -44,7 +44,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsAnswers' },
 );
 
-/** One row for each server; answers that stand out are framed and say so. */
+/** One row per server. Values that differ are framed and labelled. */
 export function AnswersTable({ table }: { table: AnswerTable }) {
   const { title, columns, rows, note } = table;
   const classes = useStyles();

@@ -20,7 +20,7 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
 import { EntityStateful } from '../entity/EntityStateful';
 
-/** What the backend says about a recorded cluster. */
+/** The backend's server views of a recorded cluster. */
 function recorded(
   name: FixtureName,
   change: (inputs: AppInputs) => void = () => {},
@@ -66,7 +66,7 @@ describe('Views side by side', () => {
     ]);
   }
 
-  it('shows who sees whom, and raft as each server has it', async () => {
+  it('shows gossip and Raft as each server reports them', async () => {
     const { container, section } = await open(recorded('consul-healthy'));
     expect(await rowsOf('Gossip by server')).toEqual(
       [0, 1, 2].map(ordinal => [
@@ -145,7 +145,7 @@ describe('Views side by side', () => {
     ]);
   });
 
-  it('says that only one has answered, or none', async () => {
+  it('says if only one server responded, or none', async () => {
     const only = recorded('consul-healthy', inputs => {
       inputs.probes = new Map([...inputs.probes].slice(0, 1));
     });
@@ -171,7 +171,7 @@ describe('Views side by side', () => {
     expect(within(section).queryByRole('table')).not.toBeInTheDocument();
   });
 
-  it('says what failed, and tries again when asked', async () => {
+  it('shows a load error, and retries on request', async () => {
     const { backend, section } = await open(recorded('consul-healthy'), {
       serverViewsFailure: { status: 500, name: 'Error', message: 'too busy' },
     });
@@ -185,7 +185,7 @@ describe('Views side by side', () => {
     ).toBeInTheDocument();
   });
 
-  it('is not there where members have no views', async () => {
+  it('is hidden for apps without server views', async () => {
     const view = appView(2, { ref: consulView(3).ref, kind: 'web' });
     server.use(...new FakeBackend([view]).handlers);
     renderWithBackend(<EntityStateful />, { entity: consulEntity });

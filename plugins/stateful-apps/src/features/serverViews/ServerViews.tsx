@@ -16,14 +16,15 @@ import { formatTime } from '../../model/format';
 import { AnswersTable } from './AnswersTable';
 import { serverViewsModel } from './model';
 
-const ask = (api: StatefulAppsApi, app: AppRef) => api.getServerViews(app);
+const fetchServerViews = (api: StatefulAppsApi, app: AppRef) =>
+  api.getServerViews(app);
 
-/** What each server of an app says for itself, loaded again with each revision of the app. */
+/** Each server's own view, reloaded with each revision of the app. */
 function useServerViews(
   app: AppRef,
   revision: number,
 ): QueryResult<ServerViewsView> {
-  return useAppQuery(app, revision, ask);
+  return useAppQuery(app, revision, fetchServerViews);
 }
 
 const useStyles = makeStyles(
@@ -49,7 +50,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSideBySide' },
 );
 
-/** The differences first, then everything that was said. */
+/** The differences between the servers, followed by their full responses. */
 function ServerComparison({ views }: { views: ServerViewsView }) {
   const classes = useStyles();
   const tones = useToneStyles();
@@ -109,7 +110,7 @@ function ServerComparison({ views }: { views: ServerViewsView }) {
   );
 }
 
-/** What each Consul server says for itself. */
+/** Each Consul server's own view of gossip and Raft. */
 export function ServerViews({ view }: { view: AppView }) {
   const t = useText();
   if (view.kind !== 'consul') return null;

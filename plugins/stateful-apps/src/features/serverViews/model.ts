@@ -9,18 +9,18 @@ import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** One answer of one server. */
+/** One value that a server reported. */
 export interface AnswerCell {
   key: string;
   text: string;
   tone: Tone;
   /** A second line. */
   detail?: string;
-  /** Whether it stands out from those of the other servers. */
+  /** Whether the value differs from the other servers' values. */
   differs: boolean;
 }
 
-/** Answers of servers, each in a row. */
+/** A table with one row per server. */
 export interface AnswerTable {
   title: string;
   columns: string[];
@@ -28,12 +28,12 @@ export interface AnswerTable {
   note?: string;
 }
 
-/** What the servers say, as text. */
+/** The server views, ready to be shown. */
 export interface ServerViewsModel {
-  /** Whether they agree, and with whom they are compared. */
+  /** Whether the servers agree, and which server they are compared with. */
   summary: { tone: Tone; text: string };
   differences: Array<{ key: string; sentence: string; explanation: string }>;
-  /** Left out where no server tells whom it sees. */
+  /** The gossip table. Omitted if no server reported its members. */
   sights?: AnswerTable;
   raft?: AnswerTable;
   notTold: string[];
@@ -93,7 +93,7 @@ function summaryOf(
     : { tone: 'good', text: `${t('serverViews.agree')} ${basis}` };
 }
 
-/** Whether an answer of a server stands out. */
+/** Whether a server's value differs from the other servers' values. */
 function differs(
   { differences }: ServerViewsView,
   { ordinal }: ServerAnswers,
@@ -186,7 +186,10 @@ function raftTable(
   };
 }
 
-/** What a server tells of raft; `undefined` for what it does not tell. */
+/**
+ * A server's Raft values as text. Values that it did not report are
+ * `undefined`.
+ */
 function raftTexts(server: ServerAnswers, t: Translate) {
   const { state, leader, term, lastIndex, lastTerm, peers } = server;
   const names = peers?.map(({ name, voter }) =>

@@ -13,7 +13,7 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
 import { EntityStateful } from '../entity/EntityStateful';
 
-/** A Consul of which two servers were lost, as the backend tells it. */
+/** The timeline of a Consul cluster that lost two servers. */
 const story = recordedTimeline(
   'consul-no-volume',
   'consul-quorum-lost-survivor-has-data',
@@ -64,12 +64,12 @@ describe('Timeline', () => {
       );
   }
 
-  it('tells what happened on one axis, with the verdict in words at each entry', async () => {
+  it('lists events on one axis, each with the status at that time', async () => {
     const { container } = await open({ timeline: story });
     const [newest, ...older] = await rows();
     expect(newest[0]).toBe('Action required');
     expect(newest[1]).toBe('App');
-    // What was seen at the same instant as the verdict was under it.
+    // An event with the same timestamp as a status change gets the new status.
     expect(older).toContainEqual([
       'Action required',
       'consul-2',
@@ -84,7 +84,7 @@ describe('Timeline', () => {
     await expectNoViolations(container);
   });
 
-  it('says where an entry was read, and is walked through by keyboard', async () => {
+  it('shows the source of an entry, and supports keyboard navigation', async () => {
     await open({
       timeline: [entry(), entry({ ordinal: 2, sentence: 'consul-2 too.' })],
     });
@@ -130,7 +130,7 @@ describe('Timeline', () => {
     expect(older()).not.toBeInTheDocument();
   });
 
-  it('is saved whole as Markdown, the oldest first, whatever stands in it', async () => {
+  it('is saved in full as escaped Markdown, oldest first', async () => {
     const saved: Blob[] = [];
     const clicked = jest
       .spyOn(HTMLAnchorElement.prototype, 'click')
@@ -180,7 +180,7 @@ describe('Timeline', () => {
     );
   });
 
-  it('says that it loads', async () => {
+  it('shows a loading state', async () => {
     const { backend, container } = await open({ timeline: story });
     await rows();
     await openTab('Config');
@@ -192,7 +192,7 @@ describe('Timeline', () => {
     await expectNoViolations(container);
   });
 
-  it('says that there is nothing, and what cannot be seen now', async () => {
+  it('shows the empty state, and names unreadable resources', async () => {
     const { container, section } = await open(
       {},
       { notLive: [{ resource: 'nodes', state: 'forbidden', since: NOW }] },
@@ -204,7 +204,7 @@ describe('Timeline', () => {
     await expectNoViolations(container);
   });
 
-  it('says what failed, tries again when asked, and keeps the last', async () => {
+  it('shows a load error, retries on request, and keeps the last result', async () => {
     const down = { status: 503, name: 'Error', message: 'no database' };
     const { backend, section, view, container } = await open({
       timeline: [entry()],

@@ -26,7 +26,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSaveTimeline' },
 );
 
-/** Saves all that is kept of a timeline, also what is not shown, for a post-mortem. */
+/**
+ * Saves the full timeline for a post-mortem, including entries that are not
+ * shown.
+ */
 function SaveTimeline({ app }: { app: AppRef }) {
   const api = useApi(statefulAppsApiRef);
   const classes = useStyles();
@@ -54,7 +57,7 @@ function SaveTimeline({ app }: { app: AppRef }) {
   );
 }
 
-/** The entries, with what keeps them from being whole. */
+/** The entries, with a note if some may be missing. */
 function TimelineList({ view }: { view: AppView }) {
   const t = useText();
   const { ref, notLive, timeline } = view;

@@ -8,7 +8,7 @@ import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { TimelineModel, TimelineRowModel } from './model';
 
-/** Of one lane, in pixels. */
+/** In pixels. */
 const LANE_WIDTH = 12;
 const RADIUS = 4;
 
@@ -18,7 +18,8 @@ const useLanesStyles = makeStyles(
       display: 'inline-block',
       height: 1,
       marginRight: theme.spacing(1),
-      // The words beside them say the same in less room.
+      // The label beside the lanes has the same information and needs less
+      // room.
       [theme.breakpoints.down('sm')]: { display: 'none' },
     },
     lanes: { position: 'absolute', top: 0, height: '100%' },
@@ -28,7 +29,10 @@ const useLanesStyles = makeStyles(
   { name: 'StatefulAppsLanes' },
 );
 
-/** The lanes of a timeline as they pass one entry, whose dot is on one of them. The word beside it says the same. */
+/**
+ * One row's slice of the lanes, with a dot on the entry's lane. The label
+ * beside it has the same information.
+ */
 function Lanes(props: { count: number; dot?: number }) {
   const { count, dot } = props;
   const classes = useLanesStyles();
@@ -133,7 +137,10 @@ const useTimelineTableStyles = makeStyles(
   { name: 'StatefulAppsTimelineTable' },
 );
 
-/** One axis from the newest entry down, with the verdict as a band and a lane for each thing that entries are about. */
+/**
+ * The entries, newest first, with the status as a band and one lane per
+ * subject.
+ */
 export function TimelineTable({ timeline }: { timeline: TimelineModel }) {
   const classes = useTimelineTableStyles();
   const t = useText();

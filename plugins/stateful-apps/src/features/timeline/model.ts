@@ -12,8 +12,11 @@ import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
-/** With more identities than this they share a lane: single ones could not be told apart. */
-const MOST_IDENTITIES = 8;
+/**
+ * With more replicas than this, they share one lane, because separate lanes
+ * could not be told apart.
+ */
+const MAX_REPLICA_LANES = 8;
 
 const OTHER_LANES = ['member', 'claim', 'cluster', 'action'] as const;
 
@@ -22,9 +25,12 @@ export interface TimelineRowModel {
   key: string;
   at: string;
   time: string;
-  /** How the app was judged from then on; left out where it is not known. */
+  /** The app's status at this entry, if it is known. */
   state?: { word: string; tone: Tone; isNew: boolean };
-  /** Where its dot is among the lanes; left out for verdicts, which are the band beside them. */
+  /**
+   * The lane of the entry's dot. Omitted for status changes, which are drawn as
+   * the band.
+   */
   lane?: number;
   about: string;
   what: Fact;
@@ -38,7 +44,7 @@ export interface TimelineModel {
   rows: TimelineRowModel[];
 }
 
-/** Entries as rows, with the lanes that they are on and the verdict as it stood at each. */
+/** Entries as rows, each with its lane and the status at that time. */
 export function timelineModel(
   { ref, identities }: Pick<AppView, 'ref' | 'identities'>,
   entries: readonly TimelineEntry[],
@@ -70,7 +76,7 @@ export function timelineModel(
   };
 }
 
-/** What an entry says, with who did it. */
+/** An entry's text, with its initiator. */
 function entrySentence(
   { sentence, initiator }: TimelineEntry,
   t: Translate,
@@ -78,7 +84,7 @@ function entrySentence(
   return initiator ? t('timeline.by', { sentence, initiator }) : sentence;
 }
 
-/** The identity that it is about, or else the word for its lane. */
+/** The replica that an entry is about, or else the name of its lane. */
 function entrySubject(
   setName: string,
   { lane, ordinal }: TimelineEntry,
@@ -103,7 +109,7 @@ function lanesOf(
     ),
   ]);
   const own =
-    ordinals.size > MOST_IDENTITIES
+    ordinals.size > MAX_REPLICA_LANES
       ? ['identity']
       : [...ordinals]
           .sort((a, b) => a - b)
@@ -111,22 +117,25 @@ function lanesOf(
   return new Map([...own, ...OTHER_LANES].map((key, index) => [key, index]));
 }
 
-/** The verdict as it stood when each entry was made, with what was seen at the same instant. */
+/**
+ * The status at each entry. Entries with the same timestamp as a status change
+ * get the new status.
+ */
 function statesAt(
   entries: readonly TimelineEntry[],
 ): Array<HealthState | undefined> {
   const states: Array<HealthState | undefined> = [];
   const verdicts = entries.filter(entry => entry.state);
-  const told = new Map(verdicts.map(({ at, state }) => [at, state]));
+  const stateByTime = new Map(verdicts.map(({ at, state }) => [at, state]));
   let state = verdicts.at(-1)?.was;
   for (let index = entries.length - 1; index >= 0; index -= 1) {
-    state = told.get(entries[index].at) ?? state;
+    state = stateByTime.get(entries[index].at) ?? state;
     states[index] = state;
   }
   return states;
 }
 
-/** A timeline as a document, the oldest first, as a post-mortem tells it. */
+/** A timeline as a Markdown document for a post-mortem, oldest first. */
 export function timelineMarkdown(
   app: AppRef,
   entries: readonly TimelineEntry[],

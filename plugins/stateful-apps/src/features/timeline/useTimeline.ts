@@ -3,10 +3,10 @@ import { useCallback, useState } from 'react';
 import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 
-/** As many as the backend gives at once. */
+/** The backend's maximum page size. */
 const PAGE = 200;
 
-/** The newest entries of a timeline, page by page; fewer where there are no more. */
+/** Loads up to `count` of the newest entries, page by page. */
 export async function loadTimeline(
   api: StatefulAppsApi,
   app: AppRef,
@@ -24,21 +24,21 @@ export async function loadTimeline(
   return { asOf: first.asOf, items, ...(cursor && { nextCursor: cursor }) };
 }
 
-/** Entries that are shown at first, and added when older ones are asked for. */
+/** How many entries are shown at first, and added by "Show older entries". */
 const STEP = 50;
 
-/** What happened to an app, loaded again whenever there is a newer entry. */
+/** An app's timeline, reloaded whenever there is a newer entry. */
 export function useTimeline(
   app: AppRef,
   newest = 0,
 ): QueryResult<TimelineView> & { showOlder(): void } {
   const [count, setCount] = useState(STEP);
-  const ask = useCallback(
+  const load = useCallback(
     (api: StatefulAppsApi, of: AppRef) => loadTimeline(api, of, count),
     [count],
   );
   return {
-    ...useAppQuery(app, newest, ask),
+    ...useAppQuery(app, newest, load),
     showOlder: () => setCount(count + STEP),
   };
 }

@@ -10,7 +10,7 @@ import { useText } from '../../hooks/useText';
 import { Fact } from '../../model/Fact';
 import { claimRows, retentionFacts, VolumeRow, volumeRows } from './model';
 
-/** Claims of ordinals that no longer exist. */
+/** PVCs of ordinals that no longer exist. */
 function LeftoverClaims(props: { claims: ClaimView[] }) {
   const t = useText();
   if (props.claims.length === 0) return null;

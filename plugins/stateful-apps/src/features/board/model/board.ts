@@ -15,7 +15,7 @@ import { nameFacts, placeFacts } from './placement';
 import { podFacts } from './pod';
 import { volumeFacts } from './volumes';
 
-/** The rows of the board, which are its columns once it is turned. */
+/** The rows of `ColumnBoard`, which are the columns of `RowBoard`. */
 export type BoardAspect =
   | 'pod'
   | 'place'
@@ -25,20 +25,23 @@ export type BoardAspect =
   | 'page'
   | 'seenAlive';
 
-/** One identity on the board. */
+/** One replica on the board. */
 export interface IdentityModel {
   ordinal: number;
   name: string;
   state: HealthState;
   word: string;
   tone: Tone;
-  /** Left out where the state's word says it all. */
+  /** The status message. Omitted for a healthy replica. */
   sentence?: string;
-  /** What it waits for, where that has a usual time. */
+  /** What the replica is waiting for, if that has a typical duration. */
   next?: StepModel;
-  /** Why there is no living pod behind it that stays; drawn dashed. */
+  /**
+   * Set if the pod is missing or about to be removed. The replica is then drawn
+   * dashed.
+   */
   absent?: string;
-  /** Empty when there is no pod to look into. */
+  /** Empty if there is no pod. */
   containers: string[];
   hasPod: boolean;
   cells: Partial<Record<BoardAspect, Fact[]>>;
@@ -50,13 +53,13 @@ export interface BoardModel {
   identities: IdentityModel[];
 }
 
-/** The board of an app's identities in ordinal order. */
+/** The board of an app's replicas, in ordinal order. */
 export function boardModel(view: AppView, t: Translate): BoardModel {
   const aspects = aspectsOf(view);
   const names = new Map(
     view.identities.map(({ ordinal, name }) => [ordinal, name] as const),
   );
-  const asked = serversThatAnswered(view);
+  const responders = serversThatAnswered(view);
   const factsOf: Record<BoardAspect, (identity: IdentityView) => Fact[]> = {
     pod: identity => podFacts(identity, view, t),
     place: identity => placeFacts(identity, t),
@@ -64,7 +67,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
     volumes: identity => volumeFacts(identity, view, t),
     member: identity => memberFacts(identity, t),
     page: identity => pageFacts(identity, names, t),
-    seenAlive: identity => seenAliveFacts(identity, asked, t),
+    seenAlive: identity => seenAliveFacts(identity, responders, t),
   };
   return {
     aspects: aspects.map(aspect => ({
@@ -109,7 +112,10 @@ function aspectsOf(view: AppView): BoardAspect[] {
   return common;
 }
 
-/** Every server sees at least itself alive, so those that were asked are those that see anybody. */
+/**
+ * Every server sees at least itself as alive, so the servers that responded are
+ * those that see any member.
+ */
 function serversThatAnswered(view: AppView): Map<number, string> {
   const seeing = new Set(
     [
@@ -124,10 +130,10 @@ function serversThatAnswered(view: AppView): Map<number, string> {
   return answered;
 }
 
-/** What a turned board can be sorted by. */
+/** The sort keys of `RowBoard`. */
 export type IdentityOrder = 'identity' | 'state' | BoardAspect;
 
-/** The identities in an order; equal ones stay in that of their ordinals. */
+/** Sorts replicas, breaking ties by ordinal. */
 export function sortIdentities(
   identities: readonly IdentityModel[],
   order: IdentityOrder,
@@ -146,7 +152,7 @@ function compare(
 ): number {
   if (order === 'identity') return a.ordinal - b.ordinal;
   if (order === 'state') {
-    // The worst first: what is asked for by sorting by state.
+    // Sorting by status puts the worst first.
     if (isWorse(a.state, b.state)) return -1;
     return isWorse(b.state, a.state) ? 1 : 0;
   }

@@ -6,7 +6,7 @@ import { createFact, Fact, Tone } from '../../../model/Fact';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
-/** What the Consul server of an identity is in raft and in gossip. */
+/** The Raft and gossip state of a replica's Consul server. */
 export function memberFacts(identity: IdentityView, t: Translate): Fact[] {
   const { member } = identity;
   const object = `Consul/${identity.name}`;
@@ -117,10 +117,13 @@ function gossipTone(gossip: MemberView['gossip']): Tone {
   return gossip === 'unknown' ? 'unknown' : 'warn';
 }
 
-/** Which servers see the member of an identity alive; servers that were not asked are left out. */
+/**
+ * Which servers see a replica's member as alive. Servers that did not respond
+ * are not counted.
+ */
 export function seenAliveFacts(
   identity: IdentityView,
-  askedNames: ReadonlyMap<number, string>,
+  responderNames: ReadonlyMap<number, string>,
   t: Translate,
 ): Fact[] {
   const { member } = identity;
@@ -129,7 +132,7 @@ export function seenAliveFacts(
     field: 'GET /v1/agent/members of each server',
     at: member?.probedAt,
   };
-  if (!member?.seenAliveBy || askedNames.size === 0) {
+  if (!member?.seenAliveBy || responderNames.size === 0) {
     return [
       createFact('none', t('board.seenAlive.none'), source, {
         tone: 'unknown',
@@ -137,16 +140,17 @@ export function seenAliveFacts(
     ];
   }
   const seeing = new Set(member.seenAliveBy);
-  const asked = [...askedNames];
-  const by = asked.filter(([ordinal]) => seeing.has(ordinal));
-  const notBy = asked.filter(([ordinal]) => !seeing.has(ordinal));
-  const names = (some: typeof asked) => some.map(([, name]) => name).join(', ');
+  const responders = [...responderNames];
+  const by = responders.filter(([ordinal]) => seeing.has(ordinal));
+  const notBy = responders.filter(([ordinal]) => !seeing.has(ordinal));
+  const names = (some: typeof responders) =>
+    some.map(([, name]) => name).join(', ');
   const facts = [
     createFact(
       'seen',
       t('board.seenAlive.summary', {
         seen: String(by.length),
-        total: String(asked.length),
+        total: String(responders.length),
       }),
       source,
       {

@@ -3,10 +3,10 @@ import { createFact, Fact } from '../../../model/Fact';
 import { formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 
-/** A server that wants a login first is well, as the assessment has it. */
-const WANTS_LOGIN = 401;
+/** The assessment counts a server that requires a login as healthy. */
+const UNAUTHORIZED = 401;
 
-/** What the web server of an identity serves. */
+/** The page that a replica's web server serves. */
 export function pageFacts(
   identity: IdentityView,
   siblings: ReadonlyMap<number, string>,
@@ -31,13 +31,13 @@ export function pageFacts(
     );
   }
   if (page.status !== undefined) {
-    const isWell = page.status < 400 || page.status === WANTS_LOGIN;
+    const isHealthy = page.status < 400 || page.status === UNAUTHORIZED;
     facts.push(
       createFact(
         'status',
         t('board.page.status', { status: String(page.status) }),
         source,
-        { tone: isWell ? 'quiet' : 'warn' },
+        { tone: isHealthy ? 'quiet' : 'warn' },
       ),
     );
   }

@@ -6,7 +6,7 @@ import {
 import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
-/** Under which name an identity can be reached, and whether it can. */
+/** A replica's DNS name, and whether it resolves. */
 export function nameFacts(
   identity: IdentityView,
   view: Pick<AppView, 'ref' | 'set'>,
@@ -37,7 +37,7 @@ export function nameFacts(
   return [name, createFact('resolves', why, source, { tone })];
 }
 
-/** Where the pod of an identity runs. */
+/** The node, zone and IP of a replica's pod. */
 export function placeFacts(identity: IdentityView, t: Translate): Fact[] {
   const { place, pod } = identity;
   const object = `Pod/${identity.name}`;

@@ -7,7 +7,7 @@ import {
 import { createFact, Fact, Tone } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
-/** What the pod of an identity is doing. */
+/** The state of a replica's pod. */
 export function podFacts(
   identity: IdentityView,
   { kind }: Pick<AppView, 'kind'>,

@@ -2,7 +2,7 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
-/** What the StatefulSet itself says, each with its label. */
+/** The StatefulSet's spec and status, as labelled facts. */
 export function setFacts(
   view: AppView,
   t: Translate,

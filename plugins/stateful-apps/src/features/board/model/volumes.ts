@@ -10,7 +10,7 @@ import { createFact, Fact, Tone } from '../../../model/Fact';
 import { claimSize, formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 
-/** From this share on a full disk is near. */
+/** The used fraction at which a volume gets a warning. */
 const NEARLY_FULL = 0.85;
 
 export const SURVIVAL_TONES: Record<Survival, Tone> = {
@@ -22,7 +22,7 @@ export const SURVIVAL_TONES: Record<Survival, Tone> = {
   unknown: 'unknown',
 };
 
-/** The volumes of an identity, each with what it outlives. */
+/** A replica's volumes, each with its durability. */
 export function volumeFacts(
   identity: IdentityView,
   { usageUnknown }: Pick<AppView, 'usageUnknown'>,
@@ -36,12 +36,16 @@ export function volumeFacts(
     ];
   }
   return identity.volumes.flatMap(volume => [
-    ...ofVolume(volume, object, t),
-    ...(identity.pod ? ofUnknownUsage(volume, object, usageUnknown, t) : []),
+    ...factsOfVolume(volume, object, t),
+    ...(identity.pod ? unknownUsageFacts(volume, object, usageUnknown, t) : []),
   ]);
 }
 
-function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
+function factsOfVolume(
+  volume: VolumeView,
+  object: string,
+  t: Translate,
+): Fact[] {
   const { name } = volume;
   const facts = [
     createFact(
@@ -63,11 +67,11 @@ function ofVolume(volume: VolumeView, object: string, t: Translate): Fact[] {
       { tone: SURVIVAL_TONES[volume.survival], detail: volume.sentence },
     ),
   ];
-  if (volume.claim) facts.push(...ofClaim(name, volume.claim, t));
-  return [...facts, ...ofUsage(volume, object, t)];
+  if (volume.claim) facts.push(...claimFacts(name, volume.claim, t));
+  return [...facts, ...usageFacts(volume, object, t)];
 }
 
-function ofClaim(volume: string, claim: ClaimView, t: Translate): Fact[] {
+function claimFacts(volume: string, claim: ClaimView, t: Translate): Fact[] {
   const object = `PersistentVolumeClaim/${claim.name}`;
   const missing = claim.phase === 'Missing';
   const facts = [
@@ -158,8 +162,11 @@ function claimDetail(claim: ClaimView): string | undefined {
   return parts.length ? parts.join(' · ') : undefined;
 }
 
-/** That it is not known how full a claim is, and why. Of other volumes that is not worth a line in each column. */
-function ofUnknownUsage(
+/**
+ * Reports that a PVC's usage is unknown, and why. For other volumes this would
+ * only add noise.
+ */
+function unknownUsageFacts(
   { name, claim, usedBytes }: VolumeView,
   object: string,
   why: string | undefined,
@@ -176,12 +183,15 @@ function ofUnknownUsage(
   ];
 }
 
-/** Of a claim that is a folder on a node, the kubelet tells the size of the node's disk. */
+/**
+ * For a PVC backed by a directory on a node, the kubelet reports the size of
+ * the node's disk.
+ */
 function isOnLargerDisk({ claim, capacityBytes = 0 }: VolumeView): boolean {
   return capacityBytes > (claim?.actualBytes ?? Infinity);
 }
 
-function ofUsage(volume: VolumeView, object: string, t: Translate): Fact[] {
+function usageFacts(volume: VolumeView, object: string, t: Translate): Fact[] {
   const { name, usedBytes, capacityBytes, inodesUsed, inodes } = volume;
   const facts: Fact[] = [];
   const inodesKnown = inodesUsed !== undefined && inodes !== undefined;

@@ -2,10 +2,10 @@ import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
-/** As much of Consul's id of a server as tells two of them apart. */
+/** Enough of a Consul node ID to tell servers apart. */
 const SHORT_ID = 8;
 
-/** What a repair does, as the words of a button. */
+/** The name of an operation, as a button label. */
 export function repairName(
   request: RepairRequest,
   { name }: AppRef,

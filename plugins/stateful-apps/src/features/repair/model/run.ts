@@ -20,7 +20,7 @@ const STEPS = {
   unfinished: 'warn',
 } as const;
 
-/** One step of a repair, as far as it is. */
+/** The progress of one step. */
 export interface StepRunModel {
   number: string;
   sentence: string;
@@ -34,7 +34,7 @@ export interface StepRunModel {
   notes: Array<{ key: string; time: string; text: string }>;
 }
 
-/** A repair that was approved, in words. */
+/** An approved repair, ready to be shown. */
 export interface RunModel {
   name: string;
   word: string;
@@ -42,7 +42,7 @@ export interface RunModel {
   /** What it waits for, or how it ended. */
   why?: string;
   approved: string;
-  /** Which step it is at; left out once it is over. */
+  /** The current step. Omitted once the repair has finished. */
   current?: string;
   steps: StepRunModel[];
 }
