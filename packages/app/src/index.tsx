@@ -2,7 +2,7 @@ import '@backstage/cli/asset-types';
 import '@backstage/ui/css/styles.css';
 import ReactDOM from 'react-dom/client';
 import App from './App';
-import { mendMarkup } from './mendMarkup';
+import { fixMarkup } from './fixMarkup';
 
-mendMarkup(document.body);
+fixMarkup(document.body);
 ReactDOM.createRoot(document.getElementById('root')!).render(App.createRoot());

@@ -17,7 +17,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import useDebounce from 'react-use/esm/useDebounce';
 import { toneColor } from '../../components/useToneStyles';
-import { useDebounced } from '../../hooks/useDebounced';
+import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
 import { stateAppearance } from '../../model/appearance';
 import { FilterSelect, NamespaceFilter } from './filters';
@@ -55,7 +55,7 @@ export function FleetFilterBar(props: {
   const { filters, clusters, items, onChange } = props;
   const classes = useStyles();
   const t = useText();
-  const [typed, setTyped] = useDebounced(filters.search);
+  const [typed, setTyped] = useTypedValue(filters.search);
   useDebounce(
     () => {
       if (typed !== (filters.search ?? '')) {

@@ -3,7 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import { useState } from 'react';
 import { toneColor } from '../../components/useToneStyles';
-import { useDebounced } from '../../hooks/useDebounced';
+import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
 
 /** Styles that the fleet filters share. */
@@ -83,7 +83,7 @@ export function NamespaceFilter(props: {
   const { value, listed, onChange } = props;
   const classes = useFilterStyles();
   const t = useText();
-  const [typed, setTyped] = useDebounced(value);
+  const [typed, setTyped] = useTypedValue(value);
   // Filtered rows have only one namespace, so keep the earlier suggestions.
   const [known, setKnown] = useState(listed);
   if (!value && listed.join() !== known.join()) setKnown(listed);

@@ -95,7 +95,7 @@ const FIXES: Array<[selector: string, fix: (element: HTMLElement) => void]> = [
  * Fixes current and future markup below an element. Use this only for markup
  * that neither the theme nor an extension can change.
  */
-export function mendMarkup(root: Element) {
+export function fixMarkup(root: Element) {
   const observer = new MutationObserver(() => {
     for (const [selector, fix] of FIXES) {
       root.querySelectorAll<HTMLElement>(selector).forEach(fix);

@@ -1,5 +1,5 @@
 import { screen, waitFor } from '@testing-library/react';
-import { mendMarkup } from './mendMarkup';
+import { fixMarkup } from './fixMarkup';
 
 /** Markup as Backstage renders it. */
 const PAGE = `
@@ -17,9 +17,9 @@ const PAGE = `
   <pre style="overflow-x: auto"><span style="color: rgb(33, 145, 97)">Sample</span></pre>
 `;
 
-describe('mendMarkup', () => {
+describe('fixMarkup', () => {
   it('fixes markup that is rendered later, and a tab when it is selected', async () => {
-    mendMarkup(document.body);
+    fixMarkup(document.body);
     document.body.innerHTML = PAGE;
 
     expect(
