@@ -79,6 +79,7 @@ describe('sub-tabs', () => {
     server.use(...new FakeBackend(views).handlers);
     renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
+      path: '/?app=practice%2Fcourse%2Fprivate',
       authorize: ({ permission, resourceRef }) =>
         permission.name === 'stateful-apps.diagnostics.read' &&
         resourceRef === 'practice/course/private'

@@ -1,4 +1,5 @@
-import { usePermission } from '@backstage/plugin-permission-react';
+import { useApiHolder } from '@backstage/core-plugin-api';
+import { permissionApiRef } from '@backstage/plugin-permission-react';
 import {
   AppView,
   statefulAppsDiagnosticsReadPermission,
@@ -6,6 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
+import useAsync from 'react-use/esm/useAsync';
 import { useSupportsBackups } from '../backups/useBackups';
 import { writeOpenRepair } from '../repair/useOpenRepair';
 
@@ -34,6 +36,23 @@ export interface SubTabs {
 }
 
 /**
+ * Only a denial hides the logs, because the backend enforces the permission.
+ * Unlike `usePermission`, this works in an app without the permission API.
+ */
+function useAreLogsDenied(resourceRef: string): boolean {
+  const api = useApiHolder().get(permissionApiRef);
+  const { value } = useAsync(
+    async () =>
+      api?.authorize({
+        permission: statefulAppsDiagnosticsReadPermission,
+        resourceRef,
+      }),
+    [api, resourceRef],
+  );
+  return value?.result === 'DENY';
+}
+
+/**
  * Reads the sub-tab from `?tab=`. A query parameter needs no route, so it works
  * in both frontend systems and wherever an adopter mounts the page.
  *
@@ -42,15 +61,11 @@ export interface SubTabs {
 export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
   const [parameters] = useSearchParams();
   const id = stringifyAppRef(view.ref);
-  const logs = usePermission({
-    permission: statefulAppsDiagnosticsReadPermission,
-    resourceRef: id,
-  });
+  const areLogsDenied = useAreLogsDenied(id);
   const applies: Partial<Record<SubTab, boolean>> = {
     raft: view.kind === 'consul',
     backups: useSupportsBackups(view),
-    // Only a denial hides the logs. The backend enforces the permission.
-    logs: logs.allowed || logs.loading || logs.error !== undefined,
+    logs: !areLogsDenied,
     'what-if': view.identities.length > 0,
   };
   const available = SUB_TABS.filter(tab => applies[tab] ?? true);

@@ -106,9 +106,7 @@ export function ColumnBoard(props: {
             </tr>
           ))}
           <tr>
-            {' '}
             <th scope="row" className={classes.label}>
-              {' '}
               {t('board.inside')}
             </th>
             {board.identities.map(identity => (

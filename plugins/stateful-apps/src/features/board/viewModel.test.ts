@@ -118,7 +118,7 @@ describe('headlineModel', () => {
     const lost = consulQuorumLost();
     expect(headlineModel(lost, t).quorum).toBe(lost.quorum?.sentence);
     const empty = assessApp(loadFixture('consul-recreated-empty'), 1);
-    expect(empty.quorum?.sentence).toBe('Can lose 1 more server.');
+    expect(empty.quorum?.sentence).toBe('Can tolerate 1 more server failure.');
     expect(headlineModel(empty, t).quorum).toBeUndefined();
   });
 

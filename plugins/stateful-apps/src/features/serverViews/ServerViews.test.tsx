@@ -130,7 +130,7 @@ describe('Views side by side', () => {
         .closest('li'),
     ).toHaveTextContent(/waits until a leader adds it/);
     expect(section).toHaveTextContent(
-      /Missing responsesconsul-1, consul-2: The server responded, but GET .*timed out/,
+      /Missing responsesconsul-1, consul-2: GET .*gave no answer/,
     );
     await expectNoViolations(container);
   });
