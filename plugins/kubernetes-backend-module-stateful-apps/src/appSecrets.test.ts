@@ -17,7 +17,12 @@ const labelsOf = app => ({
 
 describe('Consul clusters that were created here', () => {
   const { ca, server } = makeCertificates();
-  let api, consul, stack, pod, secrets, denied;
+  let api;
+  let consul;
+  let stack;
+  let pod;
+  let secrets;
+  let denied;
   let uids = 0;
   const ports = forwardPorts(() => Number(new URL(consul.url).port));
 
@@ -241,9 +246,8 @@ describe('Consul clusters that were created here', () => {
       const response = await stack.get(
         `/clusters/${cluster}/create/namespaces/${namespace}/apps/${app}/backup-check?tls=true&acls=true`,
       );
-      expect(await response.json()).toEqual(
-        fix ? { problem: expect.stringContaining(fix) } : {},
-      );
+      const problem = expect.stringContaining(fix ?? '');
+      expect(await response.json()).toEqual(fix ? { problem } : {});
     },
   );
 

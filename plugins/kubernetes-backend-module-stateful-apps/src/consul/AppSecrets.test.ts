@@ -18,7 +18,12 @@ const pod = {
 };
 
 describe('AppSecrets', () => {
-  let api, client, appSecrets, now, token, failures;
+  let api;
+  let client;
+  let appSecrets;
+  let now;
+  let token;
+  let failures;
 
   beforeEach(async () => {
     [now, token, failures] = [0, 'management', {}];

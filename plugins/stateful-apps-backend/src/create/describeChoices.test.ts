@@ -7,6 +7,8 @@ async function namespacesOffered(createNamespaces: boolean) {
     watched: undefined,
     cluster: 'one',
     namespaces: ['course', 'lab'],
+    existing: [],
+    patterns: [],
     createNamespaces,
   });
   return namespaces;

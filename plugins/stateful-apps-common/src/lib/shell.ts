@@ -7,8 +7,6 @@ export function quote(word: string): string {
   return PLAIN.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-type Word = string | number | undefined;
-
 /**
  * Template tag for commands that users paste. Quotes every inserted value, and
  * inserts a list as separate words. Do not insert a value inside quotes.
@@ -17,7 +15,9 @@ type Word = string | number | undefined;
  */
 export function shellCommand(
   parts: TemplateStringsArray,
-  ...values: Array<Word | readonly Word[]>
+  ...values: Array<
+    string | number | undefined | ReadonlyArray<string | number | undefined>
+  >
 ): string {
   const inserted = values.map(value =>
     [value]
