@@ -5,15 +5,12 @@ import { TestCluster } from '../../world/testing/TestCluster';
 import { recoverStaleServer } from '../../world/testing/recoverStaleServer';
 
 const PLUGINS = join(__dirname, '../../../../../plugins');
-/** How the plugin compares servers, as it stands; no room may import this one from there. */
+/** The plugin's real comparison. It is loaded by path, because this package may not import the plugins. */
 const { digestRecords } = jest.requireActual(
-  join(
-    PLUGINS,
-    'kubernetes-backend-module-stateful-apps/src/upstream/consul/digestRecords',
-  ),
+  join(PLUGINS, 'kubernetes-backend-module-stateful-apps/src/consul/digests'),
 );
 const { compareRecords } = jest.requireActual(
-  join(PLUGINS, 'stateful-apps-backend/src/repair/actions/compareRecords'),
+  join(PLUGINS, 'stateful-apps-backend/src/repair/actions/verify'),
 );
 
 async function linesOf(cluster: TestCluster, pod: string) {
