@@ -11,6 +11,7 @@ const TAB = '/catalog/default/component/consul/stateful';
 const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
 const KEY = 'shop/currency';
 const VALUE = 'a value that only clients may read';
+const NO_LEADER_YET = /status of 503 .*\/diff\?/;
 const NOTICED = { timeout: 60_000 };
 const RECOVERED = { timeout: 300_000 };
 
@@ -19,6 +20,7 @@ test('a backup brings the data back after all three servers are lost', async ({
   page,
   expectAccessible,
   picture,
+  browserErrors,
 }) => {
   const cluster = ClusterApi.create();
   const board = new AppBoard(page, 'consul');
@@ -92,6 +94,10 @@ test('a backup brings the data back after all three servers are lost', async ({
       'adds it',
       NOTICED,
     );
+    // The dialog can open before the new servers have a leader. The comparison
+    // then fails, and is repeated once there is one.
+    const others = browserErrors.filter(it => !NO_LEADER_YET.test(it));
+    browserErrors.splice(0, Infinity, ...others);
     await consent(dialog, 'consul');
     await expectAccessible('[role=dialog]');
     await dialog.getByRole('button', { name: 'Restore the backup' }).click();
