@@ -4,6 +4,7 @@ import {
   AppRef,
   ClusterStatusView,
   knownAsOf,
+  MemberProbe,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -39,6 +40,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #viewers: ViewerTracker;
   readonly #repairs: RepairLookup;
   readonly #backups?: BackupLookup;
+  readonly #onProbe?: (cluster: string, probe: MemberProbe) => void;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
@@ -55,6 +57,8 @@ export class FleetController implements ClusterDirectory, InputsSource {
     viewers: ViewerTracker;
     repairs: RepairLookup;
     backups?: BackupLookup;
+    /** Called with every probe that was not cancelled. */
+    onProbe?: (cluster: string, probe: MemberProbe) => void;
     clock: Clock;
     logger: LoggerService;
   }) {
@@ -66,6 +70,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#viewers = options.viewers;
     this.#repairs = options.repairs;
     this.#backups = options.backups;
+    this.#onProbe = options.onProbe;
     this.#clock = options.clock;
     this.#logger = options.logger;
     this.#queue = new SlicedQueue(options.clock);
@@ -198,7 +203,11 @@ export class FleetController implements ClusterDirectory, InputsSource {
         new MemberProber({
           clock,
           viewers,
-          ask: (target, signal) => probeMember(gateway, clock, target, signal),
+          ask: async (target, signal) => {
+            const probe = await probeMember(gateway, clock, target, signal);
+            if (!signal.aborted) this.#onProbe?.(cluster.name, probe);
+            return probe;
+          },
           onProbe,
           onError: error => logger.error('A probe failed', error),
         }),

@@ -80,7 +80,7 @@ export class BackupMonitor {
     }
     const { times } = watched.listed;
     const status = this.#statusOf(record, state, times);
-    statuses.set(ref, uid, { status, oldestAt: times.oldestAt });
+    statuses.set(ref, uid, { status, oldestAt: times.oldestAt }, now);
     await this.#notify(record, state, status, watched);
   }
 

@@ -13,6 +13,7 @@ type Known = Omit<NonNullable<AppInputs['backups']>, 'isScheduled'>;
 /** The last known status of each app's backups, for its live view. */
 export class BackupStatuses implements BackupLookup {
   readonly #known = new Map<string, { setUid: string; known: Known }>();
+  readonly #checkedAt = new Map<string, number>();
   readonly #listeners = new Set<(ref: AppRef) => void>();
 
   constructor(private readonly settings: BackupSettings) {}
@@ -26,8 +27,14 @@ export class BackupStatuses implements BackupLookup {
     };
   }
 
-  set(ref: AppRef, setUid: string, known: Known): void {
+  /** When the status was last read from the database, by `Clock.elapsed`. */
+  checkedAt(ref: AppRef): number | undefined {
+    return this.#checkedAt.get(stringifyAppRef(ref));
+  }
+
+  set(ref: AppRef, setUid: string, known: Known, checkedAt: number): void {
     const key = stringifyAppRef(ref);
+    this.#checkedAt.set(key, checkedAt);
     if (isDeepStrictEqual(this.#known.get(key), { setUid, known })) return;
     this.#known.set(key, { setUid, known });
     for (const listener of this.#listeners) listener(ref);
@@ -35,6 +42,7 @@ export class BackupStatuses implements BackupLookup {
 
   forget(ref: AppRef): void {
     this.#known.delete(stringifyAppRef(ref));
+    this.#checkedAt.delete(stringifyAppRef(ref));
   }
 
   subscribe(listener: (ref: AppRef) => void): () => void {

@@ -47,6 +47,8 @@ export interface RepairDependencies {
   auditor: AuditorService;
   clock: Clock;
   logger: LoggerService;
+  /** Called once per repair, on the backend replica that ended it. */
+  onRepairEnd?: (run: RepairRun) => void;
   /** Decides each move. */
   decide: (
     run: RepairRun,
@@ -163,6 +165,7 @@ export class RepairRunner {
     const endedAt = isoTime(clock);
     await journal.end(this.#lock.hold, { state, why, endedAt });
     const ended = { ...run, state, why, endedAt };
+    this.#tools.onRepairEnd?.(ended);
     await timeline.record(run.ref, describeRepair(ended));
     await this.#audit(run, { actionType: 'end', state }, async () => {});
   }

@@ -1,0 +1,137 @@
+import {
+  AppView,
+  HEALTH_STATES,
+  HealthState,
+} from '@stateful-apps/backstage-plugin-common';
+import { BackupStatuses } from '../backups/runs/BackupStatuses';
+import { Clock } from '../lib/clock';
+import { AppRecord, AppStore } from '../state/AppStore';
+import { FleetWatcher } from '../watch/types';
+import { watchAge } from './clusterGauges';
+import { clusterAttributes, Gauge, NO_VALUE, Sample } from './gauges';
+
+/** A backup status is read every few seconds. An older one means that backups are not running. */
+const BACKUP_STATUS_VALID_MS = 5 * 60_000;
+
+export interface AppSources {
+  fleet: FleetWatcher;
+  store: AppStore;
+  backups: BackupStatuses;
+  clock: Clock;
+}
+
+/** The gauges about apps. Only Consul apps get their own series, because a cluster can have 10,000 StatefulSets. */
+export function appGauges(sources: AppSources): Gauge[] {
+  const { store, backups, clock } = sources;
+  const perConsulApp = (value: (record: AppRecord) => number | undefined) =>
+    [...store.records()].flatMap((record): Sample[] => {
+      const { kind, ref } = record.view;
+      const measured = kind === 'consul' ? value(record) : undefined;
+      if (measured === undefined) return [];
+      const attributes = {
+        ...clusterAttributes(ref.cluster),
+        'k8s.namespace.name': ref.namespace,
+        'k8s.statefulset.name': ref.name,
+      };
+      return [[measured, attributes]];
+    });
+  return [
+    {
+      name: 'stateful_apps.apps',
+      description: 'Apps by state.',
+      unit: '{app}',
+      finalValue: 0,
+      read: () => countApps(sources),
+    },
+    {
+      name: 'stateful_apps.failure_tolerance',
+      description:
+        'Consul servers that can fail before writes stop. -1 if unknown.',
+      unit: '{server}',
+      read() {
+        const stateOf = currentStates(sources);
+        return perConsulApp(({ view }) =>
+          stateOf(view) === 'unknown'
+            ? NO_VALUE
+            : view.quorum?.canLose ?? NO_VALUE,
+        );
+      },
+    },
+    {
+      name: 'stateful_apps.backup.age_seconds',
+      description:
+        'Time since the newest verified backup was taken. -1 if none is known.',
+      unit: 's',
+      read: () =>
+        perConsulApp(({ view, statefulSet }) => {
+          const known = backups.of(view.ref, statefulSet);
+          if (!known) return undefined;
+          const lastAt = known.status?.lastAt;
+          if (lastAt === undefined) return NO_VALUE;
+          // The backup may come from a replica whose clock is ahead.
+          return Math.max(0, clock.now() - Date.parse(lastAt)) / 1000;
+        }),
+    },
+    {
+      name: 'stateful_apps.backup.ok',
+      description:
+        '1 if backups work, 0 if a backup failed, is overdue or is missing. -1 if none is expected.',
+      read: () => perConsulApp(record => backupOk(record, sources)),
+    },
+  ];
+}
+
+/**
+ * Returns the state of a view as of this scrape. A silent API server leaves its
+ * watches open, so a stored view can still be healthy.
+ */
+function currentStates({
+  fleet,
+  clock,
+}: AppSources): (view: AppView) => HealthState {
+  const known = new Map<string, boolean>();
+  const isCurrent = (cluster: string, namespace?: string) => {
+    const key = `${namespace ?? '*'}/${cluster}`;
+    if (!known.has(key)) {
+      const watcher = fleet.clusters().get(cluster)?.watcher;
+      known.set(key, watchAge(watcher, clock, namespace) === 0);
+    }
+    return known.get(key);
+  };
+  return ({ ref, verdict }) =>
+    isCurrent(ref.cluster) || isCurrent(ref.cluster, ref.namespace)
+      ? verdict.state
+      : 'unknown';
+}
+
+function countApps(sources: AppSources): Sample[] {
+  const stateOf = currentStates(sources);
+  const counts = new Map<string, number>();
+  for (const { view } of sources.store.records()) {
+    const key = `${stateOf(view)}/${view.ref.cluster}`;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return [...sources.fleet.clusters().keys()].flatMap(cluster =>
+    HEALTH_STATES.map(
+      (state): Sample => [
+        counts.get(`${state}/${cluster}`) ?? 0,
+        { ...clusterAttributes(cluster), state },
+      ],
+    ),
+  );
+}
+
+/** `undefined` if backups are disabled for the app. */
+function backupOk(
+  { view, statefulSet }: AppRecord,
+  { backups, clock }: AppSources,
+): number | undefined {
+  const known = backups.of(view.ref, statefulSet);
+  if (!known) return undefined;
+  const state = known.status?.state;
+  if (state === 'failed' || state === 'overdue') return 0;
+  const checkedAt = backups.checkedAt(view.ref) ?? -Infinity;
+  const isRecent = clock.elapsed() - checkedAt <= BACKUP_STATUS_VALID_MS;
+  if (state === 'ok' && isRecent) return 1;
+  return known.isScheduled && statefulSet.replicas > 0 ? 0 : NO_VALUE;
+}
