@@ -40,7 +40,7 @@ export interface OwnedApp {
 /**
  * Determines who owns apps. Normally these are the catalog owners of the
  * entities that the StatefulSet names. A StatefulSet can also name the owner
- * itself, which holds before the catalog has the entity and whoever adds it.
+ * itself, which applies before the catalog has the entity, no matter who adds it.
  */
 export class AppOwners {
   readonly #entities: EntityOwners;
@@ -68,7 +68,9 @@ export class AppOwners {
    * Ensures that `of` has owners for these apps that are at most a minute old.
    */
   async load(records: Iterable<OwnedApp | undefined>): Promise<void> {
-    const links = [...records].flatMap(it => (it ? this.#linksOf(it) : []));
+    const links = [...records].flatMap(it =>
+      it ? this.#linksOf(it, expectedOwners(it)) : [],
+    );
     await this.#entities.load(links.map(link => link.entityRef));
     await this.#links.sync(links);
   }
@@ -94,7 +96,8 @@ export class AppOwners {
   /** The owners as notification recipients. An entity stands for its owners unless one of them is refused. */
   async recipientsOf(record: OwnedApp): Promise<string[]> {
     await this.load([record]);
-    if (expectedOwners(record)) return this.of(record);
+    const expected = expectedOwners(record);
+    if (expected) return expected;
     const owners = this.of(record);
     const recipients = record.view.entityRefs.flatMap(entityRef => {
       if (entityRef === this.#describedBy(record)?.entityRef) return owners;
@@ -120,11 +123,12 @@ export class AppOwners {
     const described = this.#describedBy(record);
     return [
       ...(described ? [described.description.owner.toLowerCase()] : []),
-      ...this.#linksOf(record).flatMap(link =>
-        this.#ownersOf([link.entityRef], creationTimestamp).filter(owner =>
-          this.#links.allowed(link).includes(owner),
-        ),
-      ),
+      ...this.#linksOf(record).flatMap(link => {
+        const allowed = this.#links.allowed(link);
+        return this.#ownersOf([link.entityRef], creationTimestamp).filter(
+          owner => allowed.includes(owner),
+        );
+      }),
     ];
   }
 
@@ -179,11 +183,10 @@ export class AppOwners {
   }
 
   /** Links to the entities whose owners come from the catalog. */
-  #linksOf(record: OwnedApp): Link[] {
+  #linksOf(record: OwnedApp, expected?: string[]): Link[] {
     const described = this.#describedBy(record)?.entityRef;
     const { ref, entityRefs } = record.view;
     const setUid = record.statefulSet.uid;
-    const expected = expectedOwners(record);
     return entityRefs
       .filter(entityRef => entityRef !== described)
       .map(entityRef => ({ ref, setUid, entityRef, expected }));

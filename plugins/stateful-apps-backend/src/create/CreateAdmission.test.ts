@@ -205,7 +205,7 @@ describe('an app that names an entity before the catalog has it', () => {
     expect(await mayRead(OTHERS, 'newer')).toBe(true);
   });
 
-  it('goes to the expected owner, whoever registers the entity', async () => {
+  it('goes to the expected owner, no matter who registers the entity', async () => {
     const origin = 'url:https://example.com/catalog-info.yaml';
     await start({ entities: [component('consul', OTHERS, origin)] });
     await watch('consul', { ...link, [EXPECTED_OWNER]: ' team ' });

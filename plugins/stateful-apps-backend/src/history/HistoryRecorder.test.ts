@@ -121,13 +121,13 @@ describe('HistoryRecorder', () => {
     expect(first.observe(before).raft?.lost).toBeUndefined();
     await saved(({ raft }) => raft !== undefined);
     const second = await started();
-    const anew = loadFixture('consul-no-volume');
-    anew.statefulSet.uid = SET.uid;
-    for (const probe of anew.probes.values() as Iterable<ConsulProbe>) {
+    const recreated = loadFixture('consul-no-volume');
+    recreated.statefulSet.uid = SET.uid;
+    for (const probe of recreated.probes.values() as Iterable<ConsulProbe>) {
       probe.raft!.lastLogIndex = 12;
     }
-    expect(second.observe(anew).raft?.lost).toMatchObject({
-      at: anew.now,
+    expect(second.observe(recreated).raft?.lost).toMatchObject({
+      at: recreated.now,
       highest: { lastIndex: expect.any(Number) },
     });
   });

@@ -68,9 +68,9 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     }));
     const known = [];
     for (const [n, ref] of refs.entries()) {
-      const anew = seen(change(`state-${n}`, n));
-      const { last } = await store.keep(ref, anew);
-      known.push({ marks: anew.marks, last });
+      const observed = seen(change(`state-${n}`, n));
+      const { last } = await store.keep(ref, observed);
+      known.push({ marks: observed.marks, last });
     }
     const onQuery = jest.fn();
     knex.on('query', onQuery);

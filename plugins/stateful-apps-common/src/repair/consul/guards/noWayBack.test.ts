@@ -111,8 +111,13 @@ describe('noWayBack', () => {
     );
     // After an operator deletes the PVCs, new PVCs have their names.
     const [own, ...claims] = gone.claims;
-    const anew = claims.map(claim => ({ ...claim, uid: `next-${claim.uid}` }));
-    expect(guardIn({ ...gone, claims: [own, ...anew] }).outcome).toBe('pass');
+    const recreated = claims.map(claim => ({
+      ...claim,
+      uid: `next-${claim.uid}`,
+    }));
+    expect(guardIn({ ...gone, claims: [own, ...recreated] }).outcome).toBe(
+      'pass',
+    );
   });
 
   it('advises a force-delete for pods on a lost node', () => {
