@@ -66,6 +66,13 @@ export const commands = new Map([
     },
   ],
   [
+    'test:install',
+    {
+      summary: 'install the plugins in a new Backstage, and test them there',
+      load: () => import('./commands/testInstall.mjs'),
+    },
+  ],
+  [
     'bench',
     {
       summary: 'benchmark live status, or backups with "backup"',

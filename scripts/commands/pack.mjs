@@ -4,6 +4,7 @@ import { root } from '../lib/paths.mjs';
 import { readOptions } from '../lib/readOptions.mjs';
 import { runQuietly } from '../lib/runQuietly.mjs';
 import { say } from '../lib/say.mjs';
+import { addInstaller } from '../packing/addInstaller.mjs';
 import { publishedPackages } from '../packing/publishedPackages.mjs';
 import { restoreManifest } from '../packing/restoreManifest.mjs';
 
@@ -40,10 +41,16 @@ export default async function pack(args) {
     say(`packing ${manifest.name}`);
     await yarn(['pack', '--out', join(target, file)], folder);
   }
+  addInstaller(target, packages);
   const list = packages
     .map(({ manifest, file }) => `  ${file.padEnd(64)}${manifest.version}\n`)
     .join('');
   process.stdout.write(
-    `\nPacked ${packages.length} packages into ${target}:\n\n${list}\nTo install them in your Backstage, see docs/install.md.\n`,
+    `\nPacked ${
+      packages.length
+    } packages into ${target}:\n\n${list}\nTo install them, run this in your Backstage repository:\n\n  node ${join(
+      target,
+      'install.mjs',
+    )}\n`,
   );
 }

@@ -32,13 +32,8 @@ function countsOf({ state, counts = NONE }) {
     : counts;
 }
 
-/** Runs the checks and tests of one tier. The last line counts the tests. */
-export default async function test(args, tier = 'standard') {
-  const options = readOptions(args, {
-    only: { type: 'string' },
-    skip: { type: 'string' },
-  });
-  const results = await runSteps(chooseSteps(steps[tier], options), say);
+/** Prints the results of `runSteps`, and returns the exit code. */
+export function report(results) {
   const lines = results.map(({ name, state, seconds, reason, counts }) => {
     const details = [counts && describeCounts(counts), reason];
     return [
@@ -57,4 +52,13 @@ export default async function test(args, tier = 'standard') {
   const total = results.map(countsOf).reduce(addCounts, NONE);
   process.stdout.write(`${describeCounts(total)}\n`);
   return results.some(({ state }) => state === 'failed') ? 1 : 0;
+}
+
+/** Runs the checks and tests of one tier. The last line counts the tests. */
+export default async function test(args, tier = 'standard') {
+  const options = readOptions(args, {
+    only: { type: 'string' },
+    skip: { type: 'string' },
+  });
+  return report(await runSteps(chooseSteps(steps[tier], options), say));
 }

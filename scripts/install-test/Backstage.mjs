@@ -1,0 +1,135 @@
+import assert from 'node:assert/strict';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setEntries } from '../install/edits.mjs';
+import { readJson } from '../install/system.mjs';
+import { startChild, stopChild } from '../lib/children.mjs';
+import { npm } from '../lib/npm.mjs';
+import { root } from '../lib/paths.mjs';
+import { Problem } from '../lib/Problem.mjs';
+import { run } from '../lib/run.mjs';
+import { waitForAnswer } from '../lib/waitForAnswer.mjs';
+
+const START_LIMIT_MS = 600_000;
+
+/**
+ * Without its lockfile seed, which it downloads from GitHub, create-app resolves
+ * the newest releases. Those do not install or start without these pins, even
+ * before the plugins are added.
+ */
+const PINS = {
+  ...readJson(join(root, 'package.json')).resolutions,
+  '@backstage/plugin-signals-backend': '0.3.19',
+};
+
+async function createApp(folder, flags) {
+  process.env.BACKSTAGE_APP_NAME = 'install-test';
+  const { code, output } = await npm([
+    'exec',
+    '--yes',
+    `--prefix=${dirname(folder)}`,
+    '--',
+    '@backstage/create-app@latest',
+    `--path=${folder}`,
+    '--skip-install',
+    ...flags,
+  ]);
+  assert.equal(code, 0, `create-app failed:\n${output}`);
+}
+
+/** A Backstage from the newest create-app, as a user has it. */
+export class Backstage {
+  constructor(folder) {
+    this.folder = folder;
+  }
+
+  /** Creates the repository and its yarn.lock. The installer links the packages. */
+  async create() {
+    await createApp(this.folder, []);
+    this.edit('package.json', text => setEntries(text, 'resolutions', PINS));
+    await this.yarn('install', '--mode=update-lockfile');
+  }
+
+  /** Replaces packages/app with create-app's app for the old frontend system. */
+  async useOldFrontend() {
+    const other = `${this.folder}-legacy`;
+    await createApp(other, ['--legacy']);
+    for (const path of ['packages/app', 'app-config.yaml']) {
+      rmSync(join(this.folder, path), { recursive: true });
+      renameSync(join(other, path), join(this.folder, path));
+    }
+  }
+
+  read(path) {
+    return readFileSync(join(this.folder, path), 'utf8');
+  }
+
+  edit(path, change) {
+    const before = this.read(path);
+    const after = change(before);
+    assert.notEqual(after, before, `${path} has an unexpected layout`);
+    writeFileSync(join(this.folder, path), after);
+  }
+
+  /** Runs a program in the repository, and returns its output. */
+  async run(command, ...args) {
+    const options = { cwd: this.folder, quiet: true };
+    const { code, output } = await run(command, args, options);
+    if (code === 0) return output;
+    process.stdout.write(output);
+    throw new Problem(`"${command} ${args.join(' ')}" failed; see above`);
+  }
+
+  yarn(...args) {
+    return this.run('yarn', ...args);
+  }
+
+  /** The versions of each registry package in yarn.lock. */
+  lockedVersions() {
+    const versions = new Map();
+    const resolutions = /^ {2}resolution: "(@?[^@]+)@npm:([^":]+)/gm;
+    for (const [, name, version] of this.read('yarn.lock').matchAll(
+      resolutions,
+    )) {
+      versions.set(name, [...(versions.get(name) ?? []), version]);
+    }
+    return versions;
+  }
+
+  /** Runs the backend during `use`. Prints its log if anything fails. */
+  async whileRunning({ url, configFiles }, use) {
+    const config = [join(this.folder, 'app-config.yaml'), ...configFiles];
+    const backend = startChild(
+      'yarn',
+      ['workspace', 'backend', 'start', ...config.map(f => `--config=${f}`)],
+      { cwd: this.folder },
+    );
+    // `start` keeps running after a failed startup, to wait for a code change.
+    const failed = new AbortController();
+    const fail = () => failed.abort(new Problem('The backend did not start'));
+    let log = '';
+    backend.on('close', fail);
+    for (const stream of [backend.stdout, backend.stderr]) {
+      stream.on('data', text => {
+        log += text;
+        if (/Backend startup failed|^Node\.js v\d+/m.test(`${text}`)) fail();
+      });
+    }
+    const limit = setTimeout(fail, START_LIMIT_MS);
+    try {
+      const readiness = `${url}/.backstage/health/v1/readiness`;
+      await waitForAnswer(readiness, failed.signal);
+      const result = await use();
+      if (result?.ok === false) process.stdout.write(withoutRequests(log));
+      return result;
+    } catch (error) {
+      process.stdout.write(withoutRequests(log));
+      throw error;
+    } finally {
+      clearTimeout(limit);
+      await stopChild(backend);
+    }
+  }
+}
+
+const withoutRequests = log => log.replace(/^.*incomingRequest.*\n/gm, '');

@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stringify } from 'yaml';
+import { NONE } from '../checks/counts.mjs';
+import { root } from '../lib/paths.mjs';
+import { freePort } from '../lib/ports.mjs';
+import { Backstage } from './Backstage.mjs';
+import { testInBrowser } from './browser.mjs';
+
+const COMMON = '@stateful-apps/backstage-plugin-common';
+const EDITED = 'templates/consul-cluster/template.yaml';
+const UNEDITED = 'templates/repair-consul-cluster/template.yaml';
+
+/**
+ * Commits the working tree to a new repository, and returns its Git URL. The
+ * default branch is empty, so the installation fails if it ignores the ref.
+ */
+async function publish(backstage, folder) {
+  const git = (...args) =>
+    backstage.run(
+      'git',
+      ...['-c', 'user.name=Test', '-c', 'user.email=test@example.com'],
+      ...['-c', 'commit.gpgSign=false', `--git-dir=${folder}`],
+      ...['-C', root, `--work-tree=${root}`, ...args],
+    );
+  await backstage.run('git', 'init', '--bare', '-b', 'empty', folder);
+  await git('commit', '--allow-empty', '-m', 'Start');
+  await git('symbolic-ref', 'HEAD', 'refs/heads/tested');
+  await git('add', '--all');
+  await git('commit', '-m', 'Add the working tree');
+  await git('symbolic-ref', 'HEAD', 'refs/heads/empty');
+  return `git+${pathToFileURL(folder)}#tested`;
+}
+
+/** Each package that gained a version, although `before` already had one. */
+function findDuplicates(before, after) {
+  return [...after]
+    .filter(
+      ([name, { length }]) => length > (before.get(name)?.length ?? length),
+    )
+    .map(([name, versions]) => `${name} ${versions.join(', ')}`);
+}
+
+async function startWithoutConfig(backstage, folder) {
+  const port = await freePort();
+  const url = `http://localhost:${port}`;
+  const file = join(folder, 'port.yaml');
+  const backend = { baseUrl: url, listen: { host: '127.0.0.1', port } };
+  writeFileSync(file, stringify({ backend }));
+  await backstage.whileRunning({ url, configFiles: [file] }, async () => {
+    const session = await fetch(`${url}/api/auth/guest/refresh`);
+    const { token } = (await session.json()).backstageIdentity;
+    const response = await fetch(`${url}/api/stateful-apps/apps`, {
+      headers: { authorization: `Bearer ${token}` },
+    });
+    assert.equal(response.status, 200, await response.text());
+  });
+}
+
+/** Upgrades to packed files that have changed under the same version number. */
+async function upgradeFromPack(backstage, folder) {
+  // The Git installation ran `npm run pack`, and copied its output here.
+  const packed = join(folder, 'packed');
+  cpSync(join(backstage.folder, 'dist-packages'), packed, { recursive: true });
+  const tarball = join(packed, 'stateful-apps-backstage-plugin-common.tgz');
+  await backstage.run('tar', '-xzf', tarball, '-C', folder);
+  writeFileSync(join(folder, 'package', 'marker'), 'upgraded');
+  await backstage.run('tar', '-czf', tarball, '-C', folder, 'package');
+  for (const template of [EDITED, UNEDITED]) {
+    appendFileSync(join(packed, template), '# upgraded\n');
+  }
+  backstage.edit(EDITED, text => `${text}# edited\n`);
+  const index = backstage.read('packages/backend/src/index.ts');
+  await backstage.useOldFrontend();
+
+  const installer = join(packed, 'install.mjs');
+  const output = await backstage.run(process.execPath, installer, '--yes');
+
+  assert.equal(backstage.read(`node_modules/${COMMON}/marker`), 'upgraded');
+  assert.equal(backstage.read('packages/backend/src/index.ts'), index);
+  assert.match(backstage.read(UNEDITED), /# upgraded\n$/);
+  assert.match(backstage.read(EDITED), /# edited\n$/);
+  assert.match(output, /templates\/consul-cluster was not upgraded/);
+  addPrintedLines(backstage, output);
+}
+
+/** Follows the installer's manual step for the old frontend system. */
+function addPrintedLines(backstage, output) {
+  for (const [path, component, parent] of [
+    ['App.tsx', 'StatefulAppsPage', /<\/FlatRoutes>/],
+    [
+      'components/catalog/EntityPage.tsx',
+      'EntityStatefulContent',
+      /<\/EntityLayout>/g,
+    ],
+  ]) {
+    const [importLine, route] = output
+      .split('\n')
+      .filter(line => line.includes(component));
+    assert.ok(route, `The installer did not print how to add ${component}`);
+    backstage.edit(
+      `packages/app/src/${path}`,
+      text => `${importLine}\n${text.replace(parent, `${route}\n$&`)}`,
+    );
+  }
+}
+
+/** The steps of `npm run test:install`, which work in the empty `folder`. */
+export function installSteps(folder) {
+  const backstage = new Backstage(join(folder, 'backstage'));
+  const build = () => backstage.yarn('workspace', 'app', 'build');
+  let lockedBefore;
+  const check = (name, needs, execute) => ({
+    name,
+    needs,
+    async execute() {
+      await execute();
+      return { ok: true, counts: { ...NONE, passed: 1 } };
+    },
+  });
+  const inBrowser = (name, needs, file) => ({
+    name,
+    needs,
+    async execute() {
+      await build();
+      return testInBrowser(backstage, file);
+    },
+  });
+  return [
+    check('create-app', undefined, async () => {
+      await backstage.create();
+      lockedBefore = backstage.lockedVersions();
+    }),
+    check('from-git', 'create-app', async () => {
+      const url = await publish(backstage, join(folder, 'plugins.git'));
+      const installer = join(root, 'scripts', 'install.mjs');
+      await backstage.run(process.execPath, installer, url, '--yes');
+    }),
+    check('duplicates', 'from-git', () => {
+      const locked = backstage.lockedVersions();
+      assert.deepEqual(findDuplicates(lockedBefore, locked), []);
+      const fromRegistry = [...locked.keys()].filter(name =>
+        name.startsWith('@stateful-apps/'),
+      );
+      assert.deepEqual(fromRegistry, []);
+    }),
+    check('no-config', 'from-git', () => startWithoutConfig(backstage, folder)),
+    inBrowser('new-frontend', 'from-git', 'newFrontend'),
+    check('from-pack', 'from-git', () => upgradeFromPack(backstage, folder)),
+    inBrowser('old-frontend', 'from-pack', 'oldFrontend'),
+  ];
+}

@@ -1,0 +1,271 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { root } from '../lib/paths.mjs';
+import { folderAt, INDEX, json, setUp } from './__testUtils__/fixture.mjs';
+import { parseGitUrl } from './fromSource.mjs';
+
+const PLUGIN = '@stateful-apps/backstage-plugin';
+const BACKEND_INDEX = 'packages/backend/src/index.ts';
+const CONSUL = 'templates/consul-cluster/template.yaml';
+const NGINX = 'templates/nginx-with-identities/template.yaml';
+
+test('installs from a subfolder, and a second run changes nothing', t => {
+  const { repo, install } = setUp(t);
+  const cwd = join(repo.path, 'packages/app/src');
+  const { status, stdout } = install(['--yes'], { cwd });
+  assert.equal(status, 0);
+  assert.equal(repo.read('yarn.lock'), '# installed\n');
+
+  // A dependency without a resolution would be looked up in the registry.
+  const { resolutions } = JSON.parse(repo.read('package.json'));
+  const added = ['app', 'backend']
+    .map(name => JSON.parse(repo.read(`packages/${name}/package.json`)))
+    .flatMap(({ dependencies }) => Object.keys(dependencies))
+    .filter(name => name.startsWith(PLUGIN));
+  assert.equal(added.length, 5);
+  for (const name of added) {
+    assert.equal(repo.read(resolutions[name].replace('file:', '')), 'tarball');
+  }
+  assert.equal(repo.read(BACKEND_INDEX).split(PLUGIN).length - 1, 4);
+
+  const manifests = stdout.match(/(?<=apply -f )\S+/g);
+  assert.equal(manifests.length, 2);
+  manifests.forEach(file => assert.match(repo.read(file), /kind: Role/));
+  assert.match(stdout, /^1\. Create the ServiceAccounts/m);
+  assert.match(stdout.trim().split('\n').at(-1), /\/stateful-apps\/setup/);
+
+  const installed = repo.snapshot();
+  const from = join(repo.path, 'dist-packages');
+  assert.match(install(['-y'], { from }).stdout, /All files are up to date/);
+  assert.deepEqual(repo.snapshot(), installed);
+});
+
+for (const [args, status, reason] of [
+  [['--dry-run'], 0, /Dry run: nothing was changed/],
+  [['--dry-run', '--yes'], 0, /Dry run: nothing was changed/],
+  [[], 1, /no terminal to confirm on\. Add --yes/],
+]) {
+  test(`shows the changes but makes none with [${args}]`, t => {
+    const { repo, install } = setUp(t);
+    const before = repo.snapshot();
+    const result = install(args);
+    assert.match(result.stdout, /\+ backend\.add\(import\('@stateful-apps/);
+    assert.match(result.stdout + result.stderr, reason);
+    assert.equal(result.status, status);
+    assert.deepEqual(repo.snapshot(), before);
+  });
+}
+
+test('restores every file if Yarn fails, in an installation and an upgrade', t => {
+  const { repo, packed, install } = setUp(t);
+  const fail = () => {
+    const before = [readdirSync(repo.path), repo.snapshot()];
+    const { status, stderr } = install(['-y'], { env: { YARN_EXIT: '1' } });
+    assert.equal(status, 1);
+    assert.match(stderr, /"yarn install" failed.*\n.*as they were before/);
+    assert.deepEqual([readdirSync(repo.path), repo.snapshot()], before);
+  };
+  fail();
+  install(['--yes', '--skip-install']);
+  assert.equal(repo.read('yarn.lock'), '# original\n');
+  packed.write('stateful-apps-backstage-plugin.tgz', 'newer');
+  fail();
+});
+
+for (const [name, files, env, message] of [
+  [
+    'an old Backstage',
+    { 'backstage.json': json({ version: '1.9.0' }) },
+    {},
+    /require Backstage 1\.54\.0 or later, and backstage\.json has version 1\.9\.0/,
+  ],
+  ['Yarn 1', {}, { YARN_IS: '1.22.22' }, /requires Yarn 4.* uses 1\.22\.22/],
+  [
+    'invalid JSON',
+    { 'packages/app/package.json': '{' },
+    {},
+    /Cannot read .*packages\/app\/package\.json/,
+  ],
+  ['a file in the way', { templates: '' }, {}, /templates/],
+]) {
+  test(`refuses ${name}`, t => {
+    const { repo, install } = setUp(t, files);
+    const before = repo.snapshot();
+    const { status, stderr } = install(['--yes'], { env });
+    assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /^\s+at /m);
+    assert.equal(status, 1);
+    assert.deepEqual(repo.snapshot(), before);
+  });
+}
+
+test('refuses other folders, unknown options and incomplete packages', t => {
+  const { home, packed, install } = setUp(t);
+  const dryRun = options => install(['--dry-run'], options).stderr;
+  assert.match(dryRun({ cwd: home }), /is not in a Backstage repository/);
+  assert.match(dryRun({ cwd: root }), /contains the source of the plugins/);
+  assert.match(install(['--force']).stderr, /Unknown option[^]*--dry-run/);
+  rmSync(join(packed.path, 'stateful-apps-backstage-plugin.tgz'));
+  assert.match(dryRun(), /backstage-plugin\.tgz is missing/);
+});
+
+test('an upgrade keeps edited and deleted templates, and the owner', t => {
+  const { repo, packed, install } = setUp(t);
+  const deleted = 'templates/repair-consul-cluster';
+  install();
+  repo.append(CONSUL, '# mine\n');
+  const edited = repo.read(CONSUL);
+  repo.write(
+    NGINX,
+    repo.read(NGINX).replace('maintainers', 'sre').replaceAll('\n', '\r\n'),
+  );
+  rmSync(join(repo.path, deleted), { recursive: true });
+  assert.doesNotMatch(install().stdout, /was not upgraded/);
+
+  [CONSUL, NGINX].forEach(file => packed.append(file, '# newer\n'));
+  const { stdout } = install();
+  assert.equal(repo.read(CONSUL), edited);
+  assert.deepEqual(stdout.match(/\S+(?= was not upgraded)/g), [
+    'templates/consul-cluster',
+  ]);
+  assert.match(repo.read(NGINX), /^ {2}owner: sre$[^]*# newer\n$/m);
+  assert.equal(existsSync(join(repo.path, deleted)), false);
+});
+
+test('upgrades a manual installation', t => {
+  const { repo, install } = setUp(t, {
+    'dist-packages/stateful-apps-backstage-plugin.tgz': 'older',
+    'app-config.local.yaml': 'statefulApps:\n  clusters: []\n',
+    [BACKEND_INDEX]: INDEX.replace(
+      'backend.start',
+      `backend.add(\n  import("${PLUGIN}-backend"),\n);\n$&`,
+    ),
+    [CONSUL]: 'copied by hand',
+  });
+  const { stdout } = install();
+  assert.equal(
+    repo.read('dist-packages/stateful-apps-backstage-plugin.tgz'),
+    'tarball',
+  );
+  assert.equal(repo.read(BACKEND_INDEX).split(`${PLUGIN}-backend`).length, 2);
+  assert.equal(repo.read(CONSUL), 'copied by hand');
+  assert.match(stdout, /consul-cluster was not upgraded[^]*upgrade notes/);
+  assert.doesNotMatch(stdout, /Create the ServiceAccounts/);
+});
+
+test('adds the Kubernetes plugin to a backend that lacks it', t => {
+  const { repo, install } = setUp(t, {
+    [BACKEND_INDEX]: INDEX.replace('backend.add', '// $&'),
+    'packages/backend/package.json': json({
+      backstage: { role: 'backend' },
+      dependencies: { '@backstage/backend-defaults': 'backstage:^' },
+    }),
+  });
+  install();
+  assert.match(repo.read(BACKEND_INDEX), /^backend.*kubernetes-backend'/m);
+  assert.match(
+    repo.read('packages/backend/package.json'),
+    /kubernetes-backend": "backstage:\^"/,
+  );
+});
+
+for (const [name, files, step, notLoaded] of [
+  [
+    'the old frontend system',
+    { 'packages/app/src/App.tsx': "import '@backstage/app-defaults';" },
+    /old frontend system[^]*<EntityStatefulContent \/>/,
+  ],
+  [
+    'an app without feature discovery',
+    { 'app-config.yaml': 'app:\n  title: Test\nbackend:\n  packages: all\n' },
+    /add the plugin to createApp/,
+  ],
+  [
+    'an unusual backend',
+    { [BACKEND_INDEX]: 'startMyBackend();\n' },
+    /Add these lines where packages\/backend creates its backend/,
+    'backend',
+  ],
+  [
+    'another Kubernetes router',
+    { 'packages/backend/src/router.ts': 'kubernetesRouterExtensionPoint' },
+    /Router conflict/,
+    'kubernetes-backend-module',
+  ],
+  [
+    'a line that is commented out',
+    { 'packages/backend/src/more.ts': `// import('${PLUGIN}-backend')` },
+    /plugin-backend is commented out/,
+    'backend',
+  ],
+  [
+    'an unusual Dockerfile',
+    { Dockerfile: 'FROM node\nRUN make\n' },
+    /If Dockerfile installs the dependencies/,
+  ],
+]) {
+  test(`prints a manual step for ${name}`, t => {
+    const { repo, install } = setUp(t, files);
+    const { status, stdout } = install();
+    assert.equal(status, 0);
+    assert.match(stdout, step);
+    assert.ok(!repo.read(BACKEND_INDEX).includes(`${PLUGIN}-${notLoaded}'`));
+  });
+}
+
+test('installs a ref of a git+file URL, and removes the clone', t => {
+  const { home, repo, packed, install } = setUp(t);
+  const origin = folderAt(join(home, 'origin'), {
+    'scripts/install.mjs': '',
+    'scripts/run.js': `require('fs').cpSync(${JSON.stringify(
+      packed.path,
+    )}, 'dist-packages', { recursive: true });`,
+  });
+  const git = command =>
+    execFileSync(
+      'git',
+      `-c user.name=Test -c user.email=test@example.com -c commit.gpgSign=false ${command}`.split(
+        ' ',
+      ),
+      { cwd: origin.path, stdio: 'ignore' },
+    );
+  [
+    'init -b main',
+    'commit --allow-empty -m Start',
+    'checkout -b release/1',
+    'add .',
+    'commit -m Installer',
+    'checkout main',
+  ].forEach(git);
+  const url = `git+${pathToFileURL(origin.path)}`;
+  const env = { TMPDIR: join(home, 'tmp') };
+  mkdirSync(env.TMPDIR);
+  const from = (...args) => install(args, { env });
+
+  assert.match(from(url).stderr, /no terminal/);
+  assert.match(from(url, '-y').stderr, /has no installer/);
+  assert.match(from(`${url}#v9`, '-y').stderr, /no branch, tag or commit "v9"/);
+  assert.match(from(`${url}-gone`, '-y').stderr, /could not be cloned/);
+  assert.equal(from(`${url}#release/1`, '--dry-run').status, 0);
+  assert.equal(repo.read(BACKEND_INDEX), INDEX);
+
+  assert.equal(from(` ${url}#release/1\n`, '-y').status, 0);
+  assert.match(repo.read(BACKEND_INDEX), /@stateful-apps/);
+  assert.deepEqual(readdirSync(env.TMPDIR), []);
+});
+
+test('translates the forms of Git URLs', () => {
+  for (const [text, url, ref = ''] of [
+    ['git+https://example.com/a.git#v1', 'https://example.com/a.git', 'v1'],
+    ['git+ssh://git@example.com:team/a.git', 'git@example.com:team/a.git'],
+    ['git+ssh://git@example.com:22/a.git', 'ssh://git@example.com:22/a.git'],
+    ['git@example.com:team/a.git#', 'git@example.com:team/a.git'],
+  ]) {
+    assert.deepEqual(parseGitUrl(text), { url, ref });
+  }
+  assert.throws(() => parseGitUrl('a.git#--orphan'), /not valid/);
+});

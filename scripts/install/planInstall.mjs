@@ -1,0 +1,175 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  addToBackend,
+  addToDockerfile,
+  mentions,
+  setEntries,
+  withoutComments,
+} from './edits.mjs';
+import { reuseLockedVersions } from './lockfile.mjs';
+import { NEW_FRONTEND, OLD_FRONTEND } from './nextSteps.mjs';
+import { Plan } from './Plan.mjs';
+import { readAppConfig, readSources } from './repository.mjs';
+import { InstallError, readJson } from './system.mjs';
+import { planTemplates } from './templates.mjs';
+
+const FRONTEND = '@stateful-apps/backstage-plugin';
+const GATEWAY = `${FRONTEND}-kubernetes-backend-module`;
+const BACKEND = [
+  GATEWAY,
+  `${FRONTEND}-backend`,
+  `${FRONTEND}-catalog-backend-module`,
+  `${FRONTEND}-scaffolder-backend-module`,
+];
+const KUBERNETES = '@backstage/plugin-kubernetes-backend';
+
+/** `dependencies` entries. `resolutions` maps each to its tarball. */
+function versionsOf(release, names) {
+  return Object.fromEntries(
+    release.packages
+      .filter(({ name }) => names.includes(name))
+      .map(({ name, version }) => [name, version]),
+  );
+}
+
+function planPackages(plan, source, release) {
+  for (const file of release.files) {
+    if (!existsSync(join(source, file))) {
+      throw new InstallError(
+        `${file} is missing from ${source}. Copy the whole output of "npm run pack", and run the command again.`,
+      );
+    }
+    plan.write(`dist-packages/${file}`, readFileSync(join(source, file)));
+  }
+  const resolutions = Object.fromEntries(
+    release.packages.map(({ name, file }) => [
+      name,
+      `file:./dist-packages/${file}`,
+    ]),
+  );
+  plan.edit('package.json', text =>
+    setEntries(text, 'resolutions', resolutions),
+  );
+  const needed = release.packages.flatMap(it =>
+    Object.entries(it.dependencies),
+  );
+  plan.edit('yarn.lock', text => reuseLockedVersions(text, needed), {
+    showsLines: false,
+  });
+}
+
+/** The packages that the backend does not load yet and can load safely. */
+function findUnloaded(plan, { root, backend, workspaces }) {
+  const source = readSources(root, [backend]);
+  const code = withoutComments(source);
+  const modules = workspaces.filter(({ role }) => role.startsWith('backend'));
+  const moduleCode = withoutComments(readSources(root, modules));
+  return [KUBERNETES, ...BACKEND].filter(name => {
+    if (mentions(code, name)) return false;
+    if (name === GATEWAY && /kubernetesRouterExtensionPoint/.test(moduleCode)) {
+      if (!/createGatewayRouter/.test(moduleCode)) {
+        plan.manualSteps.push(
+          'One of your modules sets the router of the Kubernetes plugin, which accepts only one. Mount the gateway in that router: see "Router conflict" in docs/install.md.',
+        );
+      }
+      return false;
+    }
+    if (name !== KUBERNETES && mentions(source, name)) {
+      plan.manualSteps.push(
+        `${name} is commented out in ${backend.folder}/src. Uncomment it to enable it.`,
+      );
+      return false;
+    }
+    return true;
+  });
+}
+
+const addLines = names =>
+  names.map(name => `  backend.add(import('${name}'));`).join('\n');
+
+const addCommand = versions =>
+  `  yarn --cwd <package folder> add ${Object.entries(versions)
+    .map(entry => entry.join('@'))
+    .join(' ')}`;
+
+function planBackend(plan, repository, release) {
+  const versions = versionsOf(release, BACKEND);
+  if (!repository.backend) {
+    plan.manualSteps.push(
+      `No single backend package was found. In the one that runs the Kubernetes plugin, add the packages and load them:\n\n${addCommand(
+        versions,
+      )}\n\n${addLines(BACKEND)}`,
+    );
+    return;
+  }
+  const { folder, manifest } = repository.backend;
+  const ranges = manifest.dependencies ?? {};
+  const usesYarnPlugin = Object.values(ranges).includes('backstage:^');
+  const kubernetes = usesYarnPlugin ? 'backstage:^' : release.kubernetesBackend;
+  plan.edit(`${folder}/package.json`, text =>
+    setEntries(text, 'dependencies', {
+      [KUBERNETES]: ranges[KUBERNETES] ?? kubernetes,
+      ...versions,
+    }),
+  );
+  const unloaded = findUnloaded(plan, repository);
+  const isLoaded =
+    unloaded.length === 0 ||
+    plan.edit(`${folder}/src/index.ts`, text => addToBackend(text, unloaded));
+  if (!isLoaded) {
+    plan.manualSteps.push(
+      `Add these lines where ${folder} creates its backend, before backend.start():\n\n${addLines(
+        unloaded,
+      )}`,
+    );
+  }
+}
+
+function planDockerfiles(plan, { root, backend }) {
+  const paths = ['Dockerfile', `${backend?.folder ?? 'packages'}/Dockerfile`];
+  for (const path of paths.filter(each => existsSync(join(root, each)))) {
+    if (plan.edit(path, addToDockerfile)) continue;
+    plan.manualSteps.push(
+      `If ${path} installs the dependencies, add "COPY dist-packages ./dist-packages" before that step, and "COPY templates ./templates".`,
+    );
+  }
+}
+
+function planFrontend(plan, { root, app }, release) {
+  const versions = versionsOf(release, [FRONTEND]);
+  if (!app) {
+    plan.manualSteps.push(
+      `No single frontend package was found. Add the plugin to your app, then see "Frontend" in docs/install.md:\n\n${addCommand(
+        versions,
+      )}`,
+    );
+    return;
+  }
+  plan.edit(`${app.folder}/package.json`, text =>
+    setEntries(text, 'dependencies', versions),
+  );
+  const code = withoutComments(readSources(root, [app]));
+  if (mentions(code, FRONTEND) || mentions(code, `${FRONTEND}/legacy`)) return;
+  if (!/@backstage\/frontend-(defaults|app-api)['"]/.test(code)) {
+    plan.manualSteps.push(OLD_FRONTEND);
+  } else if (!DISCOVERS_ALL.test(readAppConfig(root))) {
+    plan.manualSteps.push(NEW_FRONTEND);
+  }
+}
+
+/** `app.packages: all` in an app-config file. */
+const DISCOVERS_ALL =
+  /^app:.*\r?\n(?:(?:[ #].*)?\r?\n)*? +packages: +['"]?all\b/m;
+
+/** Plans to install the output of `npm run pack`, which is in `source`. */
+export function planInstall(repository, source) {
+  const release = readJson(join(source, 'release.json'));
+  const plan = new Plan(repository.root);
+  planPackages(plan, source, release);
+  planBackend(plan, repository, release);
+  planFrontend(plan, repository, release);
+  planDockerfiles(plan, repository);
+  planTemplates(plan, source);
+  return plan;
+}

@@ -1,0 +1,59 @@
+import { spawn } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+
+/** An expected failure. Its message is printed without a stack trace. */
+export class InstallError extends Error {}
+
+/** A file's text, or `undefined` if the file does not exist. */
+export function readText(file) {
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+}
+
+/** Parses a JSON file that must hold an object. */
+export function readJson(file) {
+  try {
+    const value = JSON.parse(readFileSync(file, 'utf8').trim());
+    if (value?.constructor !== Object) throw new Error('expected an object');
+    return value;
+  } catch (error) {
+    throw new InstallError(
+      `Cannot read ${file}: ${error.message}. Fix the file and run the command again.`,
+    );
+  }
+}
+
+/** The files below a folder, as sorted relative paths. */
+export function listFiles(folder) {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => name !== 'node_modules')
+    .flatMap(entry =>
+      entry.isDirectory()
+        ? listFiles(join(folder, entry.name)).map(f => `${entry.name}/${f}`)
+        : [entry.name],
+    )
+    .sort();
+}
+
+/**
+ * Runs a program in this terminal and returns whether it succeeded. A signal
+ * stops only the program, so that the caller can still clean up.
+ */
+export async function succeeds([command, ...args], options) {
+  const child = spawn(command, args, { stdio: 'inherit', ...options });
+  const forward = signal => child.kill(signal);
+  SIGNALS.forEach(signal => process.on(signal, forward));
+  try {
+    return await new Promise((resolve, reject) => {
+      child.on('close', code => resolve(code === 0));
+      child.on('error', ({ message }) =>
+        reject(new InstallError(`Cannot run ${command}: ${message}.`)),
+      );
+    });
+  } finally {
+    SIGNALS.forEach(signal => process.off(signal, forward));
+  }
+}

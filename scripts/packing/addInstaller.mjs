@@ -1,0 +1,39 @@
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listFiles, readJson } from '../install/system.mjs';
+import { root } from '../lib/paths.mjs';
+
+const COPIES = {
+  'install.mjs': 'scripts/install.mjs',
+  install: 'scripts/install',
+  rbac: 'docs/rbac',
+  templates: 'templates',
+};
+
+/**
+ * Adds the installer to a folder of tarballs, with everything that it copies
+ * and `release.json`, which describes the folder.
+ */
+export function addInstaller(target, packages) {
+  for (const [to, from] of Object.entries(COPIES)) {
+    cpSync(join(root, from), join(target, to), {
+      recursive: true,
+      filter: file => !/\.test\.mjs$|__testUtils__$/.test(file),
+    });
+  }
+  const { devDependencies } = readJson(join(root, 'package.json'));
+  const release = {
+    packages: packages.map(({ manifest, file }) => ({
+      name: manifest.name,
+      version: manifest.version,
+      file,
+      dependencies: manifest.dependencies,
+    })),
+    kubernetesBackend: devDependencies['@backstage/plugin-kubernetes-backend'],
+    files: [...listFiles(target), 'release.json'],
+  };
+  writeFileSync(
+    join(target, 'release.json'),
+    `${JSON.stringify(release, null, 2)}\n`,
+  );
+}
