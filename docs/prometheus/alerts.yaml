@@ -1,0 +1,54 @@
+# Example alerts for the stateful-apps plugin. See docs/metrics.md.
+groups:
+  - name: stateful-apps
+    rules:
+      # Not aggregated, because each backend replica has its own watches.
+      - alert: StatefulAppsBackendBlind
+        expr: |
+          stateful_apps_gateway_up == 0
+            or stateful_apps_clusters == 0
+            or stateful_apps_cluster_up == 0
+            or absent(stateful_apps_gateway_up)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Backstage cannot read
+            {{ with $labels.k8s_cluster_name }}cluster {{ . }}{{ else }}its Kubernetes clusters{{ end }}.
+          description: >-
+            Statuses, notifications and backups may have stopped.
+            Check the backend's log and the Stateful apps page for the cause.
+
+      # max ignores a replica that reports -1 (unknown).
+      - alert: StatefulAppNoFailureTolerance
+        expr: |
+          max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
+            stateful_apps_failure_tolerance
+          ) == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Consul {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+            cannot tolerate a server failure.
+          description: >-
+            The next server failure stops writes, or writes have already stopped.
+            Open the app's Stateful tab for the cause.
+
+      - alert: StatefulAppBackupMissing
+        expr: |
+          max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
+            stateful_apps_backup_ok
+          ) == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+            has no current backup.
+          description: >-
+            The latest backup failed, a scheduled backup is missing, or Backstage's database is down.
+            Open the app's Stateful tab for the cause.
