@@ -1,75 +1,125 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { Side } from './backend/sides';
+import { join, resolve } from 'node:path';
+import { Side } from './backend/config';
+import { ClusterSize } from './fakeApi/FakeCluster';
 import { TrafficCounts } from './fakeApi/Traffic';
+import { Options } from './options';
 import { Child, startChild } from './processes/startChild';
 
-/** A cluster and, one at a time, the backends that read it; each in a process of its own. */
-export class Rig {
-  private constructor(
-    private readonly cluster: Child,
-    readonly clusterUrl: string,
-    private readonly directory: string,
-    readonly tokens: string[],
+/** How many Consul apps fail, each with one viewer. */
+export const FAILING_APPS = 9;
+
+/** A running Backstage backend. */
+export class Backend {
+  constructor(
+    readonly process: Child,
+    readonly url: string,
+    private readonly profileDirectory?: string,
   ) {}
 
-  static async create(
-    apps: number,
-    consulApps: number,
-    viewers: number,
-  ): Promise<Rig> {
-    const cluster = startChild(
-      join(__dirname, 'fakeApi', 'main.ts'),
-      'api-server',
-    );
-    const url = await cluster.ask('start', { apps, consulApps });
-    return new Rig(
-      cluster,
-      url,
-      await mkdtemp(join(tmpdir(), 'stateful-apps-bench-')),
-      Array.from({ length: viewers }, () => randomBytes(16).toString('hex')),
-    );
+  /** CPU time of all threads since the process started. */
+  cpuSeconds(): Promise<number> {
+    return this.process.call('cpuSeconds');
   }
 
-  /** Runs `work` with a backend of one side. */
+  /** The heap in use after a garbage collection. */
+  async heapMegabytes(): Promise<number> {
+    return (await this.process.call('heapBytes')) / 1e6;
+  }
+
+  /** The average number of cores that the backend uses during `work`. */
+  async coresDuring(work: () => Promise<unknown>): Promise<number> {
+    const before = await this.cpuSeconds();
+    const start = performance.now();
+    await work();
+    const used = (await this.cpuSeconds()) - before;
+    return used / ((performance.now() - start) / 1000);
+  }
+
+  /** Runs `work`. With `--profile`, also writes a CPU profile of it. */
+  async profile<T>(name: string, work: () => Promise<T>): Promise<T> {
+    if (!this.profileDirectory) return work();
+    await this.process.call('startProfile');
+    const result = await work();
+    const file = resolve(this.profileDirectory, `${name}.cpuprofile`);
+    await this.process.call('writeProfile', file);
+    return result;
+  }
+
+  /** Writes a heap snapshot, but only with `--profile`. */
+  async snapshotHeap(name: string): Promise<void> {
+    if (!this.profileDirectory) return;
+    const file = resolve(this.profileDirectory, `${name}.heapsnapshot`);
+    await this.process.call('writeHeapSnapshot', file);
+  }
+}
+
+/** A fake API server and the backends that read it, each in its own process. */
+export class Rig {
+  /** One per viewer. */
+  readonly tokens: string[];
+
+  private constructor(
+    readonly size: ClusterSize,
+    readonly options: Options,
+    private readonly apiServer: Child,
+    readonly apiServerUrl: string,
+  ) {
+    const length = Math.max(FAILING_APPS, ...options.viewers);
+    this.tokens = Array.from({ length }, () => randomBytes(16).toString('hex'));
+  }
+
+  /** Runs `work` with a cluster of this size. */
+  static async with<T>(
+    size: ClusterSize,
+    options: Options,
+    work: (rig: Rig) => Promise<T>,
+  ): Promise<T> {
+    if (options.profile) await mkdir(options.profile, { recursive: true });
+    const main = join(__dirname, 'fakeApi', 'main.ts');
+    const apiServer = startChild(main, 'api-server');
+    try {
+      const url = await apiServer.call('start', size);
+      return await work(new Rig(size, options, apiServer, url));
+    } finally {
+      await apiServer.stop();
+    }
+  }
+
+  /** Runs `work` with a new backend that has an empty database. Resets the counts first. */
   async withBackend<T>(
     side: Side,
-    work: (backend: Child, base: string) => Promise<T>,
+    work: (backend: Backend) => Promise<T>,
   ): Promise<T> {
-    const backend = startChild(
-      join(__dirname, 'backend', 'main.ts'),
-      `backend-${side}`,
-    );
+    const { apiServerUrl, tokens } = this;
+    const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-bench-'));
+    await this.resetCounts();
+    const child = startChild(join(__dirname, 'backend', 'main.ts'), side);
     try {
-      const base = await backend.ask('start', {
-        side,
-        clusterUrl: this.clusterUrl,
-        tokens: this.tokens,
-        directory: this.directory,
-      });
-      return await work(backend, base);
+      const settings = { side, apiServerUrl, tokens, directory };
+      const url = await child.call('start', settings);
+      return await work(new Backend(child, url, this.options.profile));
     } finally {
-      await backend.stop();
+      await child.stop();
+      await rm(directory, { recursive: true, force: true });
     }
   }
 
   resetCounts(): Promise<void> {
-    return this.cluster.ask('reset');
+    return this.apiServer.call('reset');
   }
 
   counts(): Promise<TrafficCounts> {
-    return this.cluster.ask('counts');
+    return this.apiServer.call('counts');
   }
 
-  /** Makes a pod of an app ready or not. */
-  setReady(app: number, ordinal: number, ready: boolean): Promise<number> {
-    return this.cluster.ask('setReady', { app, ordinal, ready });
+  setReady(app: number, ordinal: number, ready: boolean): Promise<void> {
+    return this.apiServer.call('setReady', [app, ordinal, ready]);
   }
 
-  async close(): Promise<void> {
-    await this.cluster.stop();
-    await rm(this.directory, { recursive: true, force: true });
+  loseLeader(app: number): Promise<void> {
+    return this.apiServer.call('loseLeader', app);
   }
 }

@@ -1,61 +1,148 @@
 import { resolve } from 'node:path';
-import { measureAssessment } from './measures/assessment';
+import {
+  baselineCores,
+  baselineTraffic,
+  withBaseline,
+} from './measures/baseline';
 import { measureBundle } from './measures/bundle';
-import { measureIncumbent } from './measures/incumbent';
-import { measureOurs } from './measures/ours';
-import { Options, parseOptions } from './options';
+import { measureChanges } from './measures/changes';
+import {
+  addedHeapRow,
+  coldStart,
+  coldStartRows,
+  heapWithOneApp,
+  measureScale,
+  parsingSeconds,
+  settledHeap,
+} from './measures/coldStart';
+import { measureFailing } from './measures/failing';
+import { measureBaselineLoad, measureLoad } from './measures/load';
+import { measureOtherPods } from './measures/otherPods';
+import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
-import { judge, Result } from './results/Result';
-import { rowsOf } from './results/rows';
+import { counted, judge, Result } from './results/Result';
 import { write } from './results/write';
-import { Rig } from './Rig';
+import { FAILING_APPS, Rig } from './Rig';
 
 const checkout = resolve(__dirname, '..');
 
-function say(line: string): void {
-  console.log(`# ${line}`);
+/** Collects results. A step that fails is reported, and the others still run. */
+class Run {
+  readonly results: Result[] = [];
+  readonly failedSteps: string[] = [];
+  private oneAppHeap?: Promise<number>;
+
+  constructor(readonly options: Options) {}
+
+  includes(...measures: Measure[]): boolean {
+    return measures.some(measure => this.options.measures.has(measure));
+  }
+
+  async step(name: string, work: () => Promise<Result[]>): Promise<void> {
+    console.log(`# ${Math.round(process.uptime())} s: ${name}`);
+    try {
+      const results = await work();
+      this.results.push(...results);
+    } catch (error) {
+      console.error(error);
+      this.failedSteps.push(name);
+    }
+  }
+
+  async measure(name: Measure, work: () => Promise<Result[]>): Promise<void> {
+    if (this.includes(name)) await this.step(name, work);
+  }
+
+  heapWithOneApp(): Promise<number> {
+    return (this.oneAppHeap ??= heapWithOneApp(this.options));
+  }
 }
 
-async function measureBackends({
-  apps,
-  consulApps,
-  viewers,
-  windowSeconds,
-}: Options): Promise<Result[]> {
-  say(`an API server with ${apps} StatefulSets`);
-  const rig = await Rig.create(apps, consulApps, Math.max(...viewers));
-  try {
-    say('plugin-kubernetes');
-    const incumbent = await measureIncumbent(rig, 'incumbent', viewers);
-    say('plugin-kubernetes with pod metrics');
-    const withMetrics = await measureIncumbent(
-      rig,
-      'incumbent-metrics',
-      viewers,
+/** The measures that share one cluster and one backend of this plugin. */
+async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
+  const { apps } = rig.size;
+  const oneAppHeap = run.includes('start', 'load')
+    ? await run.heapWithOneApp()
+    : NaN;
+  const baseline = run.includes('load') && (await measureBaselineLoad(rig));
+  const failingBaseline = run.includes('failing')
+    ? await withBaseline(rig, 'baseline', async backend => {
+        // Warms up the backend, so that its start is not counted.
+        await baselineTraffic(rig, backend, FAILING_APPS);
+        return baselineCores(rig, backend, FAILING_APPS);
+      })
+    : NaN;
+  const parsing = run.includes('start') ? await parsingSeconds(rig) : NaN;
+
+  return rig.withBackend('plugin', async backend => {
+    const start = await coldStart(rig, backend);
+    await run.measure('start', async () => {
+      const added = (await settledHeap(backend)) - oneAppHeap;
+      await backend.snapshotHeap(`start-${apps}`);
+      return [
+        ...coldStartRows(apps, start, parsing),
+        addedHeapRow('after the start', apps, added),
+      ];
+    });
+    if (baseline) {
+      await run.step('load', async () => {
+        const results = await measureLoad(rig, backend, baseline);
+        const heap = await backend.heapMegabytes();
+        return [
+          ...results,
+          addedHeapRow('after all viewers', apps, heap - oneAppHeap),
+          {
+            id: 'B6',
+            measure: 'whole backend heap',
+            size: counted(apps, 'StatefulSet'),
+            unit: 'MB',
+            baseline: baseline.heap,
+            plugin: heap,
+          },
+        ];
+      });
+    }
+    await run.measure('changes', () => measureChanges(rig, backend));
+    // Last, because the apps do not recover.
+    await run.measure('failing', () =>
+      measureFailing(rig, backend, failingBaseline),
     );
-    say(`ours, ${windowSeconds} s for each of ${viewers.join(', ')} viewers`);
-    const ours = await measureOurs(rig, apps, viewers, windowSeconds);
-    return rowsOf(incumbent, withMetrics, ours, { apps, consulApps });
-  } finally {
-    await rig.close();
-  }
+    return [];
+  });
 }
 
 async function main(): Promise<number> {
   const options = parseOptions(process.argv.slice(2));
-  const results = await measureBackends(options);
-  say('the assessment alone');
-  results.push(...measureAssessment());
-  say('the bundle of the app');
-  results.push(...measureBundle(checkout));
+  const { apps, consulApps } = options;
+  const run = new Run(options);
+  if (run.includes('start', 'load', 'changes', 'failing')) {
+    await run.step(`a cluster with ${counted(apps, 'StatefulSet')}`, () =>
+      Rig.with({ apps, consulApps }, options, rig =>
+        measureSharedBackend(run, rig),
+      ),
+    );
+  }
+  await run.measure('other-pods', () => measureOtherPods(options));
+  await run.measure('scale', async () =>
+    measureScale(options, await run.heapWithOneApp()),
+  );
+  await run.measure('bundle', async () => measureBundle(checkout));
 
+  const results = run.results.sort((a, b) =>
+    a.id.localeCompare(b.id, 'en', { numeric: true }),
+  );
   console.log(`\n${toText(results)}\n\n${toCsv(results)}\n`);
-  if (options.write) say(`written: ${await write(checkout, results, options)}`);
+  if (options.write && run.failedSteps.length === 0) {
+    console.log(`# written: ${await write(checkout, results, options)}`);
+  }
   const missed = results.filter(result => judge(result) === 'no');
   for (const { id, measure, size } of missed) {
     console.log(`missed: ${id} ${measure}, ${size}`);
   }
-  return missed.length ? 1 : 0;
+  for (const name of run.failedSteps) console.log(`failed: ${name}`);
+  const hasFailed =
+    run.failedSteps.length > 0 || missed.some(({ goal }) => goal?.required);
+  return hasFailed ? 1 : 0;
 }
 
 main().then(

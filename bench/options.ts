@@ -1,16 +1,31 @@
 import { parseArgs } from 'node:util';
 
-/** How much is measured. */
+/** The names that `--only` accepts. */
+const MEASURES = [
+  'start',
+  'load',
+  'changes',
+  'failing',
+  'other-pods',
+  'scale',
+  'bundle',
+] as const;
+
+export type Measure = (typeof MEASURES)[number];
+
 export interface Options {
   /** StatefulSets in the cluster. */
   apps: number;
-  /** How many of them run Consul, whose members are asked. */
+  /** How many of them run Consul and are probed. */
   consulApps: number;
-  /** Numbers of people who look at the same app. */
+  /** Numbers of viewers of the same app. */
   viewers: number[];
-  /** Seconds of steady state that our side is watched for each number of viewers. */
+  /** How long the steady state is observed for each number of viewers. */
   windowSeconds: number;
-  /** Whether docs/benchmarks.md is written. */
+  measures: ReadonlySet<Measure>;
+  /** A directory for CPU profiles and heap snapshots of the backend. */
+  profile?: string;
+  /** Whether to rewrite docs/benchmarks.md. */
   write: boolean;
 }
 
@@ -22,16 +37,34 @@ export function parseOptions(argv: string[]): Options {
       consul: { type: 'string', default: '20' },
       viewers: { type: 'string', default: '1,10,100' },
       window: { type: 'string', default: '60' },
+      only: { type: 'string' },
+      profile: { type: 'string' },
       write: { type: 'boolean', default: false },
     },
   });
+  if (values.write && (values.only ?? values.profile) !== undefined) {
+    throw new Error(
+      '--write replaces the whole table, so it needs a full run without the profiler. Remove --only and --profile.',
+    );
+  }
+  const apps = whole(values.apps, '--apps');
   return {
-    apps: whole(values.apps, '--apps'),
-    consulApps: whole(values.consul, '--consul'),
+    apps,
+    consulApps: Math.min(apps, whole(values.consul, '--consul')),
     viewers: values.viewers.split(',').map(each => whole(each, '--viewers')),
     windowSeconds: whole(values.window, '--window'),
+    measures: new Set(values.only?.split(',').map(measureNamed) ?? MEASURES),
+    profile: values.profile,
     write: values.write,
   };
+}
+
+function measureNamed(text: string): Measure {
+  const measure = MEASURES.find(name => name === text.trim().toLowerCase());
+  if (!measure) {
+    throw new Error(`--only takes ${MEASURES.join(', ')}, not "${text}".`);
+  }
+  return measure;
 }
 
 export function whole(text: string, option: string): number {

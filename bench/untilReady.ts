@@ -1,18 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Asks again until it is answered; throws the last complaint when the time is up. */
+/** Retries until `attempt` succeeds. Throws its last error after the timeout. */
 export async function untilReady<T>(
-  withinMs: number,
+  timeoutMs: number,
   attempt: () => Promise<T>,
-  everyMs = 100,
+  intervalMs = 100,
 ): Promise<T> {
-  const end = performance.now() + withinMs;
+  const end = performance.now() + timeoutMs;
   for (;;) {
     try {
       return await attempt();
     } catch (error) {
       if (performance.now() > end) throw error;
     }
-    await sleep(everyMs);
+    await sleep(intervalMs);
   }
 }

@@ -2,9 +2,24 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { JsonObject } from '@backstage/types';
 import { stringify } from 'yaml';
-import { CLUSTER, StartSettings, VIEWED_APP } from './sides';
 
-/** The entity that people have open. */
+/** The baseline is the Kubernetes plugin alone, without or with pod metrics. */
+export type Side = 'baseline' | 'baseline-metrics' | 'plugin';
+
+export interface BackendSettings {
+  side: Side;
+  apiServerUrl: string;
+  /** One per viewer, because open streams are limited per user. */
+  tokens: string[];
+  /** An empty directory for the database and the entity file. */
+  directory: string;
+}
+
+export const CLUSTER = 'bench';
+
+/** The namespace and entity name of the app that viewers have open. */
+export const VIEWED_APP = 'app-00000';
+
 export const VIEWED_ENTITY = {
   apiVersion: 'backstage.io/v1alpha1',
   kind: 'Component',
@@ -21,7 +36,7 @@ export const VIEWED_ENTITY = {
 
 /** The same configuration for both sides: one cluster, one entity, a real database. */
 export function configFor(
-  { side, clusterUrl, tokens, directory }: StartSettings,
+  { side, apiServerUrl, tokens, directory }: BackendSettings,
   port: number,
 ): JsonObject {
   const entities = join(directory, 'entities.yaml');
@@ -33,7 +48,7 @@ export function configFor(
       listen: { host: '127.0.0.1', port },
       database: {
         client: 'better-sqlite3',
-        connection: { directory: join(directory, `database-${side}`) },
+        connection: { directory: join(directory, 'database') },
       },
       auth: {
         externalAccess: tokens.map((token, viewer) => ({
@@ -51,10 +66,10 @@ export function configFor(
           clusters: [
             {
               name: CLUSTER,
-              url: clusterUrl,
+              url: apiServerUrl,
               authProvider: 'serviceAccount',
               serviceAccountToken: 'bench',
-              skipMetricsLookup: side !== 'incumbent-metrics',
+              skipMetricsLookup: side !== 'baseline-metrics',
             },
           ],
         },

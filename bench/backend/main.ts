@@ -1,13 +1,69 @@
-import { answerQuestions } from '../processes/answerQuestions';
-import { start } from './start';
-import { watchLoop } from './watchLoop';
+import { writeFile } from 'node:fs/promises';
+import { Session } from 'node:inspector/promises';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { writeHeapSnapshot } from 'node:v8';
+import { createBackend } from '@backstage/backend-defaults';
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import { ConfigReader } from '@backstage/config';
+import { freePort } from '../../e2e-tests/real-cluster/backend/freePort';
+import { handleCalls } from '../processes/handleCalls';
+import { BackendSettings, configFor } from './config';
 
-let endWatch = () => NaN;
+/** Starts a Backstage backend and returns its URL. */
+async function start(settings: BackendSettings): Promise<string> {
+  const port = await freePort();
+  const backend = createBackend();
+  backend.add(
+    createServiceFactory({
+      service: coreServices.rootConfig,
+      deps: {},
+      factory: () => new ConfigReader(configFor(settings, port)),
+    }),
+  );
+  backend.add(import('@backstage/plugin-catalog-backend'));
+  backend.add(import('@backstage/plugin-kubernetes-backend'));
+  if (settings.side === 'plugin') {
+    backend.add(import('@stateful-apps/backstage-plugin-backend'));
+    backend.add(
+      import('@stateful-apps/backstage-plugin-kubernetes-backend-module'),
+    );
+  }
+  await backend.start();
+  return `http://127.0.0.1:${port}`;
+}
 
-answerQuestions({
+/** Each recorded delay includes this interval. */
+const DELAY_RESOLUTION_MS = 10;
+const delays = monitorEventLoopDelay({ resolution: DELAY_RESOLUTION_MS });
+const inspector = new Session();
+
+handleCalls({
   start,
-  watchLoop: () => {
-    endWatch = watchLoop();
+  cpuSeconds: () => {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1e6;
   },
-  blockedMs: () => endWatch(),
+  heapBytes: () => {
+    globalThis.gc?.();
+    return process.memoryUsage().heapUsed;
+  },
+  monitorDelay: () => delays.enable(),
+  delayP99Ms: () => {
+    delays.disable();
+    return Math.max(0, delays.percentile(99) / 1e6 - DELAY_RESOLUTION_MS);
+  },
+  startProfile: async () => {
+    inspector.connect();
+    await inspector.post('Profiler.enable');
+    await inspector.post('Profiler.start');
+  },
+  writeProfile: async (file: string) => {
+    const { profile } = await inspector.post('Profiler.stop');
+    inspector.disconnect();
+    await writeFile(file, JSON.stringify(profile));
+  },
+  writeHeapSnapshot,
 });

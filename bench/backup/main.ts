@@ -42,7 +42,7 @@ async function measure(megabytes: number, count: number): Promise<Run[]> {
 async function backUp(url: string, directory: string): Promise<BackupFigures> {
   const child = startChild(join(__dirname, 'start.ts'), 'backup');
   try {
-    return await child.ask('backUp', { url, directory });
+    return await child.call('backUp', { url, directory });
   } finally {
     await child.stop();
     await rm(directory, { recursive: true, force: true });

@@ -9,7 +9,7 @@ import { testKey } from '../../plugins/stateful-apps-backend/src/backups/reposit
 import { createBackupStorage } from '../../plugins/stateful-apps-backend/src/backups/repository/createBackupStorage';
 import { systemClock } from '../../plugins/stateful-apps-backend/src/lib/clock';
 import { openDatabase } from '../../plugins/stateful-apps-backend/src/lib/database/openDatabase';
-import { answerQuestions } from '../processes/answerQuestions';
+import { handleCalls } from '../processes/handleCalls';
 
 export interface BackupFigures {
   ms: number;
@@ -90,4 +90,4 @@ async function backUp(options: {
   };
 }
 
-answerQuestions({ backUp });
+handleCalls({ backUp });

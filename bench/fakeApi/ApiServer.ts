@@ -1,34 +1,45 @@
-import {
-  createServer,
-  IncomingMessage,
-  Server,
-  ServerResponse,
-} from 'node:http';
+import { randomUUID } from 'node:crypto';
+import { createServer, IncomingMessage, ServerResponse } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import { ObjectTable } from './ObjectTable';
+import { parseFieldSelector } from '../../packages/practice-cluster/src/machinery/selectors/parseFieldSelector';
+import { parseLabelSelector } from '../../packages/practice-cluster/src/machinery/selectors/parseLabelSelector';
+import { FakeCluster } from './FakeCluster';
+import { ObjectTable, Selector } from './ObjectTable';
 import { Traffic } from './Traffic';
-import { World } from './World';
 
 const RESOURCE_PATH =
   /^\/(?:api\/v1|apis\/([^/]+)\/[^/]+)(?:\/namespaces\/([^/]+))?\/([a-z]+)$/;
 const PROXY_PATH =
   /^\/api\/v1\/namespaces\/([^/]+)\/pods\/http:([^/:]+):8500\/proxy(\/.*)$/;
 const BOOKMARK_MS = 60_000;
-/** As the real one: answers beyond this size are compressed for who asks for it. */
-const GZIP_FROM = 128 * 1024;
+const IDLE_CONNECTION_MS = 90_000;
 
-/** The part of a Kubernetes API server that reading clients use: list, watch, pods/proxy. */
+/** The size from which a server compresses responses on request, and its gzip level. */
+const KUBERNETES_GZIP = { fromBytes: 128 * 1024, level: 1 };
+const CONSUL_GZIP = { fromBytes: 1400, level: 6 };
+
+const FLOW_CONTROL_HEADERS = {
+  'X-Kubernetes-Pf-Flowschema-Uid': randomUUID(),
+  'X-Kubernetes-Pf-Prioritylevel-Uid': randomUUID(),
+};
+const CONSUL_HEADERS = {
+  Vary: 'Accept-Encoding',
+  'X-Consul-Default-Acl-Policy': 'allow',
+};
+
+/** For resources without objects, such as the Kubernetes plugin's Jobs. */
+const EMPTY = new ObjectTable('', 'v1');
+
+/** The read side of a Kubernetes API server: list, watch and `pods/proxy`. */
 export class ApiServer {
-  readonly traffic = new Traffic();
-  private readonly server: Server;
+  private readonly server = createServer(
+    { keepAliveTimeout: IDLE_CONNECTION_MS },
+    (request, response) => this.handle(request, response),
+  );
+  readonly traffic = new Traffic(this.server);
 
-  constructor(private readonly world: World) {
-    this.server = createServer((request, response) =>
-      this.handle(request, response),
-    );
-    this.traffic.observe(this.server);
-  }
+  constructor(private readonly cluster: FakeCluster) {}
 
   listen(): Promise<string> {
     return new Promise(resolve => {
@@ -40,124 +51,143 @@ export class ApiServer {
   }
 
   private handle(request: IncomingMessage, response: ServerResponse): void {
+    // Headers are most of a small response, so send those of the real server.
+    response.removeHeader('Connection');
+    response.setHeader('Audit-Id', randomUUID());
+    response.setHeader('Cache-Control', 'no-cache, private');
+    response.setHeader('Content-Type', 'application/json');
     const url = new URL(request.url ?? '/', 'http://localhost');
-    const proxied = url.pathname.match(PROXY_PATH);
-    if (proxied) {
-      const [, namespace, pod, path] = proxied;
-      // A key without a value may come as `stale` or as `stale=`.
-      const search = url.search.replace(/=$/, '');
-      const body = this.world.answer(namespace, pod, `${path}${search}`);
-      this.traffic.countAnswer(response);
-      send(request, response, body === undefined ? 404 : 200, body ?? '');
-      return;
-    }
+    if (PROXY_PATH.test(url.pathname)) this.proxy(url, response);
+    else this.read(url, response);
+  }
+
+  private proxy(url: URL, response: ServerResponse): void {
+    const [, namespace, pod, path] = url.pathname.match(PROXY_PATH)!;
+    // A key without a value arrives as `stale` or `stale=`.
+    const search = url.search.replace(/=$/, '');
+    const body = this.cluster.consulResponse(namespace, pod, path + search);
+    this.traffic.countProbe(response);
+    response.setHeaders(new Map(Object.entries(CONSUL_HEADERS)));
+    send(response, body === undefined ? 404 : 200, body ?? '', CONSUL_GZIP);
+  }
+
+  private read(url: URL, response: ServerResponse): void {
+    this.traffic.countObjectRequest();
+    response.setHeaders(new Map(Object.entries(FLOW_CONTROL_HEADERS)));
     const [, group, namespace, resource] =
       url.pathname.match(RESOURCE_PATH) ?? [];
     if (!resource) {
-      this.traffic.count('other');
-      send(request, response, 404, STATUS_NOT_FOUND);
+      sendFailure(response, 404, 'NotFound', 'unknown path');
       return;
     }
-    // Pods of the metrics group are not the pods of the core.
-    const table =
-      group === 'metrics.k8s.io' ? undefined : this.world.tables.get(resource);
-    if (url.searchParams.get('watch')) {
-      this.traffic.count('watch');
-      this.watch(response, table, namespace, url.searchParams);
-    } else {
-      this.traffic.count('list');
-      send(
-        request,
-        response,
-        200,
-        this.list(table, namespace, url.searchParams),
-      );
+    const query = url.searchParams;
+    let matches: Selector;
+    try {
+      matches = selectorOf(resource, namespace, query);
+    } catch (error) {
+      sendFailure(response, 400, 'BadRequest', (error as Error).message);
+      return;
     }
+    // The metrics group has a resource named `pods` too.
+    const table =
+      (group !== 'metrics.k8s.io' && this.cluster.tables.get(resource)) ||
+      EMPTY;
+    if (query.get('watch')) {
+      this.watch(response, table, matches, query);
+      return;
+    }
+    const list = this.list(table, matches, query);
+    this.traffic.countListed(resource, list.length);
+    send(response, 200, list);
   }
 
   private list(
-    table: ObjectTable | undefined,
-    namespace: string | undefined,
+    table: ObjectTable,
+    matches: Selector,
     query: URLSearchParams,
   ): string {
-    const version = this.world.resourceVersion;
-    if (!table) {
-      return `{"kind":"List","apiVersion":"v1","metadata":{"resourceVersion":"${version}"},"items":[]}`;
-    }
-    const selector = (query.get('labelSelector') ?? '')
-      .split(',')
-      .filter(Boolean)
-      .map(term => term.split(/==?/));
-    const { items, next, remaining } = table.page(
+    const { items, next } = table.page(
       Number(query.get('continue') ?? 0),
-      Number(query.get('limit') || Infinity),
-      entry =>
-        (!namespace || entry.namespace === namespace) &&
-        selector.every(([key, value]) => entry.labels[key] === value),
+      Number(query.get('limit')) || Infinity,
+      matches,
     );
-    const more =
-      next === undefined
-        ? ''
-        : `,"continue":"${next}","remainingItemCount":${remaining}`;
-    return `{"kind":"${table.kind}List","apiVersion":"${
-      table.apiVersion
-    }","metadata":{"resourceVersion":"${version}"${more}},"items":[${items.join(
-      ',',
-    )}]}\n`;
+    const head = JSON.stringify({
+      kind: `${table.kind}List`,
+      apiVersion: table.apiVersion,
+      metadata: {
+        resourceVersion: String(this.cluster.resourceVersion),
+        continue: next?.toString(),
+      },
+    });
+    return `${head.slice(0, -1)},"items":[${items.join(',')}]}\n`;
   }
 
   private watch(
     response: ServerResponse,
-    table: ObjectTable | undefined,
-    namespace: string | undefined,
+    table: ObjectTable,
+    matches: Selector,
     query: URLSearchParams,
   ): void {
-    response.writeHead(200, { 'content-type': 'application/json' });
     response.flushHeaders();
-    const after = Number(query.get('resourceVersion') || 0);
-    const unwatch = table?.watch(after, change => {
-      if (!namespace || change.namespace === namespace) {
-        response.write(change.line);
-      }
-    });
-    const bookmark =
-      table && query.get('allowWatchBookmarks') === 'true'
-        ? setInterval(() => {
-            response.write(
-              `{"type":"BOOKMARK","object":{"kind":"${table.kind}","apiVersion":"${table.apiVersion}","metadata":{"resourceVersion":"${this.world.resourceVersion}"}}}\n`,
-            );
-          }, BOOKMARK_MS)
-        : undefined;
-    const end = setTimeout(
+    const after = Number(query.get('resourceVersion'));
+    const unwatch = table.watch(after, matches, line => response.write(line));
+    const bookmarks = setInterval(() => {
+      if (query.get('allowWatchBookmarks') !== 'true') return;
+      const { kind, apiVersion } = table;
+      const resourceVersion = String(this.cluster.resourceVersion);
+      const object = { kind, apiVersion, metadata: { resourceVersion } };
+      response.write(`${JSON.stringify({ type: 'BOOKMARK', object })}\n`);
+    }, BOOKMARK_MS);
+    const timeout = setTimeout(
       () => response.end(),
       1000 * Number(query.get('timeoutSeconds') || 1800),
     );
     this.traffic.openWatches += 1;
     response.on('close', () => {
       this.traffic.openWatches -= 1;
-      unwatch?.();
-      clearInterval(bookmark);
-      clearTimeout(end);
+      unwatch();
+      clearInterval(bookmarks);
+      clearTimeout(timeout);
     });
   }
 }
 
-const STATUS_NOT_FOUND =
-  '{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"NotFound","code":404}';
+/** Throws for a selector that the real API server refuses. */
+function selectorOf(
+  resource: string,
+  namespace: string | undefined,
+  query: URLSearchParams,
+): Selector {
+  const labels = parseLabelSelector(query.get('labelSelector') ?? '');
+  const fields = parseFieldSelector(resource, query.get('fieldSelector') ?? '');
+  return object =>
+    (!namespace || object.metadata.namespace === namespace) &&
+    fields(object) &&
+    labels(object.metadata.labels ?? {});
+}
+
+function sendFailure(
+  response: ServerResponse,
+  code: number,
+  reason: string,
+  message: string,
+): void {
+  const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure' };
+  send(response, code, JSON.stringify({ ...status, message, reason, code }));
+}
 
 function send(
-  request: IncomingMessage,
   response: ServerResponse,
   status: number,
   body: string,
+  { fromBytes, level } = KUBERNETES_GZIP,
 ): void {
-  const headers = { 'content-type': 'application/json' };
-  const accepted = String(request.headers['accept-encoding'] ?? '');
-  if (body.length > GZIP_FROM && accepted.includes('gzip')) {
-    response
-      .writeHead(status, { ...headers, 'content-encoding': 'gzip' })
-      .end(gzipSync(body, { level: 1 }));
+  response.statusCode = status;
+  const accepted = response.req.headers['accept-encoding'] ?? '';
+  if (body.length >= fromBytes && accepted.includes('gzip')) {
+    response.setHeader('Content-Encoding', 'gzip');
+    response.end(gzipSync(body, { level }));
   } else {
-    response.writeHead(status, headers).end(body);
+    response.end(body);
   }
 }

@@ -1,91 +1,119 @@
 import { RecordedObject } from './Recorded';
+import { Copy, Template, VERSION_PLACEHOLDER } from './Template';
+
+export type Selector = (fields: RecordedObject) => boolean;
 
 interface Entry {
-  namespace?: string;
-  labels: Record<string, string>;
-  /** The object as JSON without `kind` and `apiVersion`, as it stands in lists. */
-  json: string;
+  key: string;
+  /** The labels and fields that selectors can read. */
+  fields: RecordedObject;
+  /** The object as a list contains it, without `kind` and `apiVersion`. */
+  json: () => string;
 }
 
-/** One line of a watch. */
-export interface Change {
+interface Change {
   resourceVersion: number;
-  namespace?: string;
+  fields: RecordedObject;
   line: string;
 }
 
-/** The objects of one resource, ready to be sent. */
+/** The objects of one resource, in the order of their keys, as in etcd. */
 export class ObjectTable {
-  private readonly entries = new Map<string, Entry>();
-  private keys: string[] | undefined;
+  private readonly entries: Entry[] = [];
   private readonly changes: Change[] = [];
   private readonly watchers = new Set<(change: Change) => void>();
 
   constructor(readonly kind: string, readonly apiVersion: string) {}
 
-  add(object: RecordedObject, resourceVersion: number): void {
-    const { name, namespace, labels = {} } = object.metadata;
-    this.keys = undefined;
-    this.entries.set(namespace ? `${namespace}/${name}` : name, {
-      namespace,
-      labels,
-      json: textOf(object, resourceVersion),
-    });
+  /** Adds each object once per copy. */
+  add(
+    objects: RecordedObject[],
+    copies: Copy[],
+    nextVersion: () => number,
+  ): void {
+    for (const { kind: _kind, apiVersion: _version, ...object } of objects) {
+      const metadata = {
+        ...object.metadata,
+        resourceVersion: VERSION_PLACEHOLDER,
+      };
+      const whole = new Template(JSON.stringify({ ...object, metadata }));
+      const selectable = new Template(JSON.stringify(selectableOf(object)));
+      for (const copy of copies) {
+        const version = nextVersion();
+        const fields: RecordedObject = JSON.parse(selectable.render(copy));
+        this.entries.push({
+          key: `${fields.metadata.namespace ?? ''}/${fields.metadata.name}`,
+          fields,
+          json: () => whole.render(copy, version),
+        });
+      }
+    }
+    this.entries.sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
+  /** `change` must leave the labels and selectable fields as they are. */
   update(
     key: string,
     resourceVersion: number,
     change: (object: any) => void,
   ): void {
-    const entry = this.entries.get(key);
-    if (!entry) throw new Error(`There is no ${this.kind} ${key}.`);
-    const object = JSON.parse(entry.json);
+    const entry = this.entries.find(each => each.key === key);
+    if (!entry) throw new Error(`${this.kind} ${key} does not exist.`);
+    const object = JSON.parse(entry.json());
     change(object);
-    entry.json = textOf(object, resourceVersion);
-    const event = {
-      resourceVersion,
-      namespace: entry.namespace,
-      line: `{"type":"MODIFIED","object":{"kind":"${this.kind}","apiVersion":"${
-        this.apiVersion
-      }",${entry.json.slice(1)}}\n`,
-    };
-    this.changes.push(event);
-    for (const watcher of this.watchers) watcher(event);
+    object.metadata.resourceVersion = String(resourceVersion);
+    const json = JSON.stringify(object);
+    entry.json = () => json;
+    const { kind, apiVersion } = this;
+    const event = { type: 'MODIFIED', object: { kind, apiVersion, ...object } };
+    const line = `${JSON.stringify(event)}\n`;
+    const made = { resourceVersion, fields: entry.fields, line };
+    this.changes.push(made);
+    for (const watcher of this.watchers) watcher(made);
   }
 
-  /** A page of objects in the order of their keys, and where the next begins. */
+  /** Up to `limit` matching objects, and the offset of the next page. */
   page(
     offset: number,
     limit: number,
-    matches: (entry: Entry) => boolean,
-  ): { items: string[]; next?: number; remaining: number } {
-    this.keys ??= [...this.entries.keys()].sort();
+    matches: Selector,
+  ): { items: string[]; next?: number } {
     const items: string[] = [];
-    let position = offset;
-    while (position < this.keys.length && items.length < limit) {
-      const entry = this.entries.get(this.keys[position])!;
-      if (matches(entry)) items.push(entry.json);
-      position += 1;
+    for (let position = offset; position < this.entries.length; position++) {
+      const entry = this.entries[position];
+      if (!matches(entry.fields)) continue;
+      if (items.length === limit) return { items, next: position };
+      items.push(entry.json());
     }
-    const remaining = this.keys.length - position;
-    return { items, next: remaining ? position : undefined, remaining };
+    return { items };
   }
 
-  /** Every change after a resource version, those to come too; answers how to end it. */
-  watch(after: number, onChange: (change: Change) => void): () => void {
+  /** Reports past and future changes after a version. Returns a function that unsubscribes. */
+  watch(
+    after: number,
+    matches: Selector,
+    onLine: (line: string) => void,
+  ): () => void {
+    const watcher = ({ fields, line }: Change) => {
+      if (matches(fields)) onLine(line);
+    };
     for (const change of this.changes) {
-      if (change.resourceVersion > after) onChange(change);
+      if (change.resourceVersion > after) watcher(change);
     }
-    this.watchers.add(onChange);
-    return () => this.watchers.delete(onChange);
+    this.watchers.add(watcher);
+    return () => this.watchers.delete(watcher);
   }
 }
 
-function textOf(object: RecordedObject, resourceVersion: number): string {
-  const { kind: _kind, apiVersion: _apiVersion, ...rest } = object;
-  return JSON.stringify({
-    ...rest,
-    metadata: { ...rest.metadata, resourceVersion: String(resourceVersion) },
-  });
+function selectableOf(object: Record<string, any>): object {
+  const { metadata, spec, status, involvedObject, reason, source } = object;
+  const { name, namespace, labels } = metadata;
+  const { nodeName, clusterIP, type } = spec ?? {};
+  return {
+    metadata: { name, namespace, labels },
+    spec: { nodeName, clusterIP, type },
+    status: { phase: status?.phase },
+    ...{ involvedObject, reason, source, type: object.type },
+    reportingComponent: object.reportingComponent,
+  };
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-/** A Kubernetes object as the API server gave it. */
+/** A Kubernetes object as the API server returned it. */
 export interface RecordedObject {
   apiVersion: string;
   kind: string;
@@ -10,17 +10,18 @@ export interface RecordedObject {
     uid: string;
     resourceVersion: string;
     labels?: Record<string, string>;
+    [field: string]: any;
   };
   [field: string]: any;
 }
 
-/** One app of a real cluster, with all its objects. Made by `recording/record.ts`. */
+/** One app of a real cluster with all its objects, written by `recording/record.ts`. */
 export interface Recorded {
-  /** By resource; copied for each app. */
+  /** By resource. Copied for each app. */
   perApp: Record<string, RecordedObject[]>;
-  /** By resource; once in the cluster. */
+  /** By resource. Exists once in the cluster. */
   perCluster: Record<string, RecordedObject[]>;
-  /** What each Consul server answers, by pod and path. */
+  /** Each Consul server's responses, by pod and path. */
   answers: Record<string, Record<string, string>>;
 }
 

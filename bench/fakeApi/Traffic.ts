@@ -1,34 +1,41 @@
 import { ServerResponse } from 'node:http';
 import { Server, Socket } from 'node:net';
 
-/** What has been asked and sent since the last reset. */
+/** Requests and bytes since the last reset. */
 export interface TrafficCounts {
-  list: number;
-  watch: number;
-  /** Questions to members through pods/proxy. */
-  proxy: number;
-  other: number;
-  /** Bytes sent, with headers, as they went over the wire. */
+  /** Lists, watches and unknown paths. */
+  objectRequests: number;
+  /** Requests to members through `pods/proxy`. */
+  probeRequests: number;
+  /** Bytes on the wire, with headers. */
   bytes: number;
-  /** Those of them that were members' answers. */
-  proxyBytes: number;
-  /** Watches that are open now. */
+  /** The part of `bytes` that answered probes. */
+  probeBytes: number;
+  /** Bytes of JSON in lists before compression, by resource. */
+  listedBytes: Record<string, number>;
   openWatches: number;
-  /** When the first request came, in milliseconds since the epoch. */
+  /** When the first request arrived, in milliseconds since the epoch. */
   firstAt?: number;
 }
 
-/** Counts requests by their sort and bytes by socket. */
+function noTraffic(): Omit<TrafficCounts, 'bytes' | 'openWatches'> {
+  return {
+    objectRequests: 0,
+    probeRequests: 0,
+    probeBytes: 0,
+    listedBytes: {},
+  };
+}
+
+/** Counts requests by type, and bytes at the sockets. */
 export class Traffic {
   openWatches = 0;
   private readonly sockets = new Set<Socket>();
-  private requests = { list: 0, watch: 0, proxy: 0, other: 0 };
+  private counted = noTraffic();
   private closedBytes = 0;
   private bytesAtReset = 0;
-  private proxyBytes = 0;
-  private firstAt: number | undefined;
 
-  observe(server: Server): void {
+  constructor(server: Server) {
     server.on('connection', (socket: Socket) => {
       this.sockets.add(socket);
       socket.on('close', () => {
@@ -38,37 +45,37 @@ export class Traffic {
     });
   }
 
-  count(sort: 'list' | 'watch' | 'other'): void {
-    this.requests[sort] += 1;
-    this.firstAt ??= Date.now();
+  countObjectRequest(): void {
+    this.counted.objectRequests += 1;
+    this.counted.firstAt ??= Date.now();
   }
 
-  /** A member's answer: what its socket has sent until the answer has left is the answer's. */
-  countAnswer(response: ServerResponse): void {
-    this.requests.proxy += 1;
-    this.firstAt ??= Date.now();
+  countListed(resource: string, bytes: number): void {
+    const { listedBytes } = this.counted;
+    listedBytes[resource] = (listedBytes[resource] ?? 0) + bytes;
+  }
+
+  /** Call it before writing the response. */
+  countProbe(response: ServerResponse): void {
+    this.counted.probeRequests += 1;
     const { socket } = response;
     if (!socket) return;
     const before = socket.bytesWritten;
     response.on('finish', () => {
-      this.proxyBytes += socket.bytesWritten - before;
+      this.counted.probeBytes += socket.bytesWritten - before;
     });
   }
 
   reset(): void {
-    this.proxyBytes = 0;
-    this.firstAt = undefined;
-    this.requests = { list: 0, watch: 0, proxy: 0, other: 0 };
+    this.counted = noTraffic();
     this.bytesAtReset = this.bytes;
   }
 
   get counts(): TrafficCounts {
     return {
-      ...this.requests,
+      ...this.counted,
       bytes: this.bytes - this.bytesAtReset,
-      proxyBytes: this.proxyBytes,
       openWatches: this.openWatches,
-      firstAt: this.firstAt,
     };
   }
 

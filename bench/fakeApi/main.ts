@@ -1,25 +1,18 @@
-import { answerQuestions } from '../processes/answerQuestions';
+import { handleCalls } from '../processes/handleCalls';
 import { ApiServer } from './ApiServer';
-import { World } from './World';
+import { ClusterSize, FakeCluster } from './FakeCluster';
 
-let world: World;
+let cluster: FakeCluster;
 let server: ApiServer;
 
-answerQuestions({
-  start: async ({ apps, consulApps }: { apps: number; consulApps: number }) => {
-    world = new World(apps, consulApps);
-    server = new ApiServer(world);
+handleCalls({
+  start: (size: ClusterSize) => {
+    cluster = new FakeCluster(size);
+    server = new ApiServer(cluster);
     return server.listen();
   },
   reset: () => server.traffic.reset(),
   counts: () => server.traffic.counts,
-  setReady: ({
-    app,
-    ordinal,
-    ready,
-  }: {
-    app: number;
-    ordinal: number;
-    ready: boolean;
-  }) => world.setReady(app, ordinal, ready),
+  setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
+  loseLeader: (app: number) => cluster.loseLeader(app),
 });

@@ -1,51 +1,69 @@
+import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Viewer } from '../backend/Viewer';
-import { Rig } from '../Rig';
-import { openRawWatch } from './watchFloor';
+import { openViewer, streamLines } from '../backend/clients';
+import { percentile } from '../results/percentile';
+import { counted, Result } from '../results/Result';
+import { Backend, Rig } from '../Rig';
 
 const CHANGES = 30;
+const TIMEOUT_MS = 30_000;
 
-/** Milliseconds from a change in the cluster until it is known, sorted. */
-export interface ChangeTimes {
-  viewer: number[];
-  /** Of a client that only reads the API server's watch. */
-  floor: number[];
-}
-
-/** Makes a pod ready and not ready some times, and takes the time until each change is known. */
+/**
+ * Toggles a pod's readiness, and times each change until a viewer receives it.
+ * The lower bound is a client that only reads the API server's watch.
+ */
 export async function measureChanges(
   rig: Rig,
-  viewer: Viewer,
-): Promise<ChangeTimes> {
-  const times: ChangeTimes = { viewer: [], floor: [] };
-  let onLine = () => {};
-  const closeWatch = await openRawWatch(rig.clusterUrl, () => onLine());
-  for (let i = 0; i < CHANGES; i++) {
-    const ready = i % 2 === 1;
-    const inWatch = new Promise<number>(resolve => {
-      onLine = () => resolve(performance.now());
-    });
-    const inStream = shownTo(viewer, ready);
-    const changed = performance.now();
-    await rig.setReady(0, 1, ready);
-    times.viewer.push((await inStream) - changed);
-    times.floor.push((await inWatch) - changed);
-    // Longer than any coalescing, so that each change is on its own.
-    await sleep(700 + 20 * i);
+  backend: Backend,
+): Promise<Result[]> {
+  const arrivals = new EventEmitter();
+  const closeViewer = await openViewer(backend.url, rig.tokens[0], {
+    onMessage: message => {
+      if (message.type !== 'view') return;
+      const ready = message.view.identities[1].pod?.ready;
+      arrivals.emit(`view ${ready}`, performance.now());
+    },
+  });
+  const closeWatch = await streamLines(
+    `${rig.apiServerUrl}/api/v1/pods?watch=1&resourceVersion=999999999`,
+    'bench',
+    () => arrivals.emit('watch', performance.now()),
+  );
+  const viewer: number[] = [];
+  const watch: number[] = [];
+  for (let change = 0; change < CHANGES; change++) {
+    const ready = change % 2 === 1;
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const changedAt = performance.now();
+    const [[viewedAt], [watchedAt]] = await Promise.all([
+      once(arrivals, `view ${ready}`, { signal }),
+      once(arrivals, 'watch', { signal }),
+      rig.setReady(0, 1, ready),
+    ]);
+    viewer.push(viewedAt - changedAt);
+    watch.push(watchedAt - changedAt);
+    // Longer than any batching, so that changes are not merged.
+    await sleep(700 + 20 * change);
   }
   closeWatch();
-  times.viewer.sort((a, b) => a - b);
-  times.floor.sort((a, b) => a - b);
-  return times;
-}
+  closeViewer();
+  viewer.sort((a, b) => a - b);
+  watch.sort((a, b) => a - b);
 
-function shownTo(viewer: Viewer, ready: boolean): Promise<number> {
-  return new Promise(resolve => {
-    const stop = viewer.onMessage(message => {
-      if (message.type !== 'view') return;
-      if (message.view.identities[1].pod?.ready !== ready) return;
-      stop();
-      resolve(performance.now());
-    });
-  });
+  const size = counted(rig.size.apps, 'StatefulSet');
+  const row = { id: 'B2', size, unit: 'ms' };
+  const rows = (share: number, name: string, atMost: number): Result[] => [
+    {
+      ...row,
+      measure: `change to event stream, ${name}`,
+      plugin: percentile(viewer, share),
+      goal: { atMost },
+    },
+    {
+      ...row,
+      measure: 'as above, raw watch client',
+      plugin: percentile(watch, share),
+    },
+  ];
+  return [...rows(0.5, 'median', 100), ...rows(0.99, 'p99', 300)];
 }

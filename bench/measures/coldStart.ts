@@ -1,39 +1,159 @@
-import { Child } from '../processes/startChild';
-import { Rig } from '../Rig';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
+import { fetchText, listFleet } from '../backend/clients';
+import { TrafficCounts } from '../fakeApi/Traffic';
+import { Options } from '../options';
+import { percentile } from '../results/percentile';
+import { counted, Result } from '../results/Result';
+import { Backend, Rig } from '../Rig';
 import { untilReady } from '../untilReady';
-import { listFleet } from './listFleet';
-import { untilComplete } from './untilComplete';
 
-/** How our backend gets to know a cluster of which it knows nothing. */
+const TIMEOUT_MS = 300_000;
+const PARSE_RUNS = 5;
+/** Long enough for the first database writes and the first trend sample. */
+const HEAP_SETTLE_MS = 12_000;
+const HEAP_MB_PER_THOUSAND = 25;
+const SCALE_FACTOR = 10;
+
 export interface ColdStart {
-  /** Seconds from the first request to the API server until some apps are listed, and until all are. */
+  /** Seconds from the first API server request until some apps are listed. */
   firstAppsSeconds: number;
-  completeSeconds: number;
-  /** Milliseconds that the event loop is late from when the backend is up, at 99 % of all looks at most. */
-  blockedMs: number;
+  /** Seconds until every watch is live and every app is healthy. */
+  liveSeconds: number;
+  /** CPU time and event loop delay, both from when the backend is up. */
+  cpuSeconds: number;
+  delayP99Ms: number;
+  traffic: TrafficCounts;
 }
 
-/** Follows a backend that has just been started until it knows all apps. */
-export async function measureColdStart(
-  rig: Rig,
-  backend: Child,
-  base: string,
-  apps: number,
-): Promise<ColdStart> {
-  const [token] = rig.tokens;
-  await backend.ask('watchLoop');
-  await untilReady(300_000, async () => {
-    const { total } = await listFleet(base, token);
-    if (total === 0) throw new Error('No app is known yet.');
+/** Waits for a backend that has just started to know all apps. */
+export function coldStart(rig: Rig, backend: Backend): Promise<ColdStart> {
+  const { apps, otherPods = 0 } = rig.size;
+  return backend.profile(`start-${apps}-${otherPods}`, async () => {
+    const cpuBefore = await backend.cpuSeconds();
+    await backend.process.call('monitorDelay');
+    let firstAppsAt: number | undefined;
+    const checkLive = async () => {
+      const fleet = await listFleet(backend.url, rig.tokens[0]);
+      if (fleet.total > 0) firstAppsAt ??= Date.now();
+      const [cluster] = fleet.clusters;
+      if (fleet.counts.healthy === apps && cluster.state === 'live') return;
+      throw new Error(
+        `Not all ${apps} apps are healthy and live: ${JSON.stringify(fleet)}`,
+      );
+    };
+    // Each poll filters all apps, so a larger fleet is polled less often.
+    await untilReady(TIMEOUT_MS, checkLive, Math.max(100, apps / 10));
+    const liveAt = Date.now();
+    const traffic = await rig.counts();
+    const secondsUntil = (at: number) => (at - traffic.firstAt!) / 1000;
+    return {
+      firstAppsSeconds: secondsUntil(firstAppsAt!),
+      liveSeconds: secondsUntil(liveAt),
+      cpuSeconds: (await backend.cpuSeconds()) - cpuBefore,
+      delayP99Ms: await backend.process.call('delayP99Ms'),
+      traffic,
+    };
   });
-  const firstAppsAt = Date.now();
-  await untilComplete(base, token, apps);
-  const completeAt = Date.now();
-  const blockedMs = await backend.ask('blockedMs');
-  const { firstAt = NaN } = await rig.counts();
+}
+
+/** The heap in megabytes, shortly after a cold start. */
+export async function settledHeap(backend: Backend): Promise<number> {
+  await sleep(HEAP_SETTLE_MS);
+  return backend.heapMegabytes();
+}
+
+/** The heap with a single app. Everything above it is due to further apps. */
+export function heapWithOneApp(options: Options): Promise<number> {
+  return Rig.with({ apps: 1, consulApps: 0 }, options, rig =>
+    rig.withBackend('plugin', async backend => {
+      await coldStart(rig, backend);
+      const heap = await settledHeap(backend);
+      await backend.snapshotHeap('start-1');
+      return heap;
+    }),
+  );
+}
+
+/** The lower bound of a cold start: seconds of `JSON.parse` for all watched lists. */
+export async function parsingSeconds(rig: Rig): Promise<number> {
+  const lists: string[] = [];
+  for (const { group, version, name } of Object.values(RESOURCES)) {
+    const root = group ? `/apis/${group}` : '/api';
+    const url = `${rig.apiServerUrl}${root}/${version}/${name}`;
+    lists.push(await fetchText(url, 'bench'));
+  }
+  const seconds = Array.from({ length: PARSE_RUNS }, () => {
+    const start = performance.now();
+    for (const list of lists) JSON.parse(list);
+    return (performance.now() - start) / 1000;
+  });
+  seconds.sort((a, b) => a - b);
+  return percentile(seconds, 0.5);
+}
+
+export function coldStartRows(
+  apps: number,
+  start: ColdStart,
+  parsing: number,
+): Result[] {
+  const size = counted(apps, 'StatefulSet');
+  const row = (
+    measure: string,
+    unit: string,
+    plugin: number,
+    atMost?: number,
+  ): Result => ({
+    ...{ id: 'B5', measure, size, unit, plugin },
+    goal: atMost === undefined ? undefined : { atMost },
+  });
+  return [
+    row('cold start to first apps', 's', start.firstAppsSeconds, 2),
+    row('cold start to all apps', 's', start.liveSeconds),
+    row('CPU time of the cold start', 's', start.cpuSeconds),
+    row('parsing the same lists alone', 's', parsing),
+    row('cold start relative to parsing', '×', start.liveSeconds / parsing, 3),
+    row('event loop delay in cold start, p99', 'ms', start.delayP99Ms, 50),
+  ];
+}
+
+export function addedHeapRow(
+  when: string,
+  apps: number,
+  megabytes: number,
+): Result {
   return {
-    firstAppsSeconds: (firstAppsAt - firstAt) / 1000,
-    completeSeconds: (completeAt - firstAt) / 1000,
-    blockedMs,
+    id: 'B6',
+    measure: `added heap per 1,000, ${when}`,
+    size: counted(apps, 'StatefulSet'),
+    unit: 'MB',
+    plugin: megabytes / (apps / 1000),
+    goal: { atMost: HEAP_MB_PER_THOUSAND },
   };
+}
+
+/** A cold start with ten times the StatefulSets, to show how the cost grows. */
+export function measureScale(
+  options: Options,
+  oneAppHeap: number,
+): Promise<Result[]> {
+  const apps = options.apps * SCALE_FACTOR;
+  const size = counted(apps, 'StatefulSet');
+  const perThousand = (measure: string, seconds: number): Result => ({
+    ...{ id: 'B5', measure, size, unit: 's' },
+    plugin: seconds / (apps / 1000),
+  });
+  return Rig.with({ apps, consulApps: options.consulApps }, options, rig =>
+    rig.withBackend('plugin', async backend => {
+      const start = await coldStart(rig, backend);
+      const heap = await backend.profile(`after-start-${apps}`, () =>
+        settledHeap(backend),
+      );
+      return [
+        perThousand('cold start per 1,000', start.liveSeconds),
+        perThousand('CPU time of the cold start per 1,000', start.cpuSeconds),
+        addedHeapRow('after the start', apps, heap - oneAppHeap),
+      ];
+    }),
+  );
 }

@@ -1,55 +1,59 @@
 import { fork } from 'node:child_process';
-import { openSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Answer, Usage } from './protocol';
+import { Reply } from './handleCalls';
 
-/** A process of the benchmark, so that its processor time and memory are its own. */
+/** A separate process, so that its CPU time and memory can be measured alone. */
 export interface Child {
-  ask(method: string, argument?: unknown): Promise<any>;
-  usage(): Promise<Usage>;
+  call(method: string, argument?: unknown): Promise<any>;
   stop(): Promise<void>;
 }
 
-/** Starts a TypeScript file with the loader of this process; its output goes to a file. */
+/** Starts a TypeScript file with this process's loader, and logs its output to a file. */
 export function startChild(file: string, name: string): Child {
-  const logFile = join(tmpdir(), `stateful-apps-bench-${name}.log`);
+  const logFile = join(
+    tmpdir(),
+    `stateful-apps-bench-${process.pid}-${name}.log`,
+  );
   const log = openSync(logFile, 'w');
   const child = fork(file, [], {
     stdio: ['ignore', log, log, 'ipc'],
-    // So that memory can be told from garbage.
+    // The heap is measured after a garbage collection.
     execArgv: [...process.execArgv, '--expose-gc'],
   });
-  const waiting = new Map<
+  closeSync(log);
+  const pending = new Map<
     number,
     { resolve: (result: unknown) => void; reject: (error: Error) => void }
   >();
   let lastId = 0;
-  const failAll = (message: string) => {
-    for (const { reject } of waiting.values()) reject(new Error(message));
-    waiting.clear();
-  };
-  child.on('message', ({ id, result, error }: Answer) => {
-    const promise = waiting.get(id);
-    waiting.delete(id);
-    if (error) promise?.reject(new Error(`${name}: ${error}; see ${logFile}`));
+  const failure = (what: string) =>
+    new Error(`${name}: ${what}. See ${logFile}.`);
+  child.on('message', ({ id, result, error }: Reply) => {
+    const promise = pending.get(id);
+    pending.delete(id);
+    if (error) promise?.reject(failure(error));
     else promise?.resolve(result);
   });
   const exit = new Promise<void>(resolve => {
-    child.on('exit', code => {
-      failAll(`${name} ended with code ${code}; its log is ${logFile}`);
+    child.on('exit', (code, signal) => {
+      for (const { reject } of pending.values()) {
+        reject(failure(`exited with ${signal ?? code}`));
+      }
+      pending.clear();
       resolve();
     });
   });
-  const ask: Child['ask'] = (method, argument) =>
-    new Promise((resolve, reject) => {
-      lastId += 1;
-      waiting.set(lastId, { resolve, reject });
-      child.send({ id: lastId, method, argument });
-    });
   return {
-    ask,
-    usage: () => ask('usage') as Promise<Usage>,
+    call: (method, argument) =>
+      new Promise((resolve, reject) => {
+        lastId += 1;
+        pending.set(lastId, { resolve, reject });
+        child.send({ id: lastId, method, argument }, error => {
+          if (error) reject(failure(error.message));
+        });
+      }),
     stop: async () => {
       child.kill('SIGKILL');
       await exit;

@@ -1,46 +1,51 @@
-/** One measured figure with what it is held against. */
+/** One row of the results. */
 export interface Result {
-  /** Id of the measure in the design of the benchmark, such as `B1`. */
+  /** The group of the row, such as `B1`. */
   id: string;
   measure: string;
   size: string;
   unit: string;
-  /** plugin-kubernetes in the same run; left out where it has no such thing. */
-  incumbent?: number;
-  ours: number;
+  /** The Kubernetes plugin's figure in the same run, if it has a counterpart. */
+  baseline?: number;
+  plugin: number;
   goal?: Goal;
 }
 
-/** What a figure must reach. */
-export type Goal =
-  /** The incumbent's figure is at least so many times ours. */
-  | { kind: 'ratio'; atLeast: number }
-  | { kind: 'most'; atMost: number }
-  | { kind: 'least'; atLeast: number };
+export type Goal = (
+  | { atMost: number }
+  /** The baseline's figure divided by this plugin's. */
+  | { ratioAtLeast: number }
+) & {
+  /** Missing the goal fails the run. Only for figures that do not depend on the host. */
+  required?: boolean;
+};
 
-/** Machines differ and runs scatter: a goal counts as missed below this part of it. */
+/** A figure that reaches this share of its goal counts as `nearly`. */
 const TOLERANCE = 0.8;
 
-export function ratioOf({ incumbent, ours }: Result): number | undefined {
-  return incumbent === undefined ? undefined : incumbent / ours;
+export function ratioOf({ baseline, plugin }: Result): number | undefined {
+  return baseline === undefined ? undefined : baseline / plugin;
 }
 
-/** Whether a figure reaches its goal; `nearly` is within the tolerance. */
 export function judge(result: Result): 'yes' | 'nearly' | 'no' | undefined {
-  if (!result.goal) return undefined;
-  const reached = shareReached(result, result.goal);
+  const { goal, plugin } = result;
+  if (!goal) return undefined;
+  const reached =
+    'atMost' in goal
+      ? goal.atMost / Math.max(0, plugin)
+      : (ratioOf(result) ?? 0) / goal.ratioAtLeast;
   if (reached >= 1) return 'yes';
   return reached >= TOLERANCE ? 'nearly' : 'no';
 }
 
-function shareReached(result: Result, goal: Goal): number {
-  if (goal.kind === 'ratio') return (ratioOf(result) ?? 0) / goal.atLeast;
-  if (goal.kind === 'least') return result.ours / goal.atLeast;
-  return goal.atMost / result.ours;
-}
-
 export function goalText(goal: Goal | undefined): string {
   if (!goal) return '';
-  if (goal.kind === 'ratio') return `≥ ${goal.atLeast}×`;
-  return goal.kind === 'most' ? `≤ ${goal.atMost}` : `≥ ${goal.atLeast}`;
+  const limit =
+    'atMost' in goal ? `≤ ${goal.atMost}` : `≥ ${goal.ratioAtLeast}×`;
+  return goal.required ? `${limit}, required` : limit;
+}
+
+/** For the `size` column: "1 viewer", "1,000 StatefulSets". */
+export function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 }

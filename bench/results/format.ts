@@ -19,7 +19,7 @@ export function toCsv(results: Result[]): string {
     .join('\n');
 }
 
-/** The results as a table of Markdown. */
+/** The results as a Markdown table. */
 export function toMarkdown(results: Result[]): string {
   const line = (row: string[]) => `| ${row.join(' | ')} |`;
   return [
@@ -54,8 +54,8 @@ function cells(result: Result): string[] {
     result.measure,
     result.size,
     result.unit,
-    result.incumbent === undefined ? '-' : number(result.incumbent),
-    number(result.ours),
+    result.baseline === undefined ? '-' : number(result.baseline),
+    number(result.plugin),
     ratio === undefined ? '-' : `${number(ratio)}×`,
     goalText(result.goal),
     judge(result) ?? '',
@@ -65,5 +65,5 @@ function cells(result: Result): string[] {
 function number(value: number): string {
   if (!Number.isFinite(value)) return '∞';
   if (value >= 100) return Math.round(value).toLocaleString('en-US');
-  return value.toPrecision(3).replace(/\.?0+$/, '');
+  return String(Number(value.toPrecision(3)));
 }

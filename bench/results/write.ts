@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { readCommit } from '../../e2e-tests/real-cluster/readCommit';
 import { Options } from '../options';
 import { toMarkdown } from './format';
-import { method } from './method';
 import { Result } from './Result';
 
 /** Figures from other commands, such as those of a real cluster, follow this line. */
@@ -44,6 +43,18 @@ ${before.slice(end)}`;
   return file;
 }
 
+function method({ apps, consulApps, windowSeconds }: Options): string {
+  return `- **Cluster.** A fake API server in its own process serves ${apps} copies of a three-pod app with PVCs, recorded from Kubernetes 1.34. ${consulApps} of them run Consul. Selectors, paging, headers and gzip follow the real servers. Copies compress better than real objects, so lists are also given as JSON.
+- **Baseline.** A full Backstage backend with only the Kubernetes plugin. Each viewer refreshes the entity tab every ten seconds. \`skipMetricsLookup\` is set unless the row says otherwise.
+- **This plugin.** The same backend with this plugin added, observed for ${windowSeconds} seconds per viewer count. Each viewer holds one app's event stream. Requests include one renewal per watch every five minutes. The baseline does not query Consul.
+- **Cold start.** Timed from the first API server request until every watch is live and every app is listed as healthy. The database is an empty SQLite file. Parsing is the median of five \`JSON.parse\` runs.
+- **Added heap.** The heap after garbage collection, minus the heap with one StatefulSet.
+- **Failing apps.** All three servers of each app lose their leader and turn unready, but keep responding. Each app has one viewer. The steady state starts 50 seconds later.
+- **Other pods.** Deployments of ten pods in the StatefulSets' namespaces, each with a Service and an EndpointSlice. One in twenty has start events. The baseline lists one app, and repeats that for every refresh.
+- **Sizes.** gzip uses level 6. Source maps attribute the app's first scripts to this plugin.
+- **Goals.** "nearly" means within 20%. A larger miss of a required goal fails the run.`;
+}
+
 /** The commit and the hardware of this run. */
 async function circumstances(checkout: string): Promise<string> {
   const [{ model }] = cpus();
@@ -53,7 +64,7 @@ async function circumstances(checkout: string): Promise<string> {
     `${cpus().length} cores (${model})`,
     `${gibibytes} GiB`,
     `Node.js ${process.versions.node}`,
-    // Other work on the machine shows here: the benchmark alone keeps it below 2.
+    // The benchmark alone keeps the load below 2, so more reveals other work.
     `15-minute load average ${loadavg()[2].toFixed(1)}.`,
   ].join(', ');
 }

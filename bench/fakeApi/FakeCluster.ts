@@ -1,0 +1,138 @@
+import { readFileSync } from 'node:fs';
+import { deploymentObjects, PODS_PER_DEPLOYMENT } from './deployment';
+import { ObjectTable } from './ObjectTable';
+import { Recorded, RECORDED_FILE } from './Recorded';
+import { Copy, Template } from './Template';
+
+export interface ClusterSize {
+  /** StatefulSets, each in its own namespace. */
+  apps: number;
+  /** How many of them, counted from the first, run Consul. */
+  consulApps: number;
+  /** Pods of Deployments, in the same namespaces. */
+  otherPods?: number;
+}
+
+/** Events expire after an hour, so only some workloads have any. */
+const SHARE_WITH_EVENTS = 0.05;
+
+/** The namespace of the app with this index. */
+export function namespaceOf(app: number): string {
+  return `app-${String(app).padStart(5, '0')}`;
+}
+
+/** A cluster of copies of the recorded app. */
+export class FakeCluster {
+  readonly tables = new Map<string, ObjectTable>();
+  private readonly recorded: Recorded = JSON.parse(
+    readFileSync(RECORDED_FILE, 'utf8'),
+  );
+  private readonly leaderless = new Set<string>();
+  private version = 1000;
+
+  constructor({ apps, consulApps, otherPods = 0 }: ClusterSize) {
+    const { perApp, perCluster } = this.recorded;
+    // Local volumes have no attachments, but the empty list is still watched.
+    this.tables.set(
+      'volumeattachments',
+      new ObjectTable('VolumeAttachment', 'storage.k8s.io/v1'),
+    );
+    const copies = Array.from({ length: apps }, (_, id) => ({
+      id,
+      namespace: namespaceOf(id),
+    }));
+    const hasEvents = ({ id }: Copy) => id < apps * SHARE_WITH_EVENTS;
+    this.add(perCluster, copies.slice(0, 1));
+    this.add(perApp, copies.slice(0, consulApps), hasEvents);
+    this.add(asGenericApp(perApp), copies.slice(consulApps), hasEvents);
+
+    const length = Math.ceil(otherPods / PODS_PER_DEPLOYMENT);
+    this.add(
+      deploymentObjects(this.recorded),
+      Array.from({ length }, (_, index) => ({
+        id: apps + index,
+        namespace: namespaceOf(index % apps),
+        deployment: `web-${index}`,
+      })),
+      ({ id }) => id - apps < length * SHARE_WITH_EVENTS,
+    );
+  }
+
+  get resourceVersion(): number {
+    return this.version;
+  }
+
+  /** A Consul server's response, or `undefined` for an unknown pod or path. */
+  consulResponse(
+    namespace: string,
+    pod: string,
+    path: string,
+  ): string | undefined {
+    const recorded = this.recorded.answers[pod]?.[path];
+    if (recorded === undefined) return undefined;
+    const id = Number(namespace.replace('app-', ''));
+    const body = new Template(recorded).render({ id, namespace });
+    return this.leaderless.has(namespace) ? withoutLeader(path, body) : body;
+  }
+
+  /** Changes the readiness of a Consul server's pod, as the kubelet would. */
+  setReady(app: number, ordinal: number, ready: boolean): void {
+    const key = `${namespaceOf(app)}/consul-${ordinal}`;
+    this.tables.get('pods')!.update(key, ++this.version, pod => {
+      for (const condition of pod.status.conditions) {
+        if (['Ready', 'ContainersReady'].includes(condition.type)) {
+          condition.status = ready ? 'True' : 'False';
+        }
+      }
+      pod.status.containerStatuses[0].ready = ready;
+    });
+  }
+
+  /** All servers of the app keep responding, but lose their leader and turn unready. */
+  loseLeader(app: number): void {
+    this.leaderless.add(namespaceOf(app));
+    for (const ordinal of this.recorded.perApp.pods.keys()) {
+      this.setReady(app, ordinal, false);
+    }
+  }
+
+  private add(
+    objectsByResource: Recorded['perApp'],
+    copies: Copy[],
+    hasEvents: (copy: Copy) => boolean = () => true,
+  ): void {
+    for (const [resource, objects] of Object.entries(objectsByResource)) {
+      const [{ kind, apiVersion }] = objects;
+      const table =
+        this.tables.get(resource) ?? new ObjectTable(kind, apiVersion);
+      this.tables.set(resource, table);
+      table.add(
+        objects,
+        resource === 'events' ? copies.filter(hasEvents) : copies,
+        () => ++this.version,
+      );
+    }
+  }
+}
+
+/** The same objects without Consul's image, command and ports, so that they are not probed. */
+function asGenericApp(objects: Recorded['perApp']): Recorded['perApp'] {
+  return JSON.parse(
+    JSON.stringify(objects)
+      .replaceAll('hashicorp/consul:1.22', 'example.org/database:1.22')
+      .replaceAll('["consul","leave"]', '["sleep","5"]')
+      .replace(/"args":\[[^\]]*\]/g, '"args":["serve"]')
+      .replace(/:8([35]0[01])\b/g, ':7$1')
+      .replaceAll('/v1/agent/self', '/health/ready')
+      .replaceAll('consul', 'database'),
+  );
+}
+
+function withoutLeader(path: string, body: string): string {
+  if (path === '/v1/status/leader') return '""';
+  return body
+    .replace(/"Leader":true/g, '"Leader":false')
+    .replace(/"leader":"true"/, '"leader":"false"')
+    .replace(/"leader_addr":"[^"]*"/, '"leader_addr":""')
+    .replace(/"state":"(Leader|Follower)"/, '"state":"Candidate"');
+}

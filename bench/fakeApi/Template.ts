@@ -1,0 +1,44 @@
+/** What distinguishes one copy of recorded objects from the others. */
+export interface Copy {
+  /** Determines the UIDs. References between objects of one copy stay intact. */
+  id: number;
+  namespace: string;
+  /** The name of the copy's Deployment, if it is one. */
+  deployment?: string;
+}
+
+export const DEPLOYMENT_PLACEHOLDER = 'web-00000';
+export const VERSION_PLACEHOLDER = '@resourceVersion@';
+const NAMESPACE_PLACEHOLDER = 'app-00000';
+
+const UID_START = '\\b[0-9a-f]{8}(?=(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b)';
+const PLACEHOLDERS = new RegExp(
+  `(${NAMESPACE_PLACEHOLDER}|${DEPLOYMENT_PLACEHOLDER}|${VERSION_PLACEHOLDER}|${UID_START})`,
+);
+
+/**
+ * Recorded JSON from which copies are rendered on request. Stored as text,
+ * the copies of a large cluster would take gigabytes.
+ */
+export class Template {
+  /** Literal text at even positions, placeholders at odd positions. */
+  private readonly parts: string[];
+
+  constructor(text: string) {
+    this.parts = text.split(PLACEHOLDERS);
+  }
+
+  render({ id, namespace, deployment }: Copy, resourceVersion = 0): string {
+    const mask = Math.imul(id, 2654435761);
+    return this.parts
+      .map((part, index) => {
+        if (index % 2 === 0) return part;
+        if (part === NAMESPACE_PLACEHOLDER) return namespace;
+        if (part === DEPLOYMENT_PLACEHOLDER) return deployment;
+        if (part === VERSION_PLACEHOLDER) return resourceVersion;
+        const uidStart = (parseInt(part, 16) ^ mask) >>> 0;
+        return uidStart.toString(16).padStart(8, '0');
+      })
+      .join('');
+  }
+}
