@@ -254,6 +254,19 @@ describe('projectObject', () => {
     );
   });
 
+  it.each([
+    ['accepted-loss', '2026-01-02T03:04:05Z\n', '2026-01-02T03:04:05Z'],
+    ['same-page', 'true\r\n', 'true'],
+    ['snapshots', 'by a CronJob\r\n  in ops\n', 'by a CronJob in ops'],
+    ['machines-off', 'a@1 by me\nb@2 by you\n', 'a@1 by me,b@2 by you'],
+    ['machines-off', 'a@1 by me\n'.repeat(300), undefined],
+  ])('joins the lines of the annotation %s', (name, value, expected) => {
+    const key = `stateful-apps.io/${name}`;
+    const set = copy(statefulSet);
+    set.metadata.annotations = { [key]: value };
+    expect(projectObject('statefulsets', set)!.annotations[key]).toBe(expected);
+  });
+
   it('treats names of Object.prototype as names like others', () => {
     const raw = copy(pod);
     raw.metadata.labels = JSON.parse(

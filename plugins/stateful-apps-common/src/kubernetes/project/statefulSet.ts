@@ -2,6 +2,7 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_ENTITY,
   ANNOTATION_EXPECTED_OWNER,
+  ANNOTATION_MACHINES_OFF,
 } from '../../annotations';
 import {
   asCount,
@@ -112,42 +113,52 @@ function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
   return facts;
 }
 
+const OWN_PREFIX = 'stateful-apps.io/';
 const ANNOTATION_PREFIXES = [
-  'stateful-apps.io/',
+  OWN_PREFIX,
   'argocd.argoproj.io/',
   'kustomize.toolkit.fluxcd.io/',
   'helm.toolkit.fluxcd.io/',
   'meta.helm.sh/',
 ];
+const MAX_ANNOTATIONS = 32;
+/** Long enough for an entity description. */
+const MAX_ANNOTATION_LENGTH = 2048;
 
-/** The annotations that people write into manifests. */
-const MULTILINE_ANNOTATIONS = [
-  ANNOTATION_BACKUP_SCHEDULE,
-  ANNOTATION_ENTITY,
-  ANNOTATION_EXPECTED_OWNER,
-];
+/** Comma-separated lists, in which a line break separates items too. */
+const LIST_ANNOTATIONS = [ANNOTATION_ENTITY, ANNOTATION_MACHINES_OFF];
+
+/**
+ * Dropping one of these would silently disable a backup schedule or an owner
+ * check, so an overlong value is cut. Other values are dropped, because a cut
+ * reference or confirmation could name something else.
+ */
+const CUT_ANNOTATIONS = [ANNOTATION_BACKUP_SCHEDULE, ANNOTATION_EXPECTED_OWNER];
 
 function projectAnnotations(value: unknown): Record<string, string> {
   const annotations = asTextMap(value, {
-    entries: 32,
-    // Long enough for an entity description.
-    valueLength: 2048,
+    entries: MAX_ANNOTATIONS,
+    valueLength: MAX_ANNOTATION_LENGTH,
     accept: key => ANNOTATION_PREFIXES.some(prefix => key.startsWith(prefix)),
   });
   // `asTextMap` drops a value with a line break, which YAML block scalars add.
-  // That would silently disable a backup schedule, a link or an expected owner.
-  for (const key of MULTILINE_ANNOTATIONS) {
-    const raw = asRecord(value)?.[key];
+  const all = asRecord(value) ?? {};
+  const ownKeys = Object.keys(all)
+    .filter(key => key.startsWith(OWN_PREFIX) && asName(key, 317))
+    .slice(0, MAX_ANNOTATIONS);
+  for (const key of [ANNOTATION_ENTITY, ...CUT_ANNOTATIONS, ...ownKeys]) {
+    const raw = all[key];
     if (key in annotations || typeof raw !== 'string') continue;
-    const lines = raw.slice(0, 2049).trim().split('\n');
-    const text = asText(
-      lines.join(key === ANNOTATION_ENTITY ? ',' : ' '),
-      2048,
-    );
-    // A cut entity reference could name another entity.
-    if (text && (raw.length <= 2048 || key !== ANNOTATION_ENTITY)) {
-      annotations[key] = text;
-    }
+    const isTooLong = raw.length > MAX_ANNOTATION_LENGTH;
+    if (isTooLong && !CUT_ANNOTATIONS.includes(key)) continue;
+    const line = raw
+      .slice(0, MAX_ANNOTATION_LENGTH + 1)
+      .trim()
+      .split('\n')
+      .map(each => each.trim())
+      .join(LIST_ANNOTATIONS.includes(key) ? ',' : ' ');
+    const text = asText(line, MAX_ANNOTATION_LENGTH);
+    if (text) annotations[key] = text;
   }
   return annotations;
 }
