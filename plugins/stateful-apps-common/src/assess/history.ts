@@ -82,6 +82,10 @@ function incarnationOf(
   // The bare fact that a server is a server is only news if the template leaves it open.
   const isNews =
     agent?.config || agent?.role === 'client' || app.consul?.mayBeClient;
+  const gracePeriodSeconds = Math.max(
+    pod.terminationGracePeriodSeconds ?? 0,
+    pod.deletionGracePeriodSeconds ?? 0,
+  );
   return {
     podUid: pod.uid,
     ...(pod.nodeName && { nodeName: pod.nodeName }),
@@ -91,6 +95,7 @@ function incarnationOf(
     ...(data && { data }),
     ...(agent && isNews && { agent }),
     ...(nodeId && votes(inputs, nodeId) && { hasVoted: true }),
+    ...(gracePeriodSeconds > 0 && { gracePeriodSeconds }),
     ...endingOf(inputs, pod),
   };
 }
@@ -121,6 +126,10 @@ function merge(
   const hasVoted = seen.hasVoted ?? same?.hasVoted;
   const data = seen.data ?? same?.data;
   const wasTerminating = seen.wasTerminating ?? before.wasTerminating;
+  const gracePeriodSeconds = Math.max(
+    seen.gracePeriodSeconds ?? 0,
+    before.gracePeriodSeconds ?? 0,
+  );
   return {
     podUid: seen.podUid,
     ...(nodeName && { nodeName }),
@@ -134,6 +143,7 @@ function merge(
     ...(data && { data }),
     ...(agent && { agent }),
     ...(hasVoted && { hasVoted }),
+    ...(gracePeriodSeconds > 0 && { gracePeriodSeconds }),
     ...(wasTerminating && { wasTerminating }),
   };
 }
@@ -153,6 +163,7 @@ function isSame(
     a.hasClaims === b.hasClaims &&
     a.hasVoted === b.hasVoted &&
     !a.wasTerminating === !b.wasTerminating &&
+    a.gracePeriodSeconds === b.gracePeriodSeconds &&
     a.goneAt === b.goneAt &&
     JSON.stringify(a.agent) === JSON.stringify(b.agent) &&
     keys.length === Object.keys(a.claimUids).length &&

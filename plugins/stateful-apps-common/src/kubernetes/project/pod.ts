@@ -103,6 +103,8 @@ function addPlacement(facts: PodFacts, spec: Record<string, unknown>) {
   if (hostname) facts.hostname = hostname;
   const subdomain = asName(spec.subdomain, 63);
   if (subdomain) facts.subdomain = subdomain;
+  const grace = asInteger(spec.terminationGracePeriodSeconds);
+  if (grace !== undefined) facts.terminationGracePeriodSeconds = asCount(grace);
 }
 
 function addStatus(facts: PodFacts, status: Record<string, unknown>) {
