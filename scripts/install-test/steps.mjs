@@ -13,6 +13,9 @@ const COMMON = '@stateful-apps/backstage-plugin-common';
 const EDITED = 'templates/consul-cluster/template.yaml';
 const UNEDITED = 'templates/repair-consul-cluster/template.yaml';
 
+/** age-encryption requires version 2, and Backstage has version 1. */
+const UNAVOIDABLE = ['@noble/hashes'];
+
 /**
  * Commits the working tree to a new repository, and returns its Git URL. The
  * default branch is empty, so the installation fails if it ignores the ref.
@@ -37,6 +40,7 @@ async function publish(backstage, folder) {
 /** Each package that gained a version, although `before` already had one. */
 function findDuplicates(before, after) {
   return [...after]
+    .filter(([name]) => !UNAVOIDABLE.includes(name))
     .filter(
       ([name, { length }]) => length > (before.get(name)?.length ?? length),
     )
