@@ -33,6 +33,13 @@ interface RaftRow extends SetKey {
   record: string;
 }
 
+interface Save {
+  ref: AppRef;
+  setUid: string;
+  history: AppHistory;
+  seenAt: string;
+}
+
 /**
  * Long, because an unchanged replica's `seen_at` is only updated when the
  * backend starts.
@@ -42,7 +49,7 @@ const YEAR_MS = 365 * 24 * 3_600_000;
 /** Stores history in the plugin's SQLite or PostgreSQL database. */
 export class DatabaseHistoryStore implements HistoryStore {
   readonly #knex: Knex;
-  readonly #writes: CommitGroup;
+  readonly #writes: CommitGroup<Save, void>;
   readonly #rowsOf = readTogether((sets: readonly SetKey[]) =>
     readRows(this.#knex, sets),
   );
@@ -50,7 +57,7 @@ export class DatabaseHistoryStore implements HistoryStore {
   /** @param knex - from `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
-    this.#writes = new CommitGroup(knex);
+    this.#writes = new CommitGroup(knex, saveAll);
   }
 
   async load(cluster: string, setUid: string): Promise<AppHistory> {
@@ -73,49 +80,7 @@ export class DatabaseHistoryStore implements HistoryStore {
     history: AppHistory,
     seenAt: string,
   ): Promise<void> {
-    const identities = Object.entries(history.incarnations).map<IdentityRow>(
-      ([ordinal, incarnation]) => ({
-        cluster: ref.cluster,
-        set_uid: setUid,
-        ordinal: Number(ordinal),
-        seen_at: seenAt,
-        incarnation: JSON.stringify(incarnation),
-      }),
-    );
-    const changes = history.changes.map<ChangeRow>(change => ({
-      ...ref,
-      set_uid: setUid,
-      ordinal: change.ordinal,
-      to_pod_uid: change.to.podUid,
-      at: change.at,
-      from_incarnation: JSON.stringify(change.from),
-      to_incarnation: JSON.stringify(change.to),
-    }));
-    await this.#writes.run(async tx => {
-      for (const rows of chunkRows(identities)) {
-        await tx<IdentityRow>('identities')
-          .insert(rows)
-          .onConflict(['cluster', 'set_uid', 'ordinal'])
-          .merge(['seen_at', 'incarnation']);
-      }
-      // Keep the time at which a change was first seen, but update its details.
-      for (const rows of chunkRows(changes)) {
-        await tx<ChangeRow>('identity_changes')
-          .insert(rows)
-          .onConflict(['cluster', 'set_uid', 'ordinal', 'to_pod_uid'])
-          .merge(['from_incarnation', 'to_incarnation']);
-      }
-      if (!history.raft) return;
-      await tx<RaftRow>('raft_records')
-        .insert({
-          cluster: ref.cluster,
-          set_uid: setUid,
-          seen_at: seenAt,
-          record: JSON.stringify(history.raft),
-        })
-        .onConflict(SET_KEY)
-        .merge(['seen_at', 'record']);
-    });
+    await this.#writes.write({ ref, setUid, history, seenAt });
   }
 
   async list(cluster: string, setUid: string): Promise<IdentityChange[]> {
@@ -148,6 +113,59 @@ export class DatabaseHistoryStore implements HistoryStore {
         .delete();
     }
   }
+}
+
+async function saveAll(
+  tx: Knex.Transaction,
+  saves: readonly Save[],
+): Promise<void[]> {
+  const identities: IdentityRow[] = [];
+  const changes: ChangeRow[] = [];
+  const rafts: RaftRow[] = [];
+  for (const { ref, setUid, history, seenAt } of saves) {
+    const seen = { cluster: ref.cluster, set_uid: setUid, seen_at: seenAt };
+    for (const [ordinal, incarnation] of Object.entries(history.incarnations)) {
+      identities.push({
+        ...seen,
+        ordinal: Number(ordinal),
+        incarnation: JSON.stringify(incarnation),
+      });
+    }
+    for (const change of history.changes) {
+      changes.push({
+        ...ref,
+        set_uid: setUid,
+        ordinal: change.ordinal,
+        to_pod_uid: change.to.podUid,
+        at: change.at,
+        from_incarnation: JSON.stringify(change.from),
+        to_incarnation: JSON.stringify(change.to),
+      });
+    }
+    if (history.raft) {
+      rafts.push({ ...seen, record: JSON.stringify(history.raft) });
+    }
+  }
+  for (const rows of chunkRows(identities)) {
+    await tx<IdentityRow>('identities')
+      .insert(rows)
+      .onConflict(['cluster', 'set_uid', 'ordinal'])
+      .merge(['seen_at', 'incarnation']);
+  }
+  // Keep the time at which a change was first seen, but update its details.
+  for (const rows of chunkRows(changes)) {
+    await tx<ChangeRow>('identity_changes')
+      .insert(rows)
+      .onConflict(['cluster', 'set_uid', 'ordinal', 'to_pod_uid'])
+      .merge(['from_incarnation', 'to_incarnation']);
+  }
+  for (const rows of chunkRows(rafts)) {
+    await tx<RaftRow>('raft_records')
+      .insert(rows)
+      .onConflict(SET_KEY)
+      .merge(['seen_at', 'record']);
+  }
+  return saves.map(() => undefined);
 }
 
 /**

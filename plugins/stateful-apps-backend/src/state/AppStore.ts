@@ -60,17 +60,21 @@ function equalIgnoringTimestamps(a: unknown, b: unknown): boolean {
       a.every((item, index) => equalIgnoringTimestamps(item, b[index]))
     );
   }
-  const left = new Map(Object.entries(a));
-  const right = new Map(Object.entries(b));
-  for (const key of new Set([...left.keys(), ...right.keys()])) {
-    if (TIME_FIELDS.has(key)) continue;
-    if (key === 'lastContactMs') {
-      if (contact(left.get(key)) !== contact(right.get(key))) return false;
-    } else if (!equalIgnoringTimestamps(left.get(key), right.get(key))) {
-      return false;
-    }
+  const left = a as Record<string, unknown>;
+  const right = b as Record<string, unknown>;
+  for (const key of Object.keys(left)) {
+    const other = Object.hasOwn(right, key) ? right[key] : undefined;
+    if (!equalField(key, left[key], other)) return false;
   }
-  return true;
+  return Object.keys(right).every(
+    key => Object.hasOwn(left, key) || equalField(key, undefined, right[key]),
+  );
+}
+
+function equalField(key: string, a: unknown, b: unknown): boolean {
+  if (a === b || TIME_FIELDS.has(key)) return true;
+  if (key === 'lastContactMs') return contact(a) === contact(b);
+  return equalIgnoringTimestamps(a, b);
 }
 
 function contact(value: unknown): unknown {

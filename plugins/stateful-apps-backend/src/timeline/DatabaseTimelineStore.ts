@@ -1,5 +1,6 @@
 import {
   AppRef,
+  stringifyAppRef,
   TimelineChange,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
@@ -31,6 +32,13 @@ interface MarksRow extends AppRef {
   marks: string;
 }
 
+type AppDelta = TimelineDelta & { ref: AppRef };
+
+interface Kept {
+  news: TimelineChange[];
+  last: number;
+}
+
 const ENTRIES = 'timeline_entries';
 const MARKS = 'timeline_marks';
 const APP_KEY = ['cluster', 'namespace', 'name'] as const;
@@ -44,7 +52,7 @@ const YEAR_MS = 365 * 24 * 3_600_000;
 /** Stores timelines in the plugin's SQLite or PostgreSQL database. */
 export class DatabaseTimelineStore implements TimelineStore {
   readonly #knex: Knex;
-  readonly #writes: CommitGroup;
+  readonly #writes: CommitGroup<AppDelta, Kept>;
   readonly #knownOf = readTogether((refs: readonly AppRef[]) =>
     readKnown(this.#knex, refs),
   );
@@ -52,51 +60,22 @@ export class DatabaseTimelineStore implements TimelineStore {
   /** @param knex - from `openDatabase`. */
   constructor(knex: Knex) {
     this.#knex = knex;
-    this.#writes = new CommitGroup(knex);
+    this.#writes = new CommitGroup(knex, keepAll);
   }
 
   async load(ref: AppRef): Promise<KnownTimeline> {
-    const { marks = '[]', last = 0 } = await this.#knownOf(ref);
+    const { marks = '[]', last } = await this.#knownOf(ref);
     return { marks: new Map(JSON.parse(marks)), last };
   }
 
-  async keep(
-    ref: AppRef,
-    { marks: seen, changes, seenAt }: TimelineDelta,
-  ): Promise<{ news: TimelineChange[]; last: number }> {
-    const key = appColumns(ref);
-    return this.#writes.run(async tx => {
-      // The upsert locks the row, so other backend replicas wait and then skip
-      // these changes.
-      await tx<MarksRow>(MARKS)
-        .insert({ ...key, seen_at: seenAt, marks: '[]' })
-        .onConflict(APP_KEY)
-        .merge(['seen_at']);
-      const row = await tx<MarksRow>(MARKS).where(key).first('marks');
-      const marks = new Map<string, string>(JSON.parse(row?.marks ?? '[]'));
-      const news = changes.filter(
-        ({ mark, value }) => marks.get(mark) !== value,
-      );
-      for (const [mark, value] of seen) {
-        if (value === undefined) marks.delete(mark);
-        else marks.set(mark, value);
-      }
-      await tx<MarksRow>(MARKS)
-        .where(key)
-        .update({ marks: JSON.stringify([...marks]) });
-      await insert(
-        tx,
-        ref,
-        news.map(({ entry }) => entry),
-      );
-      return { news, last: await lastOf(tx, ref) };
-    });
+  keep(ref: AppRef, delta: TimelineDelta): Promise<Kept> {
+    return this.#writes.write({ ref: appColumns(ref), ...delta });
   }
 
   async add(ref: AppRef, entry: TimelineEntry): Promise<number> {
-    return this.#writes.run(async tx => {
-      await insert(tx, ref, [entry]);
-      return lastOf(tx, ref);
+    return this.#knex.transaction(async tx => {
+      const [last] = await append(tx, [{ ref, entries: [entry] }]);
+      return last;
     });
   }
 
@@ -138,49 +117,114 @@ export class DatabaseTimelineStore implements TimelineStore {
 async function readKnown(knex: Knex, refs: readonly AppRef[]) {
   const batch = new KeyBatch(knex, APP_KEY, refs);
   const marks = batch.split<MarksRow>(await batch.from(MARKS));
-  const lasts = batch.split<AppRef & { last: number }>(
+  const totals = await readTotals(knex, refs);
+  return totals.map(({ last }, at) => ({
+    marks: marks[at].at(0)?.marks,
+    last,
+  }));
+}
+
+/** The number of each app's entries, and the ID of the last one or 0. */
+async function readTotals(knex: Knex, refs: readonly AppRef[]) {
+  const batch = new KeyBatch(knex, APP_KEY, refs);
+  // PostgreSQL returns counts as strings.
+  const totals = batch.split<AppRef & { last: number; count: number | string }>(
     await batch
       .from(ENTRIES)
       .groupBy(...APP_KEY)
       .max({ last: 'id' })
+      .count({ count: 'id' })
       .select(...APP_KEY),
   );
-  return refs.map((_ref, at) => ({
-    marks: marks[at].at(0)?.marks,
-    last: lasts[at].at(0)?.last,
+  return totals.map(([row]) => ({
+    count: Number(row?.count ?? 0),
+    last: row?.last ?? 0,
   }));
 }
 
-async function lastOf(knex: Knex, ref: AppRef): Promise<number> {
-  const row = await knex<EntryRow>(ENTRIES)
-    .where(appColumns(ref))
-    .max({ last: 'id' })
-    .first();
-  return row?.last ?? 0;
-}
-
-/** Inserts entries and trims the app's timeline to `MAX_ENTRIES`. */
-async function insert(
+async function keepAll(
   tx: Knex.Transaction,
-  ref: AppRef,
-  entries: readonly TimelineEntry[],
-): Promise<void> {
-  if (entries.length === 0) return;
-  const key = appColumns(ref);
-  const rows = entries.map(entry => ({
-    ...key,
-    at: entry.at,
-    entry: JSON.stringify(entry),
-  }));
+  deltas: readonly AppDelta[],
+): Promise<Kept[]> {
+  // The upsert locks the rows, so other backend replicas wait and then skip
+  // these changes.
+  const stored: MarksRow[] = await tx<MarksRow>(MARKS)
+    .insert(
+      deltas.map(({ ref, seenAt }) => ({
+        ...ref,
+        seen_at: seenAt,
+        marks: '[]',
+      })),
+    )
+    .onConflict(APP_KEY)
+    .merge(['seen_at'])
+    .returning('*');
+  const rows = new Map(stored.map(row => [stringifyAppRef(row), row]));
+  const changedRows = new Set<MarksRow>();
+  const news = deltas.map(delta => {
+    const row = rows.get(stringifyAppRef(delta.ref))!;
+    const marks = new Map<string, string>(JSON.parse(row.marks));
+    const unsaved = delta.changes.filter(
+      ({ mark, value }) => marks.get(mark) !== value,
+    );
+    for (const [mark, value] of delta.marks) {
+      if (value === undefined) marks.delete(mark);
+      else marks.set(mark, value);
+    }
+    row.marks = JSON.stringify([...marks]);
+    if (delta.marks.size > 0) changedRows.add(row);
+    return unsaved;
+  });
+  if (changedRows.size > 0) {
+    await tx<MarksRow>(MARKS)
+      .insert([...changedRows])
+      .onConflict(APP_KEY)
+      .merge(['marks']);
+  }
+  const lasts = await append(
+    tx,
+    deltas.map(({ ref }, index) => ({
+      ref,
+      entries: news[index].map(({ entry }) => entry),
+    })),
+  );
+  return lasts.map((last, index) => ({ news: news[index], last }));
+}
+
+/**
+ * Inserts entries and trims each timeline to `MAX_ENTRIES`. Returns the ID of
+ * each app's last entry.
+ */
+async function append(
+  tx: Knex.Transaction,
+  apps: ReadonlyArray<{ ref: AppRef; entries: readonly TimelineEntry[] }>,
+): Promise<number[]> {
+  const rows = apps.flatMap(({ ref, entries }) =>
+    entries.map(entry => ({
+      ...appColumns(ref),
+      at: entry.at,
+      entry: JSON.stringify(entry),
+    })),
+  );
   for (const part of chunkRows(rows)) await tx(ENTRIES).insert(part);
-  const oldest = await tx<EntryRow>(ENTRIES)
-    .where(key)
+  const refs = apps.map(({ ref }) => ref);
+  const totals = await readTotals(tx, refs);
+  const lasts: number[] = [];
+  for (const [index, ref] of refs.entries()) {
+    const { count, last } = totals[index];
+    lasts.push(count > MAX_ENTRIES ? await trim(tx, ref) : last);
+  }
+  return lasts;
+}
+
+/** Deletes an app's oldest entries. Returns the ID of the last one that remains. */
+async function trim(tx: Knex.Transaction, ref: AppRef): Promise<number> {
+  const entries = () => tx<EntryRow>(ENTRIES).where(appColumns(ref));
+  const oldest = await entries()
     .orderBy('at', 'desc')
     .offset(MAX_ENTRIES - 1)
     .first('at');
-  if (!oldest) return;
-  await tx<EntryRow>(ENTRIES)
-    .where(key)
-    .andWhere('at', '<', oldest.at)
-    .delete();
+  if (oldest) await entries().andWhere('at', '<', oldest.at).delete();
+  const [{ last }] = await readTotals(tx, [ref]);
+  return last;
 }

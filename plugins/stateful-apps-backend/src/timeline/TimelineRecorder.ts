@@ -10,6 +10,7 @@ import {
   TimelineEntry,
   TimelineMarks,
 } from '@stateful-apps/backstage-plugin-common';
+import { compact } from '../lib/compact';
 import { OutageLog } from '../lib/database/OutageLog';
 import { TimelineStore } from './TimelineStore';
 
@@ -45,6 +46,8 @@ interface TrackedTimeline {
   ref: AppRef;
   /** Absent until loaded. */
   marks?: TimelineMarks;
+  /** The latest observation that arrived before the marks were loaded. */
+  pending?: { inputs: AppInputs; view: AppView };
   /** The marks that this backend replica last saved. */
   saved: TimelineMarks;
   waiting: TimelineChange[];
@@ -52,6 +55,18 @@ interface TrackedTimeline {
   seenAt: string;
   last: number;
   isBusy: boolean;
+}
+
+function advance(
+  app: TrackedTimeline,
+  marks: TimelineMarks,
+  inputs: AppInputs,
+  view: AppView,
+): void {
+  const next = nextTimeline(marks, inputs, view);
+  // Unchanged marks must stay the same object, which shows that they are saved.
+  app.marks = next.marks === marks ? marks : new Map(compact([...next.marks]));
+  app.waiting = [...app.waiting, ...next.changes].slice(-MAX_WAITING);
 }
 
 /**
@@ -99,11 +114,10 @@ export class TimelineRecorder {
     this.#onObserve?.(inputs, view);
     const app = this.#appOf(inputs.ref);
     app.seenAt = inputs.now;
-    if (app.marks) {
-      const next = nextTimeline(app.marks, inputs, view);
-      app.marks = next.marks;
-      app.waiting = [...app.waiting, ...next.changes].slice(-MAX_WAITING);
-    }
+    if (app.marks) advance(app, app.marks, inputs, view);
+    // Without the replica history the status can be wrong. The app is assessed
+    // again once the history is loaded.
+    else if (inputs.incarnations) app.pending = { inputs, view };
     if (!app.isBusy && app.marks !== app.saved) void this.#catchUp(app);
   }
 
@@ -167,11 +181,14 @@ export class TimelineRecorder {
   }
 
   async #load(app: TrackedTimeline): Promise<void> {
-    const { marks, last } = await this.#store.load(app.ref);
+    const { marks: loaded, last } = await this.#store.load(app.ref);
+    const marks = new Map(compact([...loaded]));
     app.marks = marks;
     // A copy, which forces one save and so updates `seen_at`.
     app.saved = new Map(marks);
     app.last = last;
+    if (app.pending) advance(app, marks, app.pending.inputs, app.pending.view);
+    app.pending = undefined;
     this.#emit({ ref: app.ref, entries: [] });
   }
 

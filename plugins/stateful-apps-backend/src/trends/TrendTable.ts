@@ -1,4 +1,8 @@
-import { AppRef, TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  stringifyAppRef,
+  TREND_RANGE_MS,
+} from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { Clock } from '../lib/clock';
@@ -11,31 +15,24 @@ interface Row extends AppRef {
   samples: Buffer;
 }
 
+interface AppHour extends AppRef {
+  hour: number;
+  samples: HourSamples;
+}
+
 const TABLE = 'trend_hours';
 const KEY = ['cluster', 'namespace', 'name', 'hour'] as const;
 
 /** One row per app and hour, however many backend replicas write to it. */
 export class TrendTable {
-  readonly #writes: CommitGroup;
+  readonly #writes: CommitGroup<AppHour, void>;
 
   constructor(private readonly knex: Knex, private readonly clock: Clock) {
-    this.#writes = new CommitGroup(knex);
+    this.#writes = new CommitGroup(knex, mergeAll);
   }
 
   async merge(ref: AppRef, hour: number, samples: HourSamples): Promise<void> {
-    const key = { ...appColumns(ref), hour };
-    await this.#writes.run(async tx => {
-      // The upsert locks the row, so other backend replicas wait for this merge.
-      await tx<Row>(TABLE)
-        .insert({ ...key, samples: encode(emptyHour()) })
-        .onConflict(KEY)
-        .merge(['hour']);
-      const [row] = await tx<Row>(TABLE).where(key).select('samples');
-      const merged = mergeHour(decode(row.samples), samples);
-      await tx<Row>(TABLE)
-        .where(key)
-        .update({ samples: encode(merged) });
-    });
+    await this.#writes.write({ ...appColumns(ref), hour, samples });
   }
 
   /** The samples by hour, from `firstHour` on. */
@@ -58,6 +55,30 @@ export class TrendTable {
     );
     await this.knex<Row>(TABLE).where('hour', '<', hourOf(oldest)).delete();
   }
+}
+
+async function mergeAll(
+  tx: Knex.Transaction,
+  hours: readonly AppHour[],
+): Promise<void[]> {
+  const empty = encode(emptyHour());
+  // The upsert locks the rows, so other backend replicas wait for this merge.
+  const stored: Row[] = await tx<Row>(TABLE)
+    .insert(hours.map(each => ({ ...each, samples: empty })))
+    .onConflict(KEY)
+    .merge(['hour'])
+    .returning('*');
+  const keyOf = (row: Row | AppHour) => `${row.hour} ${stringifyAppRef(row)}`;
+  const rows = new Map(stored.map(row => [keyOf(row), row]));
+  for (const each of hours) {
+    const row = rows.get(keyOf(each))!;
+    row.samples = encode(mergeHour(decode(row.samples), each.samples));
+  }
+  await tx<Row>(TABLE)
+    .insert([...rows.values()])
+    .onConflict(KEY)
+    .merge(['samples']);
+  return hours.map(() => undefined);
 }
 
 function encode(samples: HourSamples): Buffer {

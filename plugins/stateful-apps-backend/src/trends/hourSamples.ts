@@ -99,6 +99,11 @@ export function mergeHour(
   for (const [key, lane] of Object.entries(source.lanes)) {
     if (!hasRoom(target.lanes, key, MAX_LANES)) continue;
     const known = target.lanes[key] ?? '';
+    // Usually the lane only grew since the last merge.
+    if (lane.startsWith(known)) {
+      target.lanes[key] = lane;
+      continue;
+    }
     const length = Math.max(known.length, lane.length);
     target.lanes[key] = Array.from({ length }, (_, slot) =>
       mergeSlots(known[slot], lane[slot]),

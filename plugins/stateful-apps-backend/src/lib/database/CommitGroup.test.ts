@@ -13,12 +13,11 @@ describe('a group of writes', () => {
     knex.on('query', ({ sql }: { sql: string }) => {
       if (sql.startsWith('COMMIT')) commits += 1;
     });
-    const group = new CommitGroup(knex);
-    const write = (text: string) =>
-      group.run(async tx => {
-        await tx('notes').insert({ text });
-        return text;
-      });
+    const group = new CommitGroup<string, string>(knex, async (tx, texts) => {
+      await tx('notes').insert(texts.map(text => ({ text })));
+      return [...texts];
+    });
+    const write = (text: string) => group.write(text);
     const notes = () => knex('notes').orderBy('text').pluck('text');
     return { write, notes, commits: () => commits };
   }

@@ -5,69 +5,72 @@ import { isSqlite } from './openDatabase';
 /** Limits a group, so that other writers do not wait long. */
 const MAX_GROUP_SIZE = 30;
 
-interface Waiting {
-  work: (tx: Knex.Transaction) => Promise<unknown>;
-  resolve: (result: any) => void;
+/** Writes several items, and returns one result per item, in order. */
+type WriteAll<Item, Result> = (
+  tx: Knex.Transaction,
+  items: readonly Item[],
+) => Promise<Result[]>;
+
+interface Waiting<Item, Result> {
+  item: Item;
+  resolve: (result: Result) => void;
   reject: (error: unknown) => void;
 }
 
 /**
- * Groups concurrent writes into one transaction on SQLite, where each commit
- * blocks the event loop and every app has something to write at startup. A
- * database server does not block the backend, and a group would hold its row
- * locks for longer, so writes to a server are not grouped.
+ * Groups concurrent writes on SQLite, where each statement and commit blocks
+ * the event loop and every app has something to write at startup. A database
+ * server does not block the backend, and a group would hold its row locks for
+ * longer, so writes to a server are not grouped.
  */
-export class CommitGroup {
+export class CommitGroup<Item, Result> {
   readonly #knex: Knex;
-  readonly #isFile: boolean;
-  readonly #waiting: Waiting[] = [];
+  readonly #writeItems: WriteAll<Item, Result>;
+  readonly #waiting: Waiting<Item, Result>[] = [];
   #isWriting = false;
 
-  constructor(knex: Knex) {
+  constructor(knex: Knex, writeAll: WriteAll<Item, Result>) {
     this.#knex = knex;
-    this.#isFile = isSqlite(knex);
+    this.#writeItems = writeAll;
   }
 
   /**
-   * Runs `work` in a transaction that may be shared. If the group fails, each
-   * member is rerun in its own transaction and only gets its own error.
+   * Writes `item` in a transaction that may be shared. If the group fails, each
+   * item is rewritten in its own transaction and only gets its own error.
    */
-  run<T>(work: (tx: Knex.Transaction) => Promise<T>): Promise<T> {
-    if (!this.#isFile) return this.#knex.transaction(work);
+  write(item: Item): Promise<Result> {
+    if (!isSqlite(this.#knex)) return this.#writeAlone(item);
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ work, resolve, reject });
-      if (!this.#isWriting) void this.#writeAll();
+      this.#waiting.push({ item, resolve, reject });
+      if (!this.#isWriting) void this.#writeWaiting();
     });
   }
 
-  async #writeAll(): Promise<void> {
+  async #writeWaiting(): Promise<void> {
     this.#isWriting = true;
     while (this.#waiting.length > 0) {
       // SQLite is synchronous. Without yielding, requests would wait for all
       // groups.
       await setImmediate();
       const group = this.#waiting.splice(0, MAX_GROUP_SIZE);
-      if (await this.#write(group)) continue;
-      for (const each of group) await this.#writeAlone(each);
+      try {
+        const results = await this.#commit(group.map(({ item }) => item));
+        group.forEach(({ resolve }, index) => resolve(results[index]));
+      } catch {
+        for (const { item, resolve, reject } of group) {
+          await this.#writeAlone(item).then(resolve, reject);
+        }
+      }
     }
     this.#isWriting = false;
   }
 
-  /** Returns whether the group was committed. */
-  async #write(group: readonly Waiting[]): Promise<boolean> {
-    const results: unknown[] = [];
-    try {
-      await this.#knex.transaction(async tx => {
-        for (const { work } of group) results.push(await work(tx));
-      });
-    } catch {
-      return false;
-    }
-    group.forEach(({ resolve }, index) => resolve(results[index]));
-    return true;
+  async #writeAlone(item: Item): Promise<Result> {
+    const [result] = await this.#commit([item]);
+    return result;
   }
 
-  async #writeAlone({ work, resolve, reject }: Waiting): Promise<void> {
-    await this.#knex.transaction(work).then(resolve, reject);
+  #commit(items: readonly Item[]): Promise<Result[]> {
+    return this.#knex.transaction(tx => this.#writeItems(tx, items));
   }
 }
