@@ -1,6 +1,6 @@
 /** What distinguishes one copy of recorded objects from the others. */
 export interface Copy {
-  /** Determines the UIDs. References between objects of one copy stay intact. */
+  /** Determines UIDs, container IDs and timestamps. References between objects of one copy stay intact. */
   id: number;
   namespace: string;
   /** The name of the copy's Deployment, if it is one. */
@@ -12,8 +12,11 @@ export const VERSION_PLACEHOLDER = '@resourceVersion@';
 const NAMESPACE_PLACEHOLDER = 'app-00000';
 
 const UID_START = '\\b[0-9a-f]{8}(?=(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b)';
+const CONTAINER_ID_START = '(?<=containerd://)[0-9a-f]{8}';
+/** The recorded app was created in this minute. */
+const MINUTE_PLACEHOLDER = '2026-11-22T14:18';
 const PLACEHOLDERS = new RegExp(
-  `(${NAMESPACE_PLACEHOLDER}|${DEPLOYMENT_PLACEHOLDER}|${VERSION_PLACEHOLDER}|${UID_START})`,
+  `(${NAMESPACE_PLACEHOLDER}|${DEPLOYMENT_PLACEHOLDER}|${VERSION_PLACEHOLDER}|${MINUTE_PLACEHOLDER}|${UID_START}|${CONTAINER_ID_START})`,
 );
 
 /**
@@ -30,14 +33,18 @@ export class Template {
 
   render({ id, namespace, deployment }: Copy, resourceVersion = 0): string {
     const mask = Math.imul(id, 2654435761);
+    const minute = new Date(Date.parse(`${MINUTE_PLACEHOLDER}Z`) - id * 60_000)
+      .toISOString()
+      .slice(0, MINUTE_PLACEHOLDER.length);
     return this.parts
       .map((part, index) => {
         if (index % 2 === 0) return part;
         if (part === NAMESPACE_PLACEHOLDER) return namespace;
         if (part === DEPLOYMENT_PLACEHOLDER) return deployment;
         if (part === VERSION_PLACEHOLDER) return resourceVersion;
-        const uidStart = (parseInt(part, 16) ^ mask) >>> 0;
-        return uidStart.toString(16).padStart(8, '0');
+        if (part === MINUTE_PLACEHOLDER) return minute;
+        const idStart = (parseInt(part, 16) ^ mask) >>> 0;
+        return idStart.toString(16).padStart(8, '0');
       })
       .join('');
   }

@@ -20,18 +20,27 @@ export interface ColdStart {
   firstAppsSeconds: number;
   /** Seconds until every watch is live and every app is healthy. */
   liveSeconds: number;
-  /** CPU time and event loop delay, both from when the backend is up. */
+  /** CPU time of all threads in that period. */
   cpuSeconds: number;
+  /** Event loop delay from when the backend is up. */
   delayP99Ms: number;
   traffic: TrafficCounts;
 }
 
 /** Waits for a backend that has just started to know all apps. */
-export function coldStart(rig: Rig, backend: Backend): Promise<ColdStart> {
+export async function coldStart(
+  rig: Rig,
+  backend: Backend,
+): Promise<ColdStart> {
   const { apps, otherPods = 0 } = rig.size;
+  await backend.process.call('monitorDelay');
+  // Until then the Kubernetes plugin loads its client library.
+  const checkStarted = async () => {
+    if (!(await rig.counts()).firstAt) throw new Error('No request arrived.');
+  };
+  await untilReady(TIMEOUT_MS, checkStarted, 10);
   return backend.profile(`start-${apps}-${otherPods}`, async () => {
     const cpuBefore = await backend.cpuSeconds();
-    await backend.process.call('monitorDelay');
     let firstAppsAt: number | undefined;
     const checkLive = async () => {
       const fleet = await listFleet(backend.url, rig.tokens[0]);

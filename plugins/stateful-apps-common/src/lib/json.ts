@@ -102,7 +102,8 @@ export function asTextMap(
     accept?: (key: string) => boolean;
   },
 ): Record<string, string> {
-  const result: Record<string, string> = Object.create(null);
+  // `Object.create(null)` would create a hash table, at five times the memory.
+  const result: Record<string, string> = Object.setPrototypeOf({}, null);
   const record = asRecord(value);
   if (!record) return result;
   let entries = 0;

@@ -7,6 +7,7 @@ import {
   ResourceName,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import { compact } from '../../lib/compact';
 import { ClusterStore } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
@@ -112,6 +113,7 @@ export class DefaultClusterStore implements ClusterStore {
   /** Replaces `before`, which must be the stored facts of this UID. */
   put(resource: ResourceName, facts: Facts, before: Facts | undefined): void {
     if (before) this.drop(resource, before);
+    compact(facts);
     this.#objects(resource).set(facts.uid, facts);
     this.#names(resource).set(objectKey(facts.namespace, facts.name), facts);
     for (const index of this.indexes.of(resource)) index.add(facts);

@@ -1,4 +1,5 @@
 import { EventFacts } from '@stateful-apps/backstage-plugin-common';
+import { compact } from '../../lib/compact';
 import { Index } from './StoreIndexes';
 
 /** Events kept per object. */
@@ -48,6 +49,7 @@ export class EventLog {
 
   add(event: EventFacts): void {
     this.remove(event.uid);
+    compact(event);
     const key = keyOf(event);
     const log = this.#byName.get(key) ?? [];
     this.#byName.set(key, log);

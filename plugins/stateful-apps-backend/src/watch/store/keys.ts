@@ -2,7 +2,8 @@ import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
 
 /** Unique, because neither a namespace nor a name can contain `/`. */
 export function objectKey(namespace: string | undefined, name: string): string {
-  return `${namespace ?? ''}/${name}`;
+  // As a `Map` key, a joined string takes less memory than a concatenated one.
+  return [namespace ?? '', name].join('/');
 }
 
 /** The names of a StatefulSet's PVCs, without the ordinal. */
