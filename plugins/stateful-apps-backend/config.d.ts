@@ -16,6 +16,21 @@ export interface Config {
       namespaces?: string[] | string;
     }>;
 
+    /** Limits what the backend watches, shows, repairs and backs up. */
+    watch?: {
+      /** The only clusters to watch. Default: all clusters of the Kubernetes plugin. */
+      clusters?: Array<{
+        /** The cluster's name in the Kubernetes plugin. */
+        name: string;
+
+        /**
+         * The only namespaces to watch, one by one. Exact names only. Default:
+         * all namespaces.
+         */
+        namespaces?: string[] | string;
+      }>;
+    };
+
     /**
      * Creating and deleting apps. The tokens are part of the gateway module's
      * config.

@@ -11,5 +11,7 @@ export * from './createWorld';
 export * from './kubelets/Machines';
 export * from './machinery/patch/jsonPatch';
 export * from './machinery/patch/strategicMergePatch';
+export { parseFieldSelector } from './machinery/selectors/parseFieldSelector';
+export { parseLabelSelector } from './machinery/selectors/parseLabelSelector';
 export * from './scenarios';
 export { encodeMsgpack } from './programs/consul/snapshot/msgpack';

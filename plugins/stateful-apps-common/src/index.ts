@@ -189,6 +189,10 @@ export {
   selectAppsForEntity,
   type StatefulSetCandidate,
 } from './entities/selectAppsForEntity';
+/** @internal */
+export { barePodQueries, type PodQuery } from './entities/podQueries';
+/** @internal */
+export { needsNormalEvents } from './assess/needsNormalEvents';
 export { explainApp, type ExplainedApp } from './explainApp';
 export {
   APP_SORT_KEYS,

@@ -16,6 +16,7 @@ export type {
   GatewayCluster,
   GatewayListOptions,
   GatewayObjectRef,
+  GatewaySelectors,
   GatewayWatchOptions,
   MemberOperation,
   MemberOutcome,

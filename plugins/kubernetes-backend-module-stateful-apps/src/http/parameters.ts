@@ -63,10 +63,18 @@ const operations = z
   )
   .transform(names => names as MemberOperation[]);
 
+// The API server checks the syntax.
+const selector = z
+  .string()
+  .regex(/^[\w ./!=(),-]{1,2048}$/, 'is not a selector')
+  .optional();
+
 const list = z.object({
   cluster,
   resource,
   namespace: namespace.optional(),
+  labelSelector: selector,
+  fieldSelector: selector,
   limit: whole(1, 1000).optional(),
   continue: z
     .string()
@@ -81,6 +89,8 @@ const watch = z.object({
   cluster,
   resource,
   namespace: namespace.optional(),
+  labelSelector: selector,
+  fieldSelector: selector,
   resourceVersion,
   timeoutSeconds: whole(1, 3600),
 });

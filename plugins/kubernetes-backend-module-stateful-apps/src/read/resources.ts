@@ -89,6 +89,8 @@ export async function serveWatch(
     query: {
       watch: '1',
       allowWatchBookmarks: 'true',
+      labelSelector: query.labelSelector,
+      fieldSelector: query.fieldSelector,
       resourceVersion: query.resourceVersion,
       timeoutSeconds: query.timeoutSeconds.toString(),
     },

@@ -11,6 +11,7 @@ import {
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
 import { ApiError, KubeObject, PracticeWorld } from 'practice-cluster';
+import { selectedEvent, selectorOf } from './selectObjects';
 import { thrownOutcome } from './thrownOutcome';
 
 const PATHS: Readonly<Record<MemberOperation, string>> = {
@@ -26,7 +27,9 @@ const PATHS: Readonly<Record<MemberOperation, string>> = {
 
 interface Change {
   version: number;
-  line: string;
+  type: string;
+  object: KubeObject;
+  before?: KubeObject;
 }
 
 /**
@@ -43,12 +46,12 @@ export class PracticeGateway implements Gateway {
   constructor(world: PracticeWorld, only?: string) {
     this.#world = world;
     this.#only = only;
-    world.store.subscribe(({ type, object }, resource) => {
+    world.store.subscribe(({ type, object, previous }, resource) => {
       if (!this.#isReported(resource, object)) return;
       const changes = this.#changes.get(resource) ?? [];
       this.#changes.set(resource, changes);
       const version = Number(object.metadata.resourceVersion);
-      changes.push({ version, line: JSON.stringify({ type, object }) });
+      changes.push({ version, type, object, before: previous });
       for (const wake of this.#waiting) wake();
       this.#waiting.clear();
     });
@@ -61,13 +64,14 @@ export class PracticeGateway implements Gateway {
   async list(
     _cluster: string,
     resource: ResourceName,
-    { namespace }: GatewayListOptions = {},
+    { namespace, ...selectors }: GatewayListOptions = {},
   ): Promise<unknown> {
     const { store } = this.#world;
     return {
       metadata: { resourceVersion: store.resourceVersion },
       items: store
         .list(resource, namespace)
+        .filter(selectorOf(resource, selectors))
         .filter(object => this.#isReported(resource, object)),
     };
   }
@@ -75,15 +79,25 @@ export class PracticeGateway implements Gateway {
   async *watch(
     _cluster: string,
     resource: ResourceName,
-    { resourceVersion, signal, onOpen }: GatewayWatchOptions,
+    {
+      resourceVersion,
+      signal,
+      onOpen,
+      namespace,
+      ...selectors
+    }: GatewayWatchOptions,
   ): AsyncGenerator<string> {
+    const matches = selectorOf(resource, selectors);
     onOpen?.();
     let seen = Number(resourceVersion);
     while (!signal.aborted) {
-      for (const { version, line } of this.#changes.get(resource) ?? []) {
-        if (version <= seen) continue;
-        seen = version;
-        yield line;
+      for (const change of this.#changes.get(resource) ?? []) {
+        if (change.version <= seen) continue;
+        seen = change.version;
+        if (namespace && change.object.metadata.namespace !== namespace)
+          continue;
+        const event = selectedEvent(matches, change);
+        if (event) yield JSON.stringify(event);
       }
       // The signal may have aborted during `yield`, and would never end the
       // wait.

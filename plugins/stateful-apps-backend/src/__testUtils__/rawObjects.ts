@@ -72,7 +72,11 @@ export function rawPod(
       namespace,
       uid,
       creationTimestamp: CREATED,
-      labels: { app: set, 'controller-revision-hash': `${set}-1` },
+      labels: {
+        app: set,
+        'controller-revision-hash': `${set}-1`,
+        'statefulset.kubernetes.io/pod-name': name,
+      },
       ownerReferences: [
         {
           apiVersion: 'apps/v1',

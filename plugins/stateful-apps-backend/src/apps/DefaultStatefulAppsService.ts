@@ -34,11 +34,7 @@ import { ClusterDirectory } from '../state/sources';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
-import {
-  isFleetComplete,
-  selectForEntity,
-  unownedPods,
-} from './entitySelection';
+import { isFleetComplete, selectForEntity } from './entitySelection';
 import {
   countStates,
   decodeCursor,
@@ -125,11 +121,11 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const clusters = visibleClusters(this.#clusters, mayKnow);
     // Bare pods are not apps, so they are hidden from callers with limited
     // access.
-    const pods = mayKnow?.() ?? true ? unownedPods(this.#fleet) : [];
+    const fleet = mayKnow?.() ?? true ? this.#fleet : undefined;
     const isComplete = !moment.loading && clusters.problems.length === 0;
     const among = {
       all,
-      pods,
+      fleet,
       ...(isComplete && { clusters: clusters.statuses }),
     };
     const { records, problems } = entityRef

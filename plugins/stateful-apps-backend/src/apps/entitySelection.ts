@@ -1,9 +1,14 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import {
+  Entity,
+  parseEntityRef,
+  stringifyEntityRef,
+} from '@backstage/catalog-model';
 import { InputError, NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppRef,
+  barePodQueries,
   ClusterStatusView,
   explainMissingApps,
   selectAppsForEntity,
@@ -15,20 +20,24 @@ import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
 import { FleetWatcher } from '../watch/types';
 
-/**
- * Running pods without a controller in all clusters, as candidates for entity
- * annotations.
- */
-export function* unownedPods(
+/** Running pods without a controller that the entity's annotations may select. */
+async function findBarePods(
   fleet: Pick<FleetWatcher, 'clusters'>,
-): Generator<StatefulSetCandidate> {
-  for (const [cluster, { watcher }] of fleet.clusters()) {
-    for (const pod of watcher?.store.all('pods') ?? []) {
-      const { owner, phase, namespace, name, labels } = pod;
-      const statefulSet = { namespace, name, labels, templateLabels: {} };
-      if (!owner && phase === 'Running') yield { cluster, statefulSet };
-    }
-  }
+  entity: Entity,
+): Promise<StatefulSetCandidate[]> {
+  const names = [...fleet.clusters().keys()];
+  const searches = [...fleet.clusters()].flatMap(([cluster, { watcher }]) =>
+    barePodQueries(entity, cluster, names).map(async query => {
+      const pods = (await watcher?.samplePods(query)) ?? [];
+      return pods
+        .filter(({ owner, phase }) => !owner && phase === 'Running')
+        .map(({ namespace, name, labels }) => ({
+          cluster,
+          statefulSet: { namespace, name, labels, templateLabels: {} },
+        }));
+    }),
+  );
+  return (await Promise.all(searches)).flat();
 }
 
 /** An app as a candidate for entity annotations. */
@@ -47,6 +56,7 @@ const MAX_NAMES = 5;
  * without a match, and a selection of only pods without a controller.
  *
  * @param among - `clusters` is absent while more apps may still be found.
+ * `fleet` is absent if the caller may not see pods without a controller.
  * @throws InputError, NotFoundError
  */
 export async function selectForEntity(
@@ -55,11 +65,11 @@ export async function selectForEntity(
   entityRef: string,
   among: {
     all: AppRecord[];
-    pods: Iterable<StatefulSetCandidate>;
+    fleet?: Pick<FleetWatcher, 'clusters'>;
     clusters?: ClusterStatusView[];
   },
 ): Promise<{ records: AppRecord[]; problems: string[] }> {
-  const { all, pods, clusters } = among;
+  const { all, fleet, clusters } = among;
   const ref = normalize(entityRef);
   const entity = await catalog.getEntityByRef(ref, { credentials });
   if (!entity) {
@@ -68,7 +78,8 @@ export async function selectForEntity(
     );
   }
   const { refs, errors } = selectAppsForEntity(entity, all.map(candidateOf));
-  const bare = refs.length ? [] : selectAppsForEntity(entity, pods).refs;
+  const pods = fleet && !refs.length ? await findBarePods(fleet, entity) : [];
+  const bare = selectAppsForEntity(entity, pods).refs;
   if (bare.length > 0) errors.push(describePods(bare));
   else if (clusters) errors.push(...explainMissingApps(entity, refs, clusters));
   const selected = new Set(refs.map(stringifyAppRef));
@@ -79,9 +90,9 @@ export async function selectForEntity(
 }
 
 function describePods(refs: AppRef[]): string {
-  const names = refs.slice(0, MAX_NAMES).map(stringifyAppRef).join(', ');
-  const more =
-    refs.length > MAX_NAMES ? ` and ${refs.length - MAX_NAMES} more` : '';
+  const all = [...new Set(refs.map(stringifyAppRef))];
+  const names = all.slice(0, MAX_NAMES).join(', ');
+  const more = all.length > MAX_NAMES ? ' and more' : '';
   return `No StatefulSet found, only pods without a controller: ${names}${more}. They have no stable identity: a lost pod is not recreated, and its data is not recovered. Replace them with a StatefulSet.`;
 }
 

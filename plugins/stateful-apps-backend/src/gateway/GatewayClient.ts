@@ -93,6 +93,8 @@ export class GatewayClient implements Gateway {
           continue: continueToken,
           resourceVersion: options.resourceVersion,
           resourceVersionMatch: options.resourceVersionMatch,
+          labelSelector: options.labelSelector,
+          fieldSelector: options.fieldSelector,
         },
         signal: withTimeout(signal, TIMEOUT_MS),
       },
@@ -111,7 +113,13 @@ export class GatewayClient implements Gateway {
     try {
       const response = await this.#connection.request({
         path: ['clusters', cluster, 'resources', resource, 'watch'],
-        query: { namespace, resourceVersion, timeoutSeconds },
+        query: {
+          namespace,
+          resourceVersion,
+          timeoutSeconds,
+          labelSelector: options.labelSelector,
+          fieldSelector: options.fieldSelector,
+        },
         signal,
       });
       options.onOpen?.();

@@ -60,8 +60,8 @@ export class AppLookup {
       throw new NotFoundError(
         `There is no cluster ${ref.cluster}. ${
           this.#clusters.statuses().length > 0
-            ? 'The fleet page lists the clusters that you can access.'
-            : 'The Kubernetes plugin has no clusters. Check kubernetes.clusterLocatorMethods.'
+            ? 'The fleet page lists the watched clusters that you can access.'
+            : 'No cluster is watched. Check kubernetes.clusterLocatorMethods, and statefulApps.watch.clusters if it is set.'
         }`,
       );
     }

@@ -82,7 +82,7 @@ function mixedStatus(
   const cause = messageOf(notLiveIn(watcher, broken[0]), 1);
   return {
     state: all.some(({ state }) => state === 'loading') ? 'loading' : 'partial',
-    message: `Cannot read ${noun} ${names}; other namespaces are not affected. ${cause} If a namespace was deleted, remove it from statefulApps.clusters[].namespaces.`,
+    message: `Cannot read ${noun} ${names}; other namespaces are not affected. ${cause} If a namespace was deleted, remove it from statefulApps.clusters[].namespaces and statefulApps.watch.`,
   };
 }
 

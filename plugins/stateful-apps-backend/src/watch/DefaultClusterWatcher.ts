@@ -1,5 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
+  PodFacts,
+  PodQuery,
   RESOURCE_NAMES,
   ResourceFreshness,
   ResourceName,
@@ -7,6 +9,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 import { ApiServerHealthCheck } from './ApiServerHealthCheck';
+import { ReflectorOptions } from './Reflector';
 import {
   ALL_NAMESPACES,
   ReflectorStates,
@@ -15,6 +18,7 @@ import {
 import { ResourceWatcher } from './ResourceWatcher';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
+import { TargetedReads } from './TargetedReads';
 import {
   ClusterChange,
   ClusterStore,
@@ -22,6 +26,7 @@ import {
   FreshnessScope,
   Project,
   Random,
+  StoreEvent,
   WatchCounters,
   WatchedFreshness,
 } from './types';
@@ -64,12 +69,19 @@ export interface ClusterWatcherOptions {
   cluster: string;
   /** Watched one by one if cluster-wide access is forbidden. */
   namespaces: readonly string[];
+  /** Watches only `namespaces`, even with cluster-wide access. */
+  isLimited?: boolean;
   project: Project;
   clock: Clock;
   random: Random;
   logger: LoggerService;
   onChange: (change: ClusterChange) => void;
 }
+
+type SharedOptions = ClusterWatcherOptions &
+  Pick<ReflectorOptions, 'counters' | 'apply' | 'onResponse' | 'onSkipped'> & {
+    store: ClusterStore;
+  };
 
 /** Watches every resource of one cluster into one store. */
 export class DefaultClusterWatcher implements ClusterWatcher {
@@ -78,9 +90,12 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   readonly #states = new Map<ResourceName, ReflectorStates>();
   /** Results of `freshness` by scope, because every assessment calls it. */
   readonly #cache = new Map<string, WatchedFreshness[]>();
+  /** The last displayed state and message of each resource. */
+  readonly #shown = new Map<ResourceName, string>();
   readonly #counters = new Map<ResourceName, WatchCounters>();
   readonly #stop = new AbortController();
   readonly #healthCheck: ApiServerHealthCheck;
+  readonly #targeted: TargetedReads;
   readonly #running: Promise<unknown>;
   #touched = new Set<string>();
   #toLog: WatchedFreshness[] = [];
@@ -104,6 +119,13 @@ export class DefaultClusterWatcher implements ClusterWatcher {
         failures: 0,
       });
     }
+    this.#targeted = new TargetedReads({
+      ...this.#reflectorOptions('events'),
+      signal: this.#stop.signal,
+      statesOf: resource => this.#states.get(resource)!,
+      onStates: namespace => this.#touchAll(namespace),
+      onOverdue: () => this.#noteShownState('pods'),
+    });
     this.#running = Promise.all([
       ...RESOURCE_NAMES.map(name => this.#watch(name)),
       this.#healthCheck.run(this.#stop.signal),
@@ -124,11 +146,14 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   }
 
   freshness(scope: FreshnessScope = {}): WatchedFreshness[] {
-    const key = `${Boolean(scope.ignoreReconnects)} ${scope.namespace ?? '*'}`;
+    const key = `${Boolean(scope.ignoreReconnects)} ${this.#cacheKey(scope)}`;
     let freshness = this.#cache.get(key);
     if (!freshness) {
       freshness = [...this.#states].map(([resource, states]) =>
-        resourceFreshness(resource, states, scope),
+        resourceFreshness(resource, states, scope, {
+          isLimited: this.#options.isLimited,
+          others: this.#targeted.states(resource, scope),
+        }),
       );
       if (this.#cache.size >= MAX_CACHED) this.#cache.clear();
       this.#cache.set(key, freshness);
@@ -143,6 +168,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     return isNarrow ? [...this.#options.namespaces] : [];
   }
 
+  samplePods(query: PodQuery): Promise<PodFacts[]> {
+    return this.#targeted.pods.sample(query, this.namespaces());
+  }
+
   answeredAt(): string {
     return toInstant(this.#healthCheck.answeredAt);
   }
@@ -154,29 +183,45 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   async stop(): Promise<void> {
     this.#stop.abort();
     this.#cancelFlush?.();
-    await this.#running;
+    await Promise.all([this.#running, this.#targeted.stop()]);
+  }
+
+  /** Namespaces that only the cluster-wide watches cover share one entry. */
+  #cacheKey(scope: FreshnessScope): string {
+    if (scope.namespace === undefined) return '*';
+    for (const [resource, states] of this.#states) {
+      const hasOwnState =
+        !states.has(ALL_NAMESPACES) ||
+        this.#targeted.states(resource, scope).length > 0;
+      if (hasOwnState) return `in ${scope.namespace}`;
+    }
+    return '';
   }
 
   async #watch(resource: ResourceName): Promise<void> {
-    const { clock, random, logger, cluster } = this.#options;
+    const { clock, random, isLimited = false } = this.#options;
     const { signal } = this.#stop;
     if (!FIRST.has(resource)) {
       await sleep(clock, random() * START_SPREAD_MS, signal);
     }
-    const counters = this.#counters.get(resource)!;
     await new ResourceWatcher({
-      ...this.#options,
+      ...this.#reflectorOptions(resource),
+      ...this.#targeted.watchOptions(resource),
       resource,
+      isLimited,
+      onStates: states => this.#setStates(resource, states),
+    }).run(signal);
+  }
+
+  #reflectorOptions(resource: ResourceName): SharedOptions {
+    const { logger, cluster } = this.#options;
+    const counters = this.#counters.get(resource)!;
+    return {
+      ...this.#options,
       counters,
       store: this.#store,
-      apply: event => {
-        for (const uid of applyEvent(this.#store, event)) {
-          this.#touched.add(uid);
-        }
-        if (this.#touched.size > 0) this.#flushSoon();
-      },
+      apply: event => this.#apply(event),
       onResponse: () => this.#healthCheck.recordResponse(),
-      onStates: states => this.#setStates(resource, states),
       onSkipped: why => {
         // Warn only once, so that a stream of invalid lines does not flood the
         // log.
@@ -185,23 +230,43 @@ export class DefaultClusterWatcher implements ClusterWatcher {
           `Skipped an item of ${resource} in cluster ${cluster}: ${why}`,
         );
       },
-    }).run(signal);
+    };
+  }
+
+  #apply(event: StoreEvent): void {
+    for (const uid of applyEvent(this.#store, event)) this.#touched.add(uid);
+    if (this.#touched.size > 0) this.#flushSoon();
+  }
+
+  /** Reassesses the apps of one namespace, or of all, because their freshness changed. */
+  #touchAll(namespace: string | undefined): void {
+    const sets =
+      namespace === undefined
+        ? this.#store.all('statefulsets')
+        : this.#store.indexes.setsByNamespace.get(namespace);
+    for (const { uid } of sets) this.#touched.add(uid);
+    this.#cache.clear();
+    this.#flushSoon();
   }
 
   #setStates(resource: ResourceName, states: ReflectorStates): void {
-    const shown = () =>
-      resourceFreshness(resource, this.#states.get(resource)!, {
-        ignoreReconnects: true,
-      });
-    const before = shown();
     this.#states.set(resource, states);
     this.#cache.clear();
-    const after = shown();
-    if (before.state !== after.state || before.message !== after.message) {
-      this.#toLog.push(after);
-    }
+    this.#noteShownState(resource);
     this.#hasNewStates = true;
     this.#flushSoon();
+  }
+
+  /** Reports and logs a resource's displayed state if it has changed. */
+  #noteShownState(resource: ResourceName): void {
+    const shown = this.freshness({ ignoreReconnects: true }).find(
+      freshness => freshness.resource === resource,
+    )!;
+    const text = `${shown.state} ${shown.message ?? ''}`.trim();
+    if (text === (this.#shown.get(resource) ?? 'loading')) return;
+    this.#shown.set(resource, text);
+    this.#toLog.push(shown);
+    this.#hasNewStates = true;
   }
 
   #flushSoon(): void {
@@ -216,6 +281,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     const { cluster, onChange, logger } = this.#options;
     const touched = this.#touched;
     this.#touched = new Set();
+    if (this.#targeted.update(touched, this.#hasNewStates)) this.#cache.clear();
     if (touched.size > 0) onChange({ type: 'objects', cluster, touched });
     if (this.#hasNewStates) {
       this.#hasNewStates = false;

@@ -73,12 +73,12 @@ describe('DefaultFleetWatcher', () => {
   });
   afterEach(() => fleet.stop());
 
-  const start = () => {
+  const start = (config = {}) => {
     fleet = DefaultFleetWatcher.create({
       gateway,
       clock,
       logger: mockServices.logger.mock(),
-      config: new ConfigReader({}),
+      config: new ConfigReader(config),
       random: () => 0.5,
     });
     fleet.subscribe(() => {
@@ -155,5 +155,25 @@ describe('DefaultFleetWatcher', () => {
     ).toEqual(Array(12).fill('live'));
     await fleet.stop();
     expect(gateway.open.get('a')).toBe(0);
+  });
+
+  it('watches only the clusters and namespaces of statefulApps.watch', async () => {
+    gateway.clusters = ['all', 'some', 'none', 'other'].map(it => cluster(it));
+    const clusters = [
+      { name: 'all', namespaces: ['a'] },
+      { name: ' all ' },
+      { name: 'some', namespaces: 'Shop, team-*' },
+      { name: 'some', namespaces: ['course'] },
+      { name: 'none', namespaces: ['team-*'] },
+    ];
+    start({ statefulApps: { watch: { clusters } } });
+    await clock.advance(1_000);
+
+    const watched = (name: string) => fleet.clusters().get(name)!;
+    expect(names()).toEqual(['all', 'some', 'none']);
+    expect(watched('all').watcher?.namespaces()).toEqual([]);
+    expect(watched('some').watcher?.namespaces()).toEqual(['shop', 'course']);
+    expect(watched('none').cluster.message).toMatch(/no valid namespace/);
+    expect([...gateway.open.keys()]).toEqual(['all', 'some']);
   });
 });

@@ -23,6 +23,7 @@ import {
   WatchedCluster,
 } from './types';
 import { WatchFailure } from './WatchFailure';
+import { readWatchScope, WatchScope } from './watchScope';
 
 /** `statefulApps.clusters[].namespaces`, by cluster name. Drops patterns and invalid names, which the gateway reports. */
 export function readNamespaces(
@@ -55,6 +56,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
   readonly #options: FleetWatcherOptions;
   readonly #random: Random;
   readonly #namespaces: ReadonlyMap<string, readonly string[]>;
+  readonly #scope?: WatchScope;
   readonly #clusters = new Map<string, WatchedCluster>();
   readonly #listeners = new Set<(change: ClusterChange) => void>();
   readonly #stop = new AbortController();
@@ -66,10 +68,11 @@ export class DefaultFleetWatcher implements FleetWatcher {
     this.#options = options;
     this.#random = options.random ?? Math.random;
     this.#namespaces = readNamespaces(options.config);
+    this.#scope = readWatchScope(options.config);
     this.#running = this.#run();
   }
 
-  /** Starts watching. Reads `statefulApps.clusters`. */
+  /** Starts watching. Reads `statefulApps.clusters` and `statefulApps.watch`. */
   static create(options: FleetWatcherOptions): DefaultFleetWatcher {
     return new DefaultFleetWatcher(options);
   }
@@ -109,7 +112,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
         const clusters = await gateway.listClusters({ signal });
         if (signal.aborted) return;
         retry.succeeded();
-        this.#take(clusters);
+        this.#take(clusters.flatMap(cluster => this.#inScope(cluster) ?? []));
       } catch (error) {
         if (signal.aborted) return;
         const problem =
@@ -125,6 +128,13 @@ export class DefaultFleetWatcher implements FleetWatcher {
       }
       await sleep(clock, wait, signal);
     }
+  }
+
+  #inScope(cluster: GatewayCluster): GatewayCluster | undefined {
+    if (this.#scope && !this.#scope.has(cluster.name)) return undefined;
+    if (this.#scope?.get(cluster.name)?.length !== 0) return cluster;
+    const message = `statefulApps.watch.clusters names no valid namespace for cluster ${cluster.name}. List exact names, or remove namespaces to watch all of them.`;
+    return { ...cluster, readable: false, message };
   }
 
   #take(list: GatewayCluster[]): void {
@@ -154,10 +164,12 @@ export class DefaultFleetWatcher implements FleetWatcher {
   }
 
   #start({ name }: GatewayCluster): DefaultClusterWatcher {
+    const only = this.#scope?.get(name);
     return DefaultClusterWatcher.create({
       ...this.#options,
       cluster: name,
-      namespaces: this.#namespaces.get(name) ?? [],
+      namespaces: only ?? this.#namespaces.get(name) ?? [],
+      isLimited: only !== undefined,
       project: this.#options.project ?? projectObject,
       random: this.#random,
       onChange: change => this.#emit(change),

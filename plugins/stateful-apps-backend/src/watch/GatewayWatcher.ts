@@ -7,7 +7,11 @@ import {
   ResourceName,
   RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
-import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  Gateway,
+  GatewayError,
+  GatewaySelectors,
+} from '@stateful-apps/backstage-plugin-node';
 import { parseWatchEvent, WatchEvent } from './watchEvents';
 
 type WatchOptions = NonNullable<
@@ -26,14 +30,14 @@ type GatewayWatchParams = Pick<
 /**
  * Implements the Kubernetes plugin's watcher interface through the gateway: no
  * reconnects, no cache, and errors are events. It supports the options for
- * namespace, resource version, timeout and signal.
+ * namespace, selectors, resource version, timeout and signal.
  */
 export class GatewayWatcher implements KubernetesWatcher {
   constructor(private readonly gateway: Gateway) {}
 
   async *watchResource(
     params: GatewayWatchParams,
-    options: WatchOptions & { onOpen?: () => void } = {},
+    options: WatchOptions & GatewaySelectors & { onOpen?: () => void } = {},
   ): AsyncGenerator<WatchEvent, void, undefined> {
     const skipped: number[] = [];
     try {
@@ -42,6 +46,8 @@ export class GatewayWatcher implements KubernetesWatcher {
         resourceOf(params),
         {
           namespace: options.namespace,
+          labelSelector: options.labelSelector,
+          fieldSelector: options.fieldSelector,
           resourceVersion: options.resourceVersion ?? '0',
           timeoutSeconds: options.timeoutSeconds ?? 300,
           signal: options.signal ?? new AbortController().signal,

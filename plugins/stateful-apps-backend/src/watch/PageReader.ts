@@ -1,5 +1,9 @@
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
-import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  Gateway,
+  GatewayError,
+  GatewaySelectors,
+} from '@stateful-apps/backstage-plugin-node';
 
 export interface Page {
   items: unknown[];
@@ -22,6 +26,7 @@ export class PageReader {
     private readonly cluster: string,
     private readonly resource: ResourceName,
     private readonly namespace: string | undefined,
+    private readonly selectors: GatewaySelectors = {},
   ) {}
 
   async *pages(signal: AbortSignal): AsyncGenerator<Page, void, undefined> {
@@ -42,6 +47,7 @@ export class PageReader {
       try {
         let bytes = 0;
         const list = await this.gateway.list(this.cluster, this.resource, {
+          ...this.selectors,
           namespace: this.namespace,
           limit,
           continueToken,
@@ -72,7 +78,8 @@ export class PageReader {
   }
 }
 
-function readPage(list: unknown): Page {
+/** @throws GatewayError if the response is not a list. */
+export function readPage(list: unknown): Page {
   const { items, metadata } = (list ?? {}) as {
     items?: unknown;
     metadata?: { resourceVersion?: unknown; continue?: unknown };

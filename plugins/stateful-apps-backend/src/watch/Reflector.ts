@@ -2,7 +2,10 @@ import {
   ResourceName,
   RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
-import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  Gateway,
+  GatewaySelectors,
+} from '@stateful-apps/backstage-plugin-node';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock, sleep } from '../lib/clock';
@@ -61,6 +64,7 @@ export interface ReflectorOptions {
   resource: ResourceName;
   /** Default: all namespaces. */
   namespace?: string;
+  selectors?: GatewaySelectors;
   /** Makes `run` return instead of retrying when listing is forbidden. */
   endsWhenForbidden: boolean;
   project: Project;
@@ -68,6 +72,8 @@ export interface ReflectorOptions {
   random: Random;
   counters: WatchCounters;
   apply: (event: StoreEvent) => void;
+  /** Takes the removals that may only mean that an object left the selection. Default: `apply`. */
+  confirm?: (event: StoreEvent) => void;
   onState: (state: ReflectorState) => void;
   /** Called whenever the API server responds on a watch. */
   onResponse: () => void;
@@ -97,10 +103,17 @@ export class Reflector {
   #wasStable = false;
 
   constructor(options: ReflectorOptions) {
-    const { gateway, cluster, resource, namespace, clock, random } = options;
+    const { gateway, cluster, resource, namespace, selectors } = options;
+    const { clock, random } = options;
     this.#options = options;
     this.#watcher = new GatewayWatcher(gateway);
-    this.#pages = new PageReader(gateway, cluster, resource, namespace);
+    this.#pages = new PageReader(
+      gateway,
+      cluster,
+      resource,
+      namespace,
+      selectors,
+    );
     this.#version = new VersionGuard(clock);
     this.#retry = new RetryPolicy(random);
     this.#state = { state: 'loading', since: clock.now() };
@@ -144,6 +157,7 @@ export class Reflector {
 
   async #list(signal: AbortSignal): Promise<void> {
     const { counters, resource, namespace, clock } = this.#options;
+    const { apply, confirm = apply } = this.#options;
     counters.lists += 1;
     const uids = new Set<string>();
     let version: string | undefined;
@@ -161,7 +175,7 @@ export class Reflector {
     } catch (error) {
       throw WatchFailure.from(error, 'list');
     }
-    this.#options.apply({ type: 'retain', resource, uids, namespace });
+    confirm({ type: 'retain', resource, uids, namespace });
     this.#version.reset(version);
     this.#mustList = false;
     this.#listedAt = clock.now();
@@ -281,6 +295,7 @@ export class Reflector {
         plural: resource,
       },
       {
+        ...this.#options.selectors,
         namespace,
         resourceVersion: this.#version.newest,
         timeoutSeconds:
@@ -295,7 +310,7 @@ export class Reflector {
   /** Applies an event. Returns `lost` if a change could not be read. */
   #take(event: WatchEvent): 'lost' | undefined {
     if (event.type === 'ERROR') return this.#takeError(event.error);
-    const { resource } = this.#options;
+    const { resource, apply, confirm = apply } = this.#options;
     const { type, object, resourceVersion } = event;
     if (resourceVersion) this.#version.advance(resourceVersion);
     if (type === 'BOOKMARK') return undefined;
@@ -304,7 +319,7 @@ export class Reflector {
     const hadUnreadable = !this.#unreadable.isEmpty;
     if (type === 'DELETED') {
       this.#unreadable.remove(uid);
-      this.#options.apply({ type: 'delete', resource, uid });
+      confirm({ type: 'delete', resource, uid });
     } else this.#upsert(object);
     if (hadUnreadable || !this.#unreadable.isEmpty) this.#setLive();
     return undefined;

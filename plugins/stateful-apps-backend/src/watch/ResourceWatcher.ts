@@ -14,6 +14,8 @@ type Options = Omit<
   store: ClusterStore;
   /** Watched one by one if cluster-wide access is forbidden. */
   namespaces: readonly string[];
+  /** Never tries cluster-wide access. */
+  isLimited: boolean;
   onStates: (states: ReflectorStates) => void;
 };
 
@@ -31,8 +33,12 @@ export class ResourceWatcher {
 
   /** Runs until the signal aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
-    const { resource, namespaces } = this.#options;
+    const { resource, namespaces, isLimited } = this.#options;
     const canNarrow = RESOURCES[resource].namespaced && namespaces.length > 0;
+    if (canNarrow && isLimited) {
+      await this.#watchEach(signal);
+      return;
+    }
     while (!signal.aborted) {
       await this.#reflector(undefined, canNarrow).run(signal);
       if (canNarrow && !signal.aborted) await this.#runNarrow(signal);
@@ -41,27 +47,34 @@ export class ResourceWatcher {
 
   /** Watches the listed namespaces until cluster-wide access returns. */
   async #runNarrow(signal: AbortSignal): Promise<void> {
-    const { namespaces, clock } = this.#options;
+    const { clock } = this.#options;
     const narrow = new AbortController();
     const end = () => narrow.abort();
     signal.addEventListener('abort', end);
-    this.#states.clear();
-    for (const namespace of namespaces) {
-      this.#states.set(namespace, { state: 'loading', since: clock.now() });
-    }
-    this.#report();
-    const reflectors = namespaces.map(namespace =>
-      this.#reflector(namespace, false).run(narrow.signal),
-    );
+    const reflectors = this.#watchEach(narrow.signal);
     for (;;) {
       await sleep(clock, WIDER_MS, signal);
       if (signal.aborted || (await this.#mayListAll(signal))) break;
       if (!signal.aborted) this.#dropUnlisted();
     }
     end();
-    await Promise.all(reflectors);
+    await reflectors;
     signal.removeEventListener('abort', end);
     this.#states.clear();
+  }
+
+  async #watchEach(signal: AbortSignal): Promise<void> {
+    const { namespaces, clock } = this.#options;
+    this.#states.clear();
+    for (const namespace of namespaces) {
+      this.#states.set(namespace, { state: 'loading', since: clock.now() });
+    }
+    this.#report();
+    await Promise.all(
+      namespaces.map(namespace =>
+        this.#reflector(namespace, false).run(signal),
+      ),
+    );
   }
 
   async #mayListAll(signal: AbortSignal): Promise<boolean> {

@@ -28,13 +28,22 @@ export const ALL_NAMESPACES = '';
 /** The states of one resource's reflectors, by namespace. Never empty. */
 export type ReflectorStates = ReadonlyMap<string, ReflectorState>;
 
+interface FreshnessContext {
+  /** `statefulApps.watch` names the only namespaces to watch. */
+  isLimited?: boolean;
+  /** The states of the targeted requests that complement the watches. */
+  others?: readonly ReflectorState[];
+}
+
 /** How current a resource is in one namespace, or in the worst of all. */
 export function resourceFreshness(
   resource: ResourceName,
   states: ReflectorStates,
   { namespace, ignoreReconnects }: FreshnessScope = {},
+  { isLimited = false, others = [] }: FreshnessContext = {},
 ): WatchedFreshness {
-  const relevant = statesIn(namespace, resource, states).map(
+  const own = statesIn(namespace, resource, states, isLimited);
+  const relevant = [...own, ...others].map(
     state => (ignoreReconnects && state.beforeReconnect) || state,
   );
   const worst = worstState(relevant);
@@ -56,6 +65,7 @@ function statesIn(
   namespace: string | undefined,
   resource: ResourceName,
   states: ReflectorStates,
+  isLimited: boolean,
 ): ReflectorState[] {
   if (namespace === undefined) return [...states.values()];
   return [
@@ -63,8 +73,14 @@ function statesIn(
       states.get(namespace) ?? {
         state: 'forbidden',
         since: Math.min(...[...states.values()].map(({ since }) => since)),
-        missingVerb: 'list',
-        message: `Permission denied: cannot list ${resource} in all namespaces. Add ${namespace} to statefulApps.clusters[].namespaces and grant the read role there.`,
+        ...(isLimited
+          ? {
+              message: `Namespace ${namespace} is not watched. Add it to statefulApps.watch.clusters[].namespaces.`,
+            }
+          : {
+              missingVerb: 'list',
+              message: `Permission denied: cannot list ${resource} in all namespaces. Add ${namespace} to statefulApps.clusters[].namespaces and grant the read role there.`,
+            }),
       },
   ];
 }

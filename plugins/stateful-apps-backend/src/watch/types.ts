@@ -8,6 +8,7 @@ import {
   FreshnessState,
   PersistentVolumeFacts,
   PodFacts,
+  PodQuery,
   ResourceFreshness,
   ResourceName,
   StatefulSetFacts,
@@ -34,8 +35,9 @@ export type Project = <R extends ResourceName>(
 /**
  * One cluster's objects. The returned facts are shared: do not modify them.
  *
- * It only keeps pods that belong to a StatefulSet or have no controller, and
- * events about StatefulSets, pods and PVCs, at most 200 per object.
+ * It has only the pods of StatefulSets and those with a replica's name, the
+ * EndpointSlices of headless Services, and events about StatefulSets, pods and
+ * PVCs, at most 200 per object.
  */
 export interface ClusterStore {
   get<R extends ResourceName>(
@@ -139,6 +141,8 @@ export interface ClusterWatcher {
   freshness(scope?: FreshnessScope): WatchedFreshness[];
   /** The namespaces that are watched one by one. Empty with cluster-wide access. */
   namespaces(): string[];
+  /** Some of the pods that match, also unwatched ones. Up to a minute old; empty on failure. */
+  samplePods(query: PodQuery): Promise<PodFacts[]>;
   /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

@@ -371,6 +371,24 @@ describe('the DNS name of a replica', () => {
       'The Service has no endpoint for the pod.',
     ],
     [
+      'resolves without EndpointSlices if the Service is not headless',
+      inputs => {
+        inputs.service!.headless = false;
+        inputs.endpointSlices = [];
+      },
+      'yes',
+      undefined,
+    ],
+    [
+      'needs a ready pod if the Service is not headless',
+      inputs => {
+        inputs.service!.headless = false;
+        for (const pod of inputs.pods) pod.conditions = [];
+      },
+      'no',
+      'Its pod is not ready.',
+    ],
+    [
       'is not known without Services',
       inputs => {
         inputs.freshness.find(item => item.resource === 'services')!.state =

@@ -87,6 +87,8 @@ function whyNoRecord(
 ): string | undefined {
   if (!slot.pod) return 'It has no pod.';
   const publishAll = context.inputs.service?.publishNotReadyAddresses === true;
+  if (!context.inputs.service?.headless)
+    return whyNoEndpoint(context, slot.pod);
   for (const slice of context.inputs.endpointSlices) {
     for (const endpoint of slice.endpoints) {
       if (endpoint.hostname !== slot.name) continue;
@@ -94,6 +96,25 @@ function whyNoRecord(
     }
   }
   return 'The Service has no endpoint for the pod.';
+}
+
+/**
+ * Only the EndpointSlices of headless Services are watched. For other Services,
+ * this applies the EndpointSlice controller's rules to the pod.
+ */
+function whyNoEndpoint(
+  { inputs: { service } }: AssessContext,
+  { podIP, labels, conditions, deletionTimestamp }: PodFacts,
+): string | undefined {
+  if (!podIP || !matchesLabels({ matchLabels: service?.selector }, labels)) {
+    return 'The Service has no endpoint for the pod.';
+  }
+  const isReady =
+    !deletionTimestamp &&
+    conditions.some(it => it.type === 'Ready' && it.status === 'True');
+  return isReady || service?.publishNotReadyAddresses
+    ? undefined
+    : 'Its pod is not ready.';
 }
 
 /** Whether a replica's DNS name resolves, and why not. @internal */

@@ -32,6 +32,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     },
     usage: keys('kubeletStats'),
   },
+  watch: { clusters: keys('name', 'namespaces') },
   create: {
     ...keys('enabled', 'allowedImages'),
     clusters: {

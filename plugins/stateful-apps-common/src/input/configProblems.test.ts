@@ -8,6 +8,13 @@ const ofCluster = (entry: object) => ({
   statefulApps: { clusters: [{ name: 'prod', ...entry }] },
 });
 
+const watching = (entry: object, backups?: object) => ({
+  statefulApps: {
+    watch: { clusters: [{ name: 'prod', ...entry }] },
+    ...(backups && { backups: { clusters: [{ name: 'prod', ...backups }] } }),
+  },
+});
+
 describe('findConfigProblems', () => {
   it.each<[object, RegExp]>([
     [{ statefulapps: {} }, /key statefulapps\. Did you mean "statefulApps"/],
@@ -30,6 +37,20 @@ describe('findConfigProblems', () => {
     [ofCluster({ read: {} }), /read has no serviceAccountToken.*variable/],
     [ofCluster({ probe: { serviceAccountToken: ' ' } }), /Token is empty/],
     [ofCluster({ consul: [{ token: '$TOKEN' }] }), /name of a variable/],
+    [watching({ namespaces: 'a-*' }), /"a-\*" is ignored.*To watch all/],
+    [
+      watching({ namespaces: 'a' }, { namespaces: 'A, b, c-*' }),
+      /backups.clusters lists namespace b of cluster "prod", which is not watched/,
+    ],
+    [
+      {
+        statefulApps: {
+          watch: { clusters: [] },
+          repair: { clusters: [{ name: 'prod' }] },
+        },
+      },
+      /repair.clusters lists cluster "prod", which is not watched/,
+    ],
   ])('reports %j', (config, message) => {
     expect(findConfigProblems(config, ['prod'])).toMatchObject([
       { message: expect.stringMatching(message) },
@@ -42,6 +63,15 @@ describe('findConfigProblems', () => {
     expect(
       findConfigProblems({ app: {}, statefulApps: { backups } }, ['prod']),
     ).toEqual([]);
+  });
+
+  it('accepts backups of what is watched', () => {
+    const backups = { namespaces: ['a', 'team-*'] };
+    for (const entry of [{}, { namespaces: 'a, b' }]) {
+      expect(findConfigProblems(watching(entry, backups), ['prod'])).toEqual(
+        [],
+      );
+    }
   });
 
   it('prints no secret, even one that became part of a key', () => {

@@ -43,6 +43,7 @@ export function findConfigProblems(
   return [
     ...checkRoot(config),
     ...checkValue(config[ROOT], CONFIG_KEYS, root, clusters),
+    ...checkWatched(config[ROOT]),
   ];
 }
 
@@ -85,6 +86,37 @@ function* checkRoot(config: Entries): Iterable<ConfigProblem> {
     if (key === ROOT || !nearest(key, [ROOT])) continue;
     const message = `Unknown config key catalog.providers.${key}. Did you mean "${ROOT}"?`;
     yield { setting: `catalog.providers.${ROOT}`, message };
+  }
+}
+
+/** An app that is not watched is not shown, repaired or backed up, whatever else is configured. */
+function* checkWatched(settings: unknown): Iterable<ConfigProblem> {
+  const listOf = (section: string): Entries[] | undefined => {
+    const value = isObject(settings) ? settings[section] : undefined;
+    const list = isObject(value) ? value.clusters : undefined;
+    return Array.isArray(list) ? list.filter(isObject) : undefined;
+  };
+  const nameOf = ({ name }: Entries): string => String(name).trim();
+  const watched = listOf('watch');
+  if (!watched) return;
+  for (const section of ['create', 'repair', 'backups']) {
+    const setting = `${ROOT}.${section}.clusters`;
+    for (const entry of listOf(section) ?? []) {
+      const cluster = nameOf(entry);
+      const own = watched.filter(it => nameOf(it) === cluster);
+      if (own.some(it => it.namespaces === undefined)) continue;
+      const names = own.flatMap(it => parseNamespaceList(it.namespaces));
+      const missing = parseNamespaceList(entry.namespaces).find(
+        name => namespaceEntryType(name) === 'name' && !names.includes(name),
+      );
+      if (own.length > 0 && missing === undefined) continue;
+      const what =
+        own.length > 0 ? `namespace ${missing} of cluster` : 'cluster';
+      const message = `${setting} lists ${what} ${quoteValue(
+        cluster,
+      )}, which is not watched. Add it to ${ROOT}.watch.clusters.`;
+      yield { setting, cluster, message };
+    }
   }
 }
 
@@ -168,6 +200,7 @@ function* checkNamespaces(
   at: Location,
 ): Iterable<ConfigProblem> {
   const isForViewing = at.setting === `${ROOT}.clusters.namespaces`;
+  const isForWatching = at.setting === `${ROOT}.watch.clusters.namespaces`;
   for (const entry of parseNamespaceList(value)) {
     const type = namespaceEntryType(entry);
     const ignored = `${at.path}: ${quoteValue(entry)} is ignored, because`;
@@ -175,6 +208,11 @@ function* checkNamespaces(
       yield problem(
         at,
         `${ignored} a namespace name has only letters, digits and hyphens.`,
+      );
+    } else if (type === 'pattern' && isForWatching) {
+      yield problem(
+        at,
+        `${ignored} this list takes exact names. To watch all namespaces, remove the key.`,
       );
     } else if (type === 'pattern' && isForViewing) {
       yield problem(

@@ -21,8 +21,19 @@ export interface GatewayCluster {
   configProblems?: string[];
 }
 
+/**
+ * Kubernetes selectors that the API server applies. An older gateway ignores
+ * them, so check the objects too.
+ *
+ * @public
+ */
+export interface GatewaySelectors {
+  labelSelector?: string;
+  fieldSelector?: string;
+}
+
 /** @public */
-export interface GatewayListOptions {
+export interface GatewayListOptions extends GatewaySelectors {
   namespace?: string;
   limit?: number;
   continueToken?: string;
@@ -34,7 +45,7 @@ export interface GatewayListOptions {
 }
 
 /** @public */
-export interface GatewayWatchOptions {
+export interface GatewayWatchOptions extends GatewaySelectors {
   namespace?: string;
   resourceVersion: string;
   /** The API server closes the watch after this time. */

@@ -6,6 +6,7 @@ import {
 import http from 'node:http';
 import { AddressInfo, Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
+import { selectedEvent, selectorOf } from '../../__testUtils__/selectObjects';
 
 export interface RawObject {
   metadata: {
@@ -21,6 +22,7 @@ export interface RawObject {
 interface Watch {
   resource: ResourceName;
   namespace?: string;
+  matches: (object: RawObject) => boolean;
   response: http.ServerResponse;
 }
 
@@ -29,6 +31,7 @@ interface Change {
   resource: ResourceName;
   type: 'ADDED' | 'MODIFIED' | 'DELETED';
   object: RawObject;
+  before?: RawObject;
 }
 
 /** The request that is passed to `fault`. */
@@ -37,6 +40,8 @@ export interface SeenRequest {
   verb: 'list' | 'watch' | 'other';
   resource?: ResourceName;
   namespace?: string;
+  /** The name, if a field selector asks for one object. */
+  name?: string;
   authorization?: string;
 }
 
@@ -98,9 +103,11 @@ export class FakeApiServer {
     ).length;
   }
 
+  /** Counts requests, except the lookups of single objects. */
   count(verb: SeenRequest['verb'], resource: ResourceName): number {
     return this.seen.filter(
-      request => request.verb === verb && request.resource === resource,
+      request =>
+        request.verb === verb && request.resource === resource && !request.name,
     ).length;
   }
 
@@ -147,7 +154,13 @@ export class FakeApiServer {
     };
     const type = objects.has(key) ? 'MODIFIED' : 'ADDED';
     objects.set(key, stored);
-    this.#change({ version: this.#version, resource, type, object: stored });
+    this.#change({
+      version: this.#version,
+      resource,
+      type,
+      object: stored,
+      before,
+    });
     return stored;
   }
 
@@ -240,9 +253,9 @@ export class FakeApiServer {
     request: http.IncomingMessage,
     response: http.ServerResponse,
   ): void {
-    const all = [...this.#of(resource!).values()].filter(
-      ({ metadata }) => !namespace || metadata.namespace === namespace,
-    );
+    const all = [...this.#of(resource!).values()]
+      .filter(({ metadata }) => !namespace || metadata.namespace === namespace)
+      .filter(selectorOf(resource!, Object.fromEntries(url.searchParams)));
     const [version, start] = (
       url.searchParams.get('continue') ?? `${this.version}_0`
     ).split('_');
@@ -285,7 +298,8 @@ export class FakeApiServer {
     }
     response.writeHead(200, { 'Content-Type': 'application/json' });
     response.flushHeaders();
-    const watch = { resource: resource!, namespace, response };
+    const matches = selectorOf(resource!, Object.fromEntries(url.searchParams));
+    const watch = { resource: resource!, namespace, matches, response };
     this.#watches.add(watch);
     response.on('close', () => this.#watches.delete(watch));
     for (const change of this.#changes) {
@@ -307,15 +321,20 @@ function readRequest(request: http.IncomingMessage): SeenRequest {
     verb: name ? verb : 'other',
     resource: name,
     namespace,
+    name: /^metadata\.name=(.*)$/.exec(
+      url.searchParams.get('fieldSelector') ?? '',
+    )?.[1],
     authorization: request.headers.authorization,
   };
 }
 
-function send({ resource, namespace, response }: Watch, change: Change): void {
-  const { object, type } = change;
+function send(watch: Watch, change: Change): void {
+  const { resource, namespace, matches, response } = watch;
+  const { object } = change;
   if (change.resource !== resource) return;
   if (namespace && object.metadata.namespace !== namespace) return;
-  writeLine(response, { type, object });
+  const event = selectedEvent(matches, change);
+  if (event) writeLine(response, event);
 }
 
 function writeLine(response: http.ServerResponse, event: unknown): void {

@@ -39,7 +39,7 @@ export function pod(
       name,
       namespace: options.namespace ?? 'course',
       uid: options.uid ?? `${name}-uid`,
-      labels: { app: set },
+      labels: { app: set, 'statefulset.kubernetes.io/pod-name': name },
       ownerReferences: [
         {
           apiVersion: 'apps/v1',

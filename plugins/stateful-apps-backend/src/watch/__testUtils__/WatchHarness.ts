@@ -49,6 +49,7 @@ export class WatchHarness {
   watch(
     options: {
       namespaces?: string[];
+      isLimited?: boolean;
       gateway?: Gateway;
       project?: Project;
     } = {},
@@ -57,6 +58,7 @@ export class WatchHarness {
       gateway: options.gateway ?? this.stack.gateway,
       cluster: 'fake',
       namespaces: options.namespaces ?? [],
+      isLimited: options.isLimited,
       project: options.project ?? projectObject,
       clock: this.clock,
       random: () => 0.5,

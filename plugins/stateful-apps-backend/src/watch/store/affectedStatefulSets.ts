@@ -23,7 +23,7 @@ const FINDERS: Finders = {
 
   pods: (store, pod) =>
     pod.owner
-      ? ownersOf([pod])
+      ? [...ownersOf([pod]), ...byReplicaName(store, pod)]
       : uidsOf(store.indexes.setsByNamespace.get(pod.namespace ?? '')),
 
   persistentvolumeclaims: (store, { namespace, name }) =>
@@ -103,6 +103,16 @@ function ownersOf(pods: PodFacts[]): string[] {
   return pods.flatMap(({ owner }) =>
     owner?.kind === 'StatefulSet' ? [owner.uid] : [],
   );
+}
+
+/** The StatefulSet whose replica's name the pod has, if it is not the pod's owner. */
+function byReplicaName(
+  store: DefaultClusterStore,
+  { name, namespace, owner }: PodFacts,
+): string[] {
+  const prefix = name.slice(0, name.lastIndexOf('-'));
+  const set = store.find('statefulsets', prefix, namespace);
+  return set && set.uid !== owner?.uid ? [set.uid] : [];
 }
 
 function byService(

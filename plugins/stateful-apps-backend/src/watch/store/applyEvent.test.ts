@@ -88,16 +88,26 @@ describe('applyEvent', () => {
 
   it('drops pods that other controllers own, also when they are adopted', () => {
     const orphan = pod('web', 5);
+    orphan.metadata.name = 'web-x7k2p';
     delete (orphan.metadata as Record<string, unknown>).ownerReferences;
     expect(put('pods', orphan)).toEqual(['db-uid', 'web-uid']);
     expect(store.podsWithoutOwner('course')).toHaveLength(1);
-    const adopted = pod('web', 5);
+    const adopted = structuredClone(orphan);
     adopted.metadata.ownerReferences = [
       { kind: 'ReplicaSet', name: 'rs', uid: 'rs', controller: true },
     ];
     put('pods', adopted);
     expect(store.podsWithoutOwner('course')).toEqual([]);
     expect(store.get('pods', 'web-5-uid')).toBeUndefined();
+  });
+
+  it("keeps another controller's pod that has a replica's name", () => {
+    const adopted = pod('web', 1);
+    adopted.metadata.ownerReferences = [
+      { kind: 'ReplicaSet', name: 'rs', uid: 'rs', controller: true },
+    ];
+    expect(put('pods', adopted)).toEqual(['web-uid']);
+    expect(store.find('pods', 'web-1', 'course')?.owner?.uid).toBe('rs');
   });
 
   it('removes what a list did not name, in the namespaces of that list', () => {

@@ -25,8 +25,9 @@ function isRelevant<R extends ResourceName>(
   facts: FactsByResource[R],
 ): boolean {
   if (resource === 'pods') {
-    const { owner } = facts as PodFacts;
-    return !owner || owner.kind === 'StatefulSet';
+    // Any pod whose name ends in a number can have a replica's name.
+    const { owner, ordinal } = facts as PodFacts;
+    return !owner || owner.kind === 'StatefulSet' || ordinal !== undefined;
   }
   if (resource === 'events') {
     return KINDS_WITH_EVENTS.has((facts as EventFacts).involved.kind);
