@@ -9,7 +9,6 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 import { ApiServerHealthCheck } from './ApiServerHealthCheck';
-import { ReflectorOptions } from './Reflector';
 import {
   ALL_NAMESPACES,
   ReflectorStates,
@@ -26,6 +25,7 @@ import {
   FreshnessScope,
   Project,
   Random,
+  ReflectorOptions,
   StoreEvent,
   WatchCounters,
   WatchedFreshness,

@@ -2,9 +2,14 @@ import {
   needsNormalEvents,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { Reflector, ReflectorOptions } from './Reflector';
+import { Reflector } from './Reflector';
 import { ALL_NAMESPACES } from './resourceFreshness';
-import { ClusterStore, ReflectorState, StoreEvent } from './types';
+import {
+  ClusterStore,
+  ReflectorOptions,
+  ReflectorState,
+  StoreEvent,
+} from './types';
 
 /** With more namespaces than this, one watch covers the whole cluster. */
 const MAX_WATCHES = 50;

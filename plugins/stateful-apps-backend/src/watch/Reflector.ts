@@ -2,23 +2,13 @@ import {
   ResourceName,
   RESOURCES,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  Gateway,
-  GatewaySelectors,
-} from '@stateful-apps/backstage-plugin-node';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { Clock, sleep } from '../lib/clock';
+import { sleep } from '../lib/clock';
 import { GatewayWatcher } from './GatewayWatcher';
 import { PageReader } from './PageReader';
 import { RetryPolicy } from './RetryPolicy';
-import {
-  Project,
-  Random,
-  ReflectorState,
-  StoreEvent,
-  WatchCounters,
-} from './types';
+import { ReflectorOptions, ReflectorState, StoreEvent } from './types';
 import { describeUnreadable, UnreadableObjects } from './UnreadableObjects';
 import { VersionGuard } from './VersionGuard';
 import { uidOf, WatchEvent, WatchEventError } from './watchEvents';
@@ -57,29 +47,6 @@ const MAY_BE_USELESS: ReadonlySet<ResourceName> = new Set([
   'events',
   'poddisruptionbudgets',
 ]);
-
-export interface ReflectorOptions {
-  gateway: Gateway;
-  cluster: string;
-  resource: ResourceName;
-  /** Default: all namespaces. */
-  namespace?: string;
-  selectors?: GatewaySelectors;
-  /** Makes `run` return instead of retrying when listing is forbidden. */
-  endsWhenForbidden: boolean;
-  project: Project;
-  clock: Clock;
-  random: Random;
-  counters: WatchCounters;
-  apply: (event: StoreEvent) => void;
-  /** Takes the removals that may only mean that an object left the selection. Default: `apply`. */
-  confirm?: (event: StoreEvent) => void;
-  onState: (state: ReflectorState) => void;
-  /** Called whenever the API server responds on a watch. */
-  onResponse: () => void;
-  /** Called with the reason when an object or line is skipped. */
-  onSkipped: (why: string) => void;
-}
 
 /**
  * Keeps one resource in sync with the API server: lists it, watches it, and

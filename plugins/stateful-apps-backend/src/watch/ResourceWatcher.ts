@@ -1,8 +1,8 @@
 import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
 import { sleep } from '../lib/clock';
-import { Reflector, ReflectorOptions } from './Reflector';
+import { Reflector } from './Reflector';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
-import { ClusterStore, ReflectorState } from './types';
+import { ClusterStore, ReflectorOptions, ReflectorState } from './types';
 
 /** How often cluster-wide access is retried. */
 const WIDER_MS = 10 * 60_000;

@@ -5,9 +5,13 @@ import {
 import { keepOtherEvents, NormalEventWatcher } from './NormalEventWatcher';
 import { PodLookups } from './PodLookups';
 import { PodSearch } from './PodSearch';
-import { ReflectorOptions } from './Reflector';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
-import { ClusterStore, FreshnessScope, ReflectorState } from './types';
+import {
+  ClusterStore,
+  FreshnessScope,
+  ReflectorOptions,
+  ReflectorState,
+} from './types';
 
 /** The StatefulSet controller sets this label on every pod that it creates. */
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';

@@ -15,9 +15,12 @@ import {
   VolumeAttachmentFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  Gateway,
   GatewayCluster,
   GatewayError,
+  GatewaySelectors,
 } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../lib/clock';
 import { UnreadableObject } from './UnreadableObjects';
 
 /** A number in [0, 1), as `Math.random` gives it. */
@@ -176,6 +179,29 @@ export interface FleetWatcher {
   listed(): boolean;
   subscribe(listener: (change: ClusterChange) => void): () => void;
   stop(): Promise<void>;
+}
+
+export interface ReflectorOptions {
+  gateway: Gateway;
+  cluster: string;
+  resource: ResourceName;
+  /** Default: all namespaces. */
+  namespace?: string;
+  selectors?: GatewaySelectors;
+  /** Makes `run` return instead of retrying when listing is forbidden. */
+  endsWhenForbidden: boolean;
+  project: Project;
+  clock: Clock;
+  random: Random;
+  counters: WatchCounters;
+  apply: (event: StoreEvent) => void;
+  /** Takes the removals that may only mean that an object left the selection. Default: `apply`. */
+  confirm?: (event: StoreEvent) => void;
+  onState: (state: ReflectorState) => void;
+  /** Called whenever the API server responds on a watch. */
+  onResponse: () => void;
+  /** Called with the reason when an object or line is skipped. */
+  onSkipped: (why: string) => void;
 }
 
 /** How current one reflector's part of a resource is. */
