@@ -1,7 +1,5 @@
 import { Link } from '@backstage/core-components';
-
-const RECOVERY_GUIDE =
-  'https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage';
+import { RECOVERY_GUIDE_URL } from '@stateful-apps/backstage-plugin-common';
 
 /** The recovery guide by name, or a URL in Consul's documentation. Other URLs can come from a cluster and stay text. */
 const REFERENCE =
@@ -17,7 +15,7 @@ export function GuideLinks({ text }: { text: string }) {
         ) : (
           <Link
             key={at}
-            to={part.startsWith('https:') ? part : RECOVERY_GUIDE}
+            to={part.startsWith('https:') ? part : RECOVERY_GUIDE_URL}
             underline="always"
           >
             {part}
