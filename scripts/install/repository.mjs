@@ -101,9 +101,9 @@ export function readAppConfig(root) {
 }
 
 /**
- * The command that runs the repository's Yarn. Older versions are refused:
- * Yarn 1 ignores `resolutions` for direct dependencies and would query the
- * registry, and Yarn 3 keeps using a cached tarball after it has changed.
+ * The command that runs the repository's Yarn. Yarn 4 applies `resolutions` to
+ * direct dependencies, so it never queries the registry for the plugins. It
+ * also hashes each tarball, so an upgrade needs no new version number.
  */
 export function findYarn(root) {
   const settings = readText(join(root, '.yarnrc.yml')) ?? '';
