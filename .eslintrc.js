@@ -36,7 +36,7 @@ const LAYERS = {
     ['lib'],
     ['kubernetes', 'members'],
     ['assess'],
-    ['forecast', 'advise', 'repair', 'create'],
+    ['forecast', 'advise', 'repair', 'create', 'setup'],
     ['timeline', 'notices.ts', 'explainApp.ts'],
   ],
   backend: [
@@ -45,15 +45,15 @@ const LAYERS = {
     ['watch', 'probe'],
     ['state'],
     ['auth'],
-    ['apps', 'create', 'repair', 'backups', 'logs', 'trends'],
-    ['actions'],
+    ['apps', 'create', 'repair', 'backups', 'logs', 'trends', 'setup'],
+    ['actions', 'metrics'],
   ],
   gateway: [
     ['config'],
     ['apiServer'],
     ['consul'],
     ['http'],
-    ['read', 'create', 'repair', 'backup'],
+    ['read', 'create', 'repair', 'backup', 'setup'],
   ],
   scaffolder: [['lib'], ['actions']],
   frontend: [

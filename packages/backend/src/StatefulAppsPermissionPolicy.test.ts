@@ -11,6 +11,7 @@ import {
   statefulAppsDiagnosticsReadPermission,
   statefulAppsPermissions,
   statefulAppsRepairExecutePermission,
+  statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsPermissionPolicy } from './StatefulAppsPermissionPolicy';
@@ -82,6 +83,14 @@ describe('StatefulAppsPermissionPolicy', () => {
     const permission = statefulAppsSnapshotDownloadPermission;
     const owner = userOf('user:default/anna', 'group:default/shop');
     expect(await policy.handle({ permission }, owner)).toEqual({
+      result: AuthorizeResult.DENY,
+    });
+  });
+
+  it('denies the setup check to other users', async () => {
+    const permission = statefulAppsSetupCheckPermission;
+    const user = userOf('user:default/anna', 'group:default/shop');
+    expect(await policy.handle({ permission }, user)).toEqual({
       result: AuthorizeResult.DENY,
     });
   });

@@ -17,6 +17,7 @@ import {
   statefulAppsBackupRestorePermission,
   statefulAppsDiagnosticsReadPermission,
   statefulAppsRepairExecutePermission,
+  statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -42,8 +43,8 @@ const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 /**
  * A sample policy. Users can view, repair, back up, restore and delete the apps
  * whose entity they own, read their logs, and create apps in a sandbox
- * namespace. Trusted groups can do so for every app. Any other `stateful-apps`
- * permission is denied.
+ * namespace. Trusted groups can do so for every app, and run the setup check.
+ * Any other `stateful-apps` permission is denied.
  *
  * All permissions of other plugins are allowed. That includes the Kubernetes
  * plugin, whose tab reads clusters with its own credential.
@@ -82,6 +83,10 @@ export class StatefulAppsPermissionPolicy implements PermissionPolicy {
     // A backup contains all data and tokens of an app, which is more than its
     // owners need to see.
     if (isPermission(permission, statefulAppsSnapshotDownloadPermission)) {
+      return trusted ? ALLOW : DENY;
+    }
+    // The setup check reports on every cluster and namespace.
+    if (isPermission(permission, statefulAppsSetupCheckPermission)) {
       return trusted ? ALLOW : DENY;
     }
     return DENY;

@@ -30,7 +30,7 @@ import { MemberTunnels } from './consul/tunnel/MemberTunnels';
 import { createRoutes } from './create/routes';
 import { GatewayContext } from './http/context';
 import { sendFailure } from './http/responses';
-import { serveMember } from './read/members';
+import { serveMember, serveMembers } from './read/members';
 import { serveNodeLease, serveNodeStats } from './read/nodes';
 import {
   serveClusters,
@@ -39,6 +39,7 @@ import {
   serveWatch,
 } from './read/resources';
 import { repairRoutes } from './repair/routes';
+import { serveAccessReviews, serveIdentity } from './setup/routes';
 
 /**
  * Admits only the stateful apps backend: no user, other plugin or external
@@ -92,9 +93,8 @@ export interface GatewayRouterOptions {
 export function createGatewayRouter(options: GatewayRouterOptions): Router {
   const { httpAuth, auth, logger, lifecycle, auditor, config } = options;
   const shutdown = new AbortController();
-  const client = new ApiServerClient(
-    new CredentialSource(options.authStrategyMap),
-  );
+  const credentials = new CredentialSource(options.authStrategyMap);
+  const client = new ApiServerClient(credentials);
   const tunnels = new MemberTunnels(client);
   lifecycle.addShutdownHook(() => {
     shutdown.abort();
@@ -127,6 +127,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
       logger,
       config,
     }),
+    credentials,
     client,
     tunnels,
     appSecrets: new AppSecrets(client),
@@ -164,6 +165,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   route('get', `${resource}/watch`, serveWatch);
   const pod = '/clusters/:cluster/namespaces/:namespace/pods/:pod';
   route('get', `${pod}/member`, serveMember);
+  route('post', '/members', serveMembers);
   route('get', `${pod}/containers/:container/log`, serveLog);
   route('get', '/clusters/:cluster/nodes/:node/lease', serveNodeLease);
   route('get', '/clusters/:cluster/nodes/:node/stats', serveNodeStats);
@@ -172,6 +174,9 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     '/clusters/:cluster/backup/namespaces/:namespace/pods/:pod/snapshot',
     serveSnapshot,
   );
+  const setup = '/clusters/:cluster/setup/:use';
+  route('get', `${setup}/identity`, serveIdentity);
+  route('post', `${setup}/access-reviews`, serveAccessReviews);
   for (const { method, path, serve } of createRoutes) {
     route(method, `/clusters/:cluster/create${path}`, serve);
   }

@@ -26,12 +26,15 @@ import {
   gatewayServiceRef,
   repairGatewayServiceRef,
 } from './gateway/serviceRefs';
+import { setupGatewayServiceRef } from './gateway/SetupGatewayClient';
 import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
 import { scheduleRetention } from './history/retention';
 import { clockServiceRef } from './lib/clock';
 import { disableOnMysql } from './lib/database/disableOnMysql';
 import { isInMemory, openDatabase } from './lib/database/openDatabase';
 import { AppLogs } from './logs/AppLogs';
+import { metricsServiceRef } from './metrics/metricsService';
+import { startMetrics } from './metrics/startMetrics';
 import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
 import { publishVerdicts } from './notifications/events';
 import { NoticeRetention } from './notifications/NoticeStore';
@@ -43,6 +46,8 @@ import { RepairTraces } from './repair/RepairTraces';
 import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
 import { withSnapshotToken } from './repair/withSnapshotToken';
+import { createSetupRouter } from './setup/router';
+import { SetupChecker } from './setup/SetupChecker';
 import { AppLookup } from './state/AppLookup';
 import { AppStore } from './state/AppStore';
 import { FleetController } from './state/FleetController';
@@ -93,11 +98,13 @@ export const statefulAppsPlugin = createBackendPlugin({
         httpRouter: coreServices.httpRouter,
         lifecycle: coreServices.lifecycle,
         logger: coreServices.logger,
+        metrics: metricsServiceRef,
         notifications: notificationService,
         permissions: coreServices.permissions,
         permissionsRegistry: coreServices.permissionsRegistry,
         repairGateway: repairGatewayServiceRef,
         scheduler: coreServices.scheduler,
+        setupGateway: setupGatewayServiceRef,
       },
       async init(deps) {
         if (await disableOnMysql(deps)) return;
@@ -135,6 +142,12 @@ export const statefulAppsPlugin = createBackendPlugin({
         const traces = new RepairTraces({ knex, clock, logger });
         const backupSettings = readBackupSettings(deps.config);
         const backupStatuses = new BackupStatuses(backupSettings);
+        const metrics = startMetrics({
+          ...deps,
+          fleet,
+          store,
+          backups: backupStatuses,
+        });
         const clusters = new FleetController({
           fleet,
           gateway,
@@ -144,6 +157,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           viewers,
           repairs: ref => traces.of(ref),
           backups: backupStatuses,
+          onProbe: metrics.countProbe,
           clock,
           logger,
         });
@@ -173,6 +187,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           ...deps,
           gateway: deps.repairGateway,
           restoreSource: backups.forRestore,
+          onRepairEnd: metrics.countRepair,
           inputs: clusters,
           leases: withSnapshotToken(
             new NodeLeases({ gateway, clock }),
@@ -207,6 +222,7 @@ export const statefulAppsPlugin = createBackendPlugin({
             owners: access.owners,
           }),
           access.owners.watch(clock),
+          metrics.stop,
         ];
         const logs = new AppLogs({ fleet, gateway, clock });
         recorder.start(clusters);
@@ -247,12 +263,23 @@ export const statefulAppsPlugin = createBackendPlugin({
           timelines,
           apps: new AppLookup({ store, clusters, inputs: clusters }),
         });
+        const checker = new SetupChecker({
+          ...deps,
+          createSettings,
+          repairSettings: settings,
+          backupSettings,
+          storage: backups.storage,
+          store,
+          clusters,
+          knex,
+        });
         const { httpAuth, httpRouter } = deps;
         registerActions(deps.actions, service);
         httpRouter.use(
           createRouter({ httpAuth, service, shutdown: shutdown.signal }),
         );
         httpRouter.use(createTrendsRouter({ httpAuth, trends }));
+        httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));
         httpRouter.use(createRepairRouter({ httpAuth, repairer }));
         httpRouter.use(

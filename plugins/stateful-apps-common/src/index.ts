@@ -274,6 +274,7 @@ export {
   statefulAppsDiagnosticsReadPermission,
   statefulAppsPermissions,
   statefulAppsRepairExecutePermission,
+  statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
 export { whyNoConsent } from './repair/consent';
@@ -284,6 +285,8 @@ export {
   consulRightsOf,
   usesAcls,
 } from './repair/consul/aclPermissions';
+/** @internal */
+export { RECOVERY_GUIDE_URL } from './repair/consul/recoveryGuide';
 export { nodesToHear } from './repair/consul/facts/gatherRepairFacts';
 export { lossOfRun } from './repair/dataLoss';
 export { describeRun, nameRepair } from './repair/describeRun';
@@ -292,6 +295,20 @@ export { offerRepairs } from './repair/offerRepairs';
 export { planRepair } from './repair/planRepair';
 export { planRestore } from './repair/restore/planRestore';
 export { isForwardOnly } from './repair/transitions/progress';
+/** @internal */
+export { assessSetup } from './setup/assessSetup';
+/** @internal */
+export type {
+  SetupClusterFacts,
+  SetupCredentialFacts,
+  SetupFacts,
+  SetupFailure,
+  SetupPodRequest,
+} from './setup/facts';
+/** @internal */
+export type { SetupCredential } from './setup/grants';
+/** @internal */
+export { planSetupAccess, type SetupScope } from './setup/planAccess';
 export {
   type Action,
   describeAction,

@@ -102,6 +102,20 @@ export const statefulAppsBackupRehearsePermission: ResourcePermission<
   resourceType: RESOURCE_TYPE_STATEFUL_APP,
 });
 
+/**
+ * Allows running the setup check, whose result names clusters, namespaces and
+ * ServiceAccounts. Only an unconditional decision grants it.
+ *
+ * @public
+ */
+export const statefulAppsSetupCheckPermission: ResourcePermission<
+  typeof RESOURCE_TYPE_STATEFUL_APP
+> = createPermission({
+  name: 'stateful-apps.setup.check',
+  attributes: { action: 'read' },
+  resourceType: RESOURCE_TYPE_STATEFUL_APP,
+});
+
 /** Every permission of the plugin. @public */
 export const statefulAppsPermissions = [
   statefulAppsAppReadPermission,
@@ -113,4 +127,5 @@ export const statefulAppsPermissions = [
   statefulAppsBackupCreatePermission,
   statefulAppsBackupRestorePermission,
   statefulAppsBackupRehearsePermission,
+  statefulAppsSetupCheckPermission,
 ];

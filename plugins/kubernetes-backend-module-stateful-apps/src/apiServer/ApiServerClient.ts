@@ -62,6 +62,8 @@ export interface UpstreamRequest {
    * Omits the API server's error messages, which may quote a Secret's values.
    */
   isSecret?: boolean;
+  /** A POST that stores nothing, and so can use a pooled connection. */
+  isReview?: boolean;
   /** Timeout for the response headers. */
   headTimeoutMs: number;
   /** Aborts the request and its response at any stage. */
@@ -156,7 +158,7 @@ export class ApiServerClient {
       // A write gets its own connection: a pooled one may close just as it is
       // reused, which would leave the outcome unknown.
       agent:
-        method === 'GET' &&
+        (method === 'GET' || request.isReview === true) &&
         this.#agents.get(`${request.use} ${cluster.name}`, connection),
       // The agent has these options too, but `global-agent` replaces the agent.
       ...connection.tls,

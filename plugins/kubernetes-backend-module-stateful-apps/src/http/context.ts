@@ -7,6 +7,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { ApiServerClient } from '../apiServer/ApiServerClient';
 import { ClusterDirectory } from '../config/ClusterDirectory';
+import { CredentialSource } from '../config/CredentialSource';
 import { WriteUse } from '../config/writeSettings';
 import { AppSecrets } from '../consul/AppSecrets';
 import { MemberClient } from '../consul/MemberClient';
@@ -15,6 +16,7 @@ import { MemberTunnels } from '../consul/tunnel/MemberTunnels';
 /** What every route needs. */
 export interface GatewayContext {
   directory: ClusterDirectory;
+  credentials: CredentialSource;
   client: ApiServerClient;
   tunnels: MemberTunnels;
   appSecrets: AppSecrets;

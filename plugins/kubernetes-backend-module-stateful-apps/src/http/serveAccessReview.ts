@@ -12,7 +12,8 @@ const TIMEOUT_MS = 15_000;
 const { cluster, namespace, objectName } = parameterSchemas;
 const word = z.string().regex(/^[a-z]{1,63}$/);
 
-const attributes = z.strictObject({
+/** One RBAC permission to review. */
+export const accessAttributesSchema = z.strictObject({
   verb: word,
   group: z.union([z.literal(''), objectName]),
   resource: word,
@@ -39,7 +40,9 @@ export function serveAccessReview(use: WriteUse) {
       request,
       z.object({ cluster, namespace: namespace.optional() }),
     );
-    const parsed = attributes.safeParse(await readJsonBody(request, response));
+    const parsed = accessAttributesSchema.safeParse(
+      await readJsonBody(request, response),
+    );
     if (!parsed.success) {
       const [{ path, message }] = parsed.error.issues;
       throw new InputError(

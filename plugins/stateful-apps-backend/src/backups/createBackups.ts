@@ -22,7 +22,10 @@ import { AppLookup } from '../state/AppLookup';
 import { AppStore } from '../state/AppStore';
 import { ClusterDirectory, InputsSource } from '../state/sources';
 import { Rehearsals } from './rehearsal/Rehearsals';
-import { createBackupStorage } from './repository/createBackupStorage';
+import {
+  BackupStorage,
+  createBackupStorage,
+} from './repository/createBackupStorage';
 import { BackupMonitor } from './runs/BackupMonitor';
 import { BackupRunner } from './runs/BackupRunner';
 import { BackupRuns } from './runs/BackupRuns';
@@ -68,6 +71,8 @@ export interface Backups {
   disabled?: string;
   /** Absent if backups are disabled for every app. */
   forRestore?: RestoreSource;
+  /** Absent if backups are disabled for every app. */
+  storage?: BackupStorage;
   memories: Prunable[];
   stop(): Promise<void>;
 }
@@ -147,6 +152,7 @@ async function startBackups(
       taker: runner,
       resolveBackup: (...parameters) => access.resolve(...parameters),
     },
+    storage,
     memories: [parts.runs, parts.states],
     async stop() {
       await Promise.all([scheduler.stop(), runner.stop(), rehearsals.stop()]);

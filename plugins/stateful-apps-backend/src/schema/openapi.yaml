@@ -905,6 +905,24 @@ paths:
         '409': { $ref: '#/components/responses/Error' }
         '503': { $ref: '#/components/responses/Error' }
 
+  /setup/check:
+    post:
+      operationId: CheckSetup
+      summary: Tests the gateway, credentials, RBAC, pods, database and backup store
+      description: >-
+        Requires stateful-apps.setup.check and stateful-apps.app.read, both
+        without conditions. Changes nothing in a cluster, and takes at most 50
+        seconds. Overlapping requests share one run. A failed check is reported
+        in the result, not as an error response.
+      responses:
+        '200':
+          description: The result of each check
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/SetupView' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+
   /create/options:
     get:
       operationId: GetCreateOptions
@@ -2528,6 +2546,47 @@ components:
           maxItems: 200
           items: { $ref: '#/components/schemas/TimelineEntry' }
         nextCursor: { type: string }
+
+    SetupStatus:
+      description: not-tested means unknown. skipped means that the check does not apply.
+      enum: [passed, warning, failed, not-tested, skipped]
+
+    SetupCheck:
+      type: object
+      additionalProperties: false
+      required: [id, title, status, message]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        status: { $ref: '#/components/schemas/SetupStatus' }
+        message: { type: string }
+        fix: { type: string }
+        commands:
+          description: Shell commands for the fix, to run in order against the check's cluster.
+          type: array
+          items: { type: string }
+
+    SetupView:
+      type: object
+      additionalProperties: false
+      required: [asOf, status, checks, clusters]
+      properties:
+        asOf: { $ref: '#/components/schemas/Instant' }
+        status: { $ref: '#/components/schemas/SetupStatus' }
+        checks:
+          type: array
+          items: { $ref: '#/components/schemas/SetupCheck' }
+        clusters:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, checks]
+            properties:
+              name: { type: string }
+              checks:
+                type: array
+                items: { $ref: '#/components/schemas/SetupCheck' }
 
     TrendsView:
       type: object

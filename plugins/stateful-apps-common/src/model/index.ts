@@ -20,6 +20,7 @@ export * from './repairRequest';
 export * from './repairRun';
 export * from './resources';
 export * from './serverViews';
+export * from './setup';
 export * from './timeline';
 export * from './trends';
 export * from './view';

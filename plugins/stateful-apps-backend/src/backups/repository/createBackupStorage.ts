@@ -20,6 +20,9 @@ const KEY = 'statefulApps.backups';
 
 export interface BackupStorage {
   repository: BackupRepository;
+  store: BackupStore;
+  /** Problems of the store that put every app's backups at risk. */
+  storeWarnings(): Promise<string[]>;
   /** The largest snapshot that `save` accepts. */
   maxBytes: number;
   /** Problems of the store that put this app's backups at risk. */
@@ -63,6 +66,9 @@ export async function createBackupStorage(options: {
       maxBytes,
       indexed: () => monitor.indexed(),
     }),
+    store,
+    storeWarnings: async () =>
+      [await sharing?.warning(), warning].filter(it => it !== undefined),
     maxBytes,
     warnings: async app => [
       ...(await monitor.warnings(app)),

@@ -291,6 +291,11 @@ export interface paths {
         };
         post: operations["DeleteApp"];
     };
+    "/setup/check": {
+        parameters: {
+        };
+        post: operations["CheckSetup"];
+    };
     "/create/options": {
         parameters: {
         };
@@ -948,6 +953,24 @@ export interface components {
             asOf: components["schemas"]["Instant"];
             items: components["schemas"]["TimelineEntry"][];
             nextCursor?: string;
+        };
+        SetupStatus: "passed" | "warning" | "failed" | "not-tested" | "skipped";
+        SetupCheck: {
+            id: string;
+            title: string;
+            status: components["schemas"]["SetupStatus"];
+            message: string;
+            fix?: string;
+            commands?: string[];
+        };
+        SetupView: {
+            asOf: components["schemas"]["Instant"];
+            status: components["schemas"]["SetupStatus"];
+            checks: components["schemas"]["SetupCheck"][];
+            clusters: {
+                name: string;
+                checks: components["schemas"]["SetupCheck"][];
+            }[];
         };
         TrendsView: {
             range: "1h" | "24h" | "7d";
@@ -2069,6 +2092,22 @@ export interface operations {
             404: components["responses"]["Error"];
             409: components["responses"]["Error"];
             503: components["responses"]["Error"];
+        };
+    };
+    CheckSetup: {
+        parameters: {
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.SetupView, components["schemas"]["SetupView"]>;
+                };
+            };
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
         };
     };
     GetCreateOptions: {

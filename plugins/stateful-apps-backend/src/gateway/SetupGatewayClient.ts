@@ -1,0 +1,80 @@
+import {
+  coreServices,
+  createServiceFactory,
+  createServiceRef,
+} from '@backstage/backend-plugin-api';
+import { SetupCredential } from '@stateful-apps/backstage-plugin-common';
+import { AccessAttributes } from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod';
+import { malformedResponseError } from './errors';
+import { GatewayConnection } from './GatewayConnection';
+
+const MAX_BYTES = 64 * 1024;
+
+/** One credential of one cluster. */
+interface CredentialRef {
+  cluster: string;
+  credential: SetupCredential;
+}
+
+/** Tests a cluster's credentials, without changing anything. */
+export interface SetupGateway {
+  /** Reloads the credential, and throws unless the API server accepts it. */
+  identify(
+    ref: CredentialRef,
+    signal: AbortSignal,
+  ): Promise<{ username?: string }>;
+
+  /** Whether each permission is granted. Without a namespace, cluster-wide. */
+  reviewAccess(
+    ref: CredentialRef,
+    review: { namespace?: string; permissions: AccessAttributes[] },
+    signal: AbortSignal,
+  ): Promise<boolean[]>;
+}
+
+class SetupGatewayClient implements SetupGateway {
+  constructor(private readonly connection: GatewayConnection) {}
+
+  async identify(ref: CredentialRef, signal: AbortSignal) {
+    const { username } = await this.connection.requestObject(
+      { path: pathOf(ref, 'identity'), signal },
+      MAX_BYTES,
+    );
+    return typeof username === 'string' ? { username } : {};
+  }
+
+  async reviewAccess(
+    ...[ref, review, signal]: Parameters<SetupGateway['reviewAccess']>
+  ): Promise<boolean[]> {
+    const { namespace, permissions } = review;
+    const { allowed } = await this.connection.requestObject(
+      {
+        method: 'POST',
+        path: pathOf(ref, 'access-reviews'),
+        query: { namespace },
+        body: { permissions },
+        signal,
+      },
+      MAX_BYTES,
+    );
+    const schema = z.array(z.boolean()).length(permissions.length);
+    const parsed = schema.safeParse(allowed);
+    if (parsed.success) return parsed.data;
+    throw malformedResponseError('did not review every permission');
+  }
+}
+
+function pathOf({ cluster, credential }: CredentialRef, last: string) {
+  return ['clusters', cluster, 'setup', credential, last];
+}
+
+export const setupGatewayServiceRef = createServiceRef<SetupGateway>({
+  id: 'stateful-apps.setup-gateway',
+  defaultFactory: async service =>
+    createServiceFactory({
+      service,
+      deps: { auth: coreServices.auth, discovery: coreServices.discovery },
+      factory: deps => new SetupGatewayClient(GatewayConnection.create(deps)),
+    }),
+});

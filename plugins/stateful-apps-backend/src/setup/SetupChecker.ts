@@ -1,0 +1,167 @@
+import { Config } from '@backstage/config';
+import {
+  assessSetup,
+  findConfigProblems,
+  SetupClusterFacts,
+  SetupFacts,
+  SetupView,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
+import { Knex } from 'knex';
+import { BackupStorage } from '../backups/repository/createBackupStorage';
+import { storeError } from '../backups/repository/BackupFiles';
+import { BackupSettings } from '../backups/settings';
+import { CreateSettings } from '../create/settings';
+import { Clock, isoTime } from '../lib/clock';
+import { isInMemory, isSqlite } from '../lib/database/openDatabase';
+import { RepairSettings } from '../repair/settings';
+import { readNamespaces } from '../watch/DefaultFleetWatcher';
+import { readWatchScope } from '../watch/watchScope';
+import { checkCluster, ClusterCheckOptions } from './checkCluster';
+import { checkStore } from './checkStore';
+import { mapLimited, singleFlight, TimeBudget } from './limits';
+
+/** Reverse proxies commonly close a request after 60 s. */
+const RUN_MS = 50_000;
+const CLUSTER_MS = 25_000;
+const CONCURRENT_CLUSTERS = 16;
+
+type Storage = Pick<BackupStorage, 'store' | 'storeWarnings'>;
+
+interface Options extends ClusterCheckOptions {
+  createSettings: CreateSettings;
+  repairSettings: RepairSettings;
+  backupSettings: BackupSettings;
+  /** Absent if backups are disabled. */
+  storage?: Storage;
+  knex: Knex;
+  config: Config;
+  clock: Clock;
+}
+
+/** Tests the installation from this backend replica. */
+export class SetupChecker {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Callers that overlap share one run. No result is kept afterwards. */
+  readonly run: () => Promise<SetupView> = singleFlight(async () =>
+    assessSetup(await this.#gather()),
+  );
+
+  /** A hung volume blocks a thread for each write, so no second one is started. */
+  readonly #testStore = singleFlight(checkStore);
+
+  async #gather(): Promise<SetupFacts> {
+    const { clock, config, storage } = this.#options;
+    const { createSettings, repairSettings, backupSettings } = this.#options;
+    const now = isoTime(clock);
+    const budget = new TimeBudget(clock, RUN_MS);
+    const feature = (section: string, off: string | undefined) => ({
+      isRequested:
+        config.getOptionalBoolean(`statefulApps.${section}.enabled`) === true,
+      off,
+    });
+    const [clusters, database, store] = await Promise.all([
+      this.#checkClusters(budget),
+      this.#checkDatabase(budget),
+      storage && this.#checkStore(storage, budget),
+    ]);
+    return {
+      now,
+      features: {
+        create: feature('create', createSettings.off),
+        repair: feature('repair', repairSettings.off),
+        backup: feature('backups', backupSettings.disabled),
+      },
+      ...clusters,
+      database,
+      store,
+    };
+  }
+
+  async #checkClusters(
+    budget: TimeBudget,
+  ): Promise<
+    Pick<SetupFacts, 'clusters' | 'gatewayFailure' | 'configProblems'>
+  > {
+    const { gateway, config } = this.#options;
+    const { value: listed, failure } = await budget.attempt(signal =>
+      gateway.listClusters({ signal }),
+    );
+    const names = listed?.map(({ name }) => name);
+    return {
+      gatewayFailure: failure,
+      // The gateway can run in another backend, with a config of its own.
+      configProblems: [
+        ...findConfigProblems(config.getOptional(), names).map(
+          ({ message }) => message,
+        ),
+        ...(listed ?? []).flatMap(({ configProblems = [] }) => configProblems),
+      ],
+      clusters: await mapLimited(listed ?? [], CONCURRENT_CLUSTERS, cluster =>
+        this.#checkCluster(cluster, budget.part(CLUSTER_MS)),
+      ),
+    };
+  }
+
+  async #checkCluster(
+    cluster: GatewayCluster,
+    budget: TimeBudget,
+  ): Promise<SetupClusterFacts> {
+    const { config, createSettings, repairSettings, backupSettings } =
+      this.#options;
+    const { name, readable, message = 'It has no credential.' } = cluster;
+    const watched = readWatchScope(config);
+    if (watched && !watched.has(name)) return { name, type: 'unwatched' };
+    if (!readable) return { name, type: 'unreadable', message };
+    if (budget.leftMs <= 0) return { name, type: 'out-of-time' };
+    const create = createSettings.clusters.get(name);
+    const scope = {
+      watched: watched?.get(name),
+      fallback: readNamespaces(config).get(name) ?? [],
+      writes: {
+        create: create?.namespaces,
+        repair: repairSettings.clusters.get(name),
+        backup: backupSettings.clusters.get(name),
+      },
+      createNamespaces: create?.createNamespaces === true,
+    };
+    return checkCluster(this.#options, cluster, scope, budget);
+  }
+
+  async #checkDatabase(budget: TimeBudget): Promise<SetupFacts['database']> {
+    const { knex } = this.#options;
+    const { value, failure } = await budget.attempt(async () => {
+      // A table of the plugin, so that skipped migrations show too.
+      await knex('repairs').first('id');
+      if (!isSqlite(knex)) return 'server' as const;
+      return (await isInMemory(knex)) ? ('memory' as const) : ('file' as const);
+    });
+    return { kind: value, failure };
+  }
+
+  async #checkStore(
+    storage: Storage,
+    budget: TimeBudget,
+  ): Promise<SetupFacts['store']> {
+    const { store } = storage;
+    const [{ failure }, warnings] = await Promise.all([
+      budget.attempt(signal => this.#testStore(store, signal)),
+      budget.attempt(() => storage.storeWarnings()),
+    ]);
+    return {
+      location: store.location,
+      failure:
+        failure?.reason === 'timeout'
+          ? storeError(store, 'reach', failure)
+          : failure,
+      warnings: warnings.value ?? [
+        'Whether all backend replicas share the store is unknown, because the database did not respond.',
+      ],
+    };
+  }
+}

@@ -1,0 +1,67 @@
+import { SetupFailure, SetupPodRequest } from './facts';
+import { Finding, OUT_OF_TIME, sentence } from './findings';
+
+const PORT_FORWARD =
+  'allow port-forwarding in this namespace; see "Allow port-forwarding" in docs/consul-access.md';
+
+/** Whether requests reach the pods of one namespace. One response proves the path. */
+export function assessPath(requests: SetupPodRequest[]): Finding {
+  if (requests.length === 0) {
+    return {
+      status: 'not-tested',
+      message: 'No pod of a Consul or web app is running in this namespace.',
+    };
+  }
+  const answered = requests.filter(({ failure }) => !failure);
+  if (answered.length > 0) {
+    const { pod, port, tokenFailure } =
+      answered.find(it => it.tokenFailure) ?? answered[0];
+    const message = `Pod ${pod} responded on port ${port}.`;
+    if (!tokenFailure) return { status: 'passed', message };
+    return {
+      status: 'warning',
+      message: `${message} A request that can need an ACL token failed: ${sentence(
+        tokenFailure.message,
+      )}`,
+      fix:
+        tokenFailure.reason === 'forbidden'
+          ? `Requests with a token do not use pods/proxy, so ${PORT_FORWARD}.`
+          : "Check the app's token and CA in statefulApps.clusters[].consul; see docs/consul-access.md.",
+    };
+  }
+  const { pod, port, failure } =
+    requests.find(it => !isInconclusive(it.failure!)) ?? requests[0];
+  if (failure!.reason === 'out-of-time') return OUT_OF_TIME;
+  const message = `Cannot reach pod ${pod} on port ${port}: ${sentence(
+    failure!.message,
+  )}`;
+  if (isInconclusive(failure!)) {
+    return {
+      status: 'not-tested',
+      message,
+      fix: 'Run the check again when the app is running.',
+    };
+  }
+  return { status: 'failed', message, fix: fixOf(failure!, port) };
+}
+
+/** A pod that is gone, or whose server is down, says nothing about the path. */
+function isInconclusive({ reason = '', message }: SetupFailure): boolean {
+  return (
+    ['not-found', 'conflict', 'out-of-time'].includes(reason) ||
+    /connection refused/i.test(message)
+  );
+}
+
+function fixOf({ reason, message }: SetupFailure, port: number): string {
+  if (reason === 'forbidden' && !/portforward/.test(message)) {
+    return 'Fix the probe RBAC permissions above.';
+  }
+  if (reason === 'forbidden')
+    return `Requests use a tunnel, so ${PORT_FORWARD}.`;
+  if (reason === 'unauthorized') return 'Fix the probe credential above.';
+  if (reason === 'untrusted' || /\btls: |x509: /.test(message)) {
+    return "Check the app's CA and client certificate in statefulApps.clusters[].consul; see docs/consul-access.md.";
+  }
+  return `If the pod is healthy, allow traffic from the API server to port ${port} in your firewall and NetworkPolicies, or ${PORT_FORWARD}.`;
+}

@@ -1,0 +1,246 @@
+import { assessSetup } from './assessSetup';
+import { planSetupAccess } from './planAccess';
+
+const SCOPE = {
+  fallback: [],
+  writes: { create: ['shop'], repair: ['shop'], backup: ['shop'] },
+  createNamespaces: false,
+  kubeletStats: false,
+  tokenNamespaces: [],
+  appNamespaces: ['shop'],
+  podIn: () => ({ name: 'consul-0', scheme: 'http', port: 8500 }),
+};
+const ON = { isRequested: true };
+const OFF = { isRequested: false, off: 'Disabled.' };
+const POD = { pod: 'consul-0', port: 8500 };
+
+/** Assesses a working setup with some changes. `denied` lists grants. */
+function assess({
+  scope = {},
+  denied = [],
+  credential = {},
+  cluster = {},
+  ...facts
+}: any = {}) {
+  const uses = ['read', 'probe', 'create', 'repair', 'backup'] as const;
+  const credentials = uses.map(use => {
+    const plan = planSetupAccess(use, { ...SCOPE, ...scope });
+    return {
+      credential: use,
+      username: `system:serviceaccount:backstage:stateful-apps-${use}`,
+      plan,
+      answers: plan.reviews.map(({ grant, permissions }) =>
+        permissions.map(() => !denied.includes(grant)),
+      ),
+      ...credential,
+    };
+  });
+  const view = assessSetup({
+    now: '2026-11-22T10:00:00.000Z',
+    configProblems: [],
+    features: { create: ON, repair: ON, backup: ON },
+    database: { kind: 'server' },
+    store: { location: '/backups', warnings: [] },
+    clusters: [
+      {
+        name: 'prod',
+        type: 'checked',
+        hasProbeToken: true,
+        credentials,
+        paths: [{ namespace: 'shop', requests: [POD] }],
+        watch: { state: 'live' },
+        ...cluster,
+      },
+    ],
+    ...facts,
+  });
+  const all = [view, ...view.clusters].flatMap(({ checks }) => checks);
+  return {
+    view,
+    all,
+    ...Object.fromEntries(all.map(it => [it.id, it])),
+  } as any;
+}
+
+describe('assessSetup', () => {
+  it('passes a working setup, also without the optional roles', () => {
+    const denied = ['read-inspect', 'probe-connect', 'create-preflight'];
+    const result = assess({ denied });
+    expect(result.all.filter(it => it.status !== 'passed')).toEqual([]);
+    expect(result.view.status).toBe('passed');
+    expect(result['create-rbac'].message).toContain(
+      'Optional and not granted: create pods in namespace shop.',
+    );
+  });
+
+  describe('RBAC', () => {
+    it('binds the role in each namespace that lacks it', () => {
+      const scope = { writes: { repair: ['a', 'b'] } };
+      const check = assess({ scope, denied: ['repair'] })['repair-rbac'];
+      const bind =
+        'create rolebinding stateful-apps-repair --clusterrole=stateful-apps-repair --serviceaccount=backstage:stateful-apps-repair';
+      expect(check.status).toBe('failed');
+      expect(check.message).toMatch(/cannot get pods\/exec.* namespaces a, b/);
+      expect(check.commands).toEqual([
+        'kubectl apply -f docs/rbac/repair.yaml',
+        `kubectl -n a ${bind}`,
+        `kubectl -n b ${bind}`,
+      ]);
+    });
+
+    it('binds the subject that the API server reports, quoted', () => {
+      const credential = { username: "o'neil; id" };
+      expect(
+        assess({ credential, denied: ['read'] })['read-rbac'].commands,
+      ).toEqual([
+        'kubectl apply -f docs/rbac/read.yaml',
+        "kubectl create clusterrolebinding stateful-apps-read-o-neil-id --clusterrole=stateful-apps-read '--user=o'\\''neil; id'",
+      ]);
+    });
+
+    it.each([{ watched: ['shop'] }, { fallback: ['shop'] }])(
+      'does not widen reading beyond %j',
+      scope => {
+        const denied = ['read', 'read-cluster', 'read-leases'];
+        const { commands, message } = assess({ scope, denied })['read-rbac'];
+        expect(message).toContain('more in namespace shop.');
+        expect(commands[0]).toMatch(/^kubectl -n shop create rolebinding /);
+        expect(commands.join('\n')).not.toMatch(
+          /apply|clusterrolebinding stateful-apps-read /,
+        );
+      },
+    );
+
+    it('never grants probing to the read credential', () => {
+      const result = assess({
+        cluster: { hasProbeToken: false },
+        credential: { username: 'system:serviceaccount:backstage:reader' },
+        denied: ['probe'],
+      });
+      expect(result['probe-credential'].status).toBe('warning');
+      expect(result['probe-rbac']).toMatchObject({
+        status: 'failed',
+        commands: ['kubectl -n shop apply -f docs/rbac/probe.yaml'],
+      });
+    });
+
+    it('requires node Leases only for repairs', () => {
+      const denied = ['read-leases'];
+      expect(assess({ denied })['read-rbac'].status).toBe('failed');
+      const scope = { writes: {} };
+      expect(assess({ denied, scope })['read-rbac'].status).toBe('warning');
+    });
+
+    it('requires port-forward only for backups that need a token', () => {
+      const denied = ['backup-forward'];
+      expect(assess({ denied })['backup-rbac'].status).toBe('passed');
+      const scope = { tokenNamespaces: ['shop'] };
+      expect(assess({ denied, scope })['backup-rbac'].status).toBe('failed');
+    });
+
+    it('names a pod, because a role can be limited to named pods', () => {
+      const [{ permissions }] = planSetupAccess('probe', SCOPE).reviews;
+      expect(permissions).toMatchObject([{ name: 'http:consul-0:8500' }]);
+    });
+
+    it('expands a pattern to the known namespaces', () => {
+      const scope = {
+        ...SCOPE,
+        writes: { repair: ['team-*'] },
+        appNamespaces: ['shop', 'team-a'],
+      };
+      expect(planSetupAccess('repair', scope).namespaces).toEqual(['team-a']);
+    });
+  });
+
+  const many = Array.from({ length: 500 }, (_, index) => `n${index}`);
+  const requests = (...failures) => ({
+    cluster: {
+      paths: [
+        {
+          namespace: 'shop',
+          requests: failures.map(failure => ({ ...POD, failure })),
+        },
+      ],
+    },
+  });
+  const timeout = { reason: 'timeout', message: 'No response' };
+  const refused = { reason: 'unreachable', message: 'connection refused' };
+
+  it.each([
+    [
+      'repair-rbac',
+      { scope: { writes: { repair: many } } },
+      /first 10.*485 more/,
+    ],
+    ['repair-rbac', { scope: { writes: { repair: ['x-*'] } } }, /matches x-\*/],
+    ['read-rbac', { scope: { watched: [] } }, /lists no namespace/],
+    ['probe-rbac', { scope: { appNamespaces: [] } }, /No Consul or web app/],
+    [
+      'read-rbac',
+      { credential: { answers: [], reviewFailure: timeout } },
+      /review failed/,
+    ],
+    [
+      'read-credential',
+      { credential: { failure: { reason: 'out-of-time' } } },
+      /time limit/,
+    ],
+    ['cluster', { cluster: { type: 'out-of-time' } }, /time limit/],
+    ['watch', { cluster: { watch: undefined } }, /still loading/],
+    ['path', { cluster: { paths: [] } }, /no pod to send/],
+    ['path/shop', requests(), /No pod .* is running/],
+    ['path/shop', requests(refused), /connection refused/],
+  ])('does not pass what is unknown: %s (%#)', (id, changes, message) => {
+    const result = assess(changes);
+    expect(result[id].status).toBe('not-tested');
+    expect(result[id].message).toMatch(message);
+    expect(result.view.status).toBe('not-tested');
+  });
+
+  it('fails the path only if no pod responds', () => {
+    expect(assess(requests(timeout, undefined))['path/shop'].status).toBe(
+      'passed',
+    );
+    expect(assess(requests(refused, timeout))['path/shop']).toMatchObject({
+      status: 'failed',
+      fix: expect.stringContaining('port 8500'),
+    });
+  });
+
+  it('warns if Consul responds but refuses requests that need a token', () => {
+    const request = { ...POD, tokenFailure: { message: 'Refused' } };
+    const paths = [{ namespace: 'shop', requests: [request] }];
+    expect(assess({ cluster: { paths } })['path/shop'].status).toBe('warning');
+  });
+
+  it.each([
+    [{ repair: ON, backup: OFF }, 'failed'],
+    [{ repair: OFF, backup: ON }, 'warning'],
+    [{ repair: OFF, backup: OFF }, 'passed'],
+  ])('rates an in-memory database by what needs it (%#)', (more, status) => {
+    const features = { create: ON, ...more };
+    const { database } = assess({ features, database: { kind: 'memory' } });
+    expect(database.status).toBe(status);
+  });
+
+  it('fails a feature that is requested but disabled, and skips the others', () => {
+    const features = { create: OFF, repair: { ...OFF, ...ON }, backup: ON };
+    const { create, repair } = assess({ features });
+    expect([create.status, repair.status]).toEqual(['skipped', 'failed']);
+  });
+
+  it.each([[[]], [[{ name: 'prod', type: 'unwatched' }]]])(
+    'fails if no cluster is watched (%#)',
+    clusters => expect(assess({ clusters }).gateway.status).toBe('failed'),
+  );
+
+  it('hides tokens and passwords that an error quotes', () => {
+    const token = `eyJ${'a'.repeat(30)}.${'b'.repeat(2000)}`;
+    const message = `Cannot use pg://me:hunter2@db or open '${token}'`;
+    const failure = { reason: 'unreadable', message };
+    const result = assess({ credential: { failure }, database: { failure } });
+    expect(result.database.message).toContain('pg://[hidden]@db');
+    expect(JSON.stringify(result.view)).not.toMatch(/hunter2|aaaa|bbbb/);
+  });
+});

@@ -1,0 +1,170 @@
+import { matchesNamespace, namespaceEntryType } from '../input/namespaces';
+import {
+  permissionsOf,
+  SetupCredential,
+  SetupGrantName,
+  SetupPermission,
+} from './grants';
+
+/** The most namespaces that one run checks, per cluster and credential. */
+export const MAX_NAMESPACES = 10;
+
+/** A running pod of a Consul or web app. @internal */
+export interface SetupPod {
+  name: string;
+  scheme: string;
+  port: number;
+}
+
+/** Where one cluster's credentials are meant to work. @internal */
+export interface SetupScope {
+  /** The watched namespaces. Absent if the whole cluster is watched. */
+  watched?: readonly string[];
+  /** `statefulApps.clusters[].namespaces`. */
+  fallback: readonly string[];
+  /** The names and patterns of each feature that is enabled in the cluster. */
+  writes: Partial<Record<'create' | 'repair' | 'backup', readonly string[]>>;
+  createNamespaces: boolean;
+  kubeletStats: boolean;
+  /** The namespaces whose snapshots need an ACL token, which only port-forward can carry. */
+  tokenNamespaces: readonly string[];
+  /** The namespaces that have Consul or web apps. */
+  appNamespaces: readonly string[];
+  podIn(namespace: string): SetupPod | undefined;
+}
+
+/** The access reviews of one grant, in one namespace or in the whole cluster. @internal */
+export interface SetupReview {
+  grant: SetupGrantName;
+  namespace?: string;
+  /** Whether a denial is a failure, a warning or only worth a mention. */
+  need: 'required' | 'recommended' | 'optional';
+  permissions: SetupPermission[];
+}
+
+/** The access reviews of one credential. @internal */
+export interface SetupAccessPlan {
+  reviews: SetupReview[];
+  /** The namespaces that are reviewed. */
+  namespaces: string[];
+  /** The namespaces beyond the limit. */
+  omitted: string[];
+  /** The patterns that match no known namespace. */
+  unmatched: string[];
+}
+
+/** Decides which RBAC permissions of a credential to review, and where. @internal */
+export function planSetupAccess(
+  credential: SetupCredential,
+  scope: SetupScope,
+): SetupAccessPlan {
+  const entries = entriesOf(credential, scope);
+  const patterns = entries.filter(it => namespaceEntryType(it) === 'pattern');
+  const all = [
+    ...new Set([
+      ...entries.filter(it => namespaceEntryType(it) === 'name'),
+      ...scope.appNamespaces.filter(it => matchesNamespace(patterns, it)),
+    ]),
+  ];
+  const namespaces = all.slice(0, MAX_NAMESPACES);
+  return {
+    reviews: grantsOf(credential, scope, namespaces).map(
+      ([grant, need, namespace]) => ({
+        grant,
+        need,
+        namespace,
+        permissions: permissionsOf(grant).map(permission =>
+          forPod(permission, namespace ? scope.podIn(namespace) : undefined),
+        ),
+      }),
+    ),
+    namespaces,
+    omitted: all.slice(MAX_NAMESPACES),
+    unmatched: patterns.filter(
+      pattern => !all.some(it => matchesNamespace([pattern], it)),
+    ),
+  };
+}
+
+function entriesOf(
+  credential: SetupCredential,
+  scope: SetupScope,
+): readonly string[] {
+  if (credential === 'read') return scope.watched ?? scope.fallback;
+  if (credential === 'probe') return scope.appNamespaces;
+  return scope.writes[credential] ?? [];
+}
+
+type Need = [SetupGrantName, SetupReview['need'], string?];
+
+function grantsOf(
+  credential: SetupCredential,
+  scope: SetupScope,
+  namespaces: string[],
+): Need[] {
+  const inEach = (required: SetupGrantName, ...optional: SetupGrantName[]) =>
+    namespaces.flatMap((namespace): Need[] => [
+      [required, 'required', namespace],
+      ...optional.map((grant): Need => [grant, 'optional', namespace]),
+    ]);
+  const clusterWide = (grant: SetupGrantName, isUsed: boolean): Need[] =>
+    isUsed ? [[grant, 'required']] : [];
+  switch (credential) {
+    case 'read': {
+      const leases: Need = [
+        'read-leases',
+        scope.writes.repair ? 'required' : 'recommended',
+        'kube-node-lease',
+      ];
+      if (!scope.watched && scope.fallback.length === 0) {
+        return [
+          ['read', 'required'],
+          ['read-cluster', 'required'],
+          ['read-inspect', 'optional'],
+          leases,
+        ];
+      }
+      // A tenant of a shared cluster may be unable to get cluster-scoped access.
+      return [
+        ...inEach('read', 'read-inspect'),
+        ['read-cluster', 'recommended'],
+        leases,
+      ];
+    }
+    case 'probe':
+      return [
+        ...inEach('probe', 'probe-logs', 'probe-connect'),
+        ...clusterWide('probe-usage', scope.kubeletStats),
+      ];
+    case 'create':
+      return [
+        ...inEach('create', 'create-preflight'),
+        ...clusterWide('create-namespaces', scope.createNamespaces),
+      ];
+    case 'repair':
+      return inEach('repair');
+    default:
+      return namespaces.flatMap((namespace): Need[] => [
+        ['backup', 'required', namespace],
+        [
+          'backup-forward',
+          scope.tokenNamespaces.includes(namespace) ? 'required' : 'optional',
+          namespace,
+        ],
+      ]);
+  }
+}
+
+/** A role may limit a subresource to named pods, so the review names a pod. */
+function forPod(
+  permission: SetupPermission,
+  pod: SetupPod | undefined,
+): SetupPermission {
+  const { resource, subresource } = permission;
+  if (!pod || resource !== 'pods' || !subresource) return permission;
+  const { scheme, name, port } = pod;
+  return {
+    ...permission,
+    name: subresource === 'proxy' ? `${scheme}:${name}:${port}` : name,
+  };
+}
