@@ -11,6 +11,7 @@ interface Visit {
 const VISITS: Visit[] = [
   { path: '/', shows: /^Consul with volumes$/ },
   { path: '/stateful-apps', shows: /of \d+ apps/ },
+  { path: '/stateful-apps/setup', shows: /^Cluster practice$/ },
   { path: '/create', shows: /^Consul cluster$/ },
   { path: '/create/tasks', shows: /^Task ID$/ },
   { path: '/create/actions', shows: /^stateful-apps:consul:create$/ },

@@ -10,6 +10,7 @@ import {
   TestApiProvider,
 } from '@backstage/test-utils';
 import { screen } from '@testing-library/react';
+import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { Route, Routes } from 'react-router-dom';
 import { consulView } from './__testUtils__/appView';
@@ -113,6 +114,13 @@ describe('the plugin for the old frontend system', () => {
     expect(
       await screen.findByRole('table', { name: 'Stateful apps' }),
     ).toBeInTheDocument();
+  });
+
+  it('has the setup check', async () => {
+    const view = { asOf: '', status: 'passed', checks: [], clusters: [] };
+    server.use(http.post('*/setup/check', () => HttpResponse.json(view)));
+    await show(<StatefulAppsPage />, consulEntity, '/setup');
+    expect(await screen.findByText(/All checks passed/)).toBeInTheDocument();
   });
 
   it('has a page for each app', async () => {

@@ -29,6 +29,7 @@ import {
   RepairRun,
   RepairsView,
   ServerViewsView,
+  SetupView,
   TimelineView,
   TrendRange,
   TrendsView,
@@ -130,6 +131,9 @@ export interface StatefulAppsApi {
     range: TrendRange,
     options?: RequestOptions,
   ): Promise<TrendsView>;
+
+  /** Tests the installation now. If an implementation omits this, the fleet page does not link to the setup check. */
+  checkSetup?(options?: RequestOptions): Promise<SetupView>;
 
   /** One page of the apps that the user may read, worst first. */
   listApps(query: AppListQuery, options?: RequestOptions): Promise<AppListView>;

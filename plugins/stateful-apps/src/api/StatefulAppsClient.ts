@@ -27,6 +27,7 @@ import {
   RepairRun,
   RepairsView,
   ServerViewsView,
+  SetupView,
   TimelineView,
   TrendRange,
   TrendsView,
@@ -295,6 +296,11 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<PreflightReport> {
     return this.#json('POST /create/preflight', { body: request }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.checkSetup} */
+  async checkSetup(options?: RequestOptions): Promise<SetupView> {
+    return this.#json('POST /setup/check', {}, options);
   }
 
   #json<R extends ApiRouteOf<'application/json'>>(

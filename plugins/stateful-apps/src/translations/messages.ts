@@ -3,6 +3,7 @@ import { overviewMessages } from '../features/board/messages';
 import { annotationErrorMessages } from '../features/entity/messages';
 import { historyMessages } from '../features/history/messages';
 import { manualMessages } from '../features/manual/messages';
+import { setupMessages } from '../features/setup/messages';
 import { trendsMessages } from '../features/trends/messages';
 import { volumesMessages } from '../features/volumes/messages';
 import { adviceMessages } from './advice';
@@ -119,6 +120,7 @@ export const messages = {
   logs: logsMessages,
   repair: repairMessages,
   serverViews: serverViewsMessages,
+  setup: setupMessages,
   places: placesMessages,
   whatIf: whatIfMessages,
   timeline: timelineMessages,

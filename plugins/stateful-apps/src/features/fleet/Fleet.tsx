@@ -10,8 +10,10 @@ import { LoadError } from '../../components/LoadError';
 import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
+import { SetupLink } from '../setup/SetupLink';
 import { ClusterProblems } from './ClusterProblems';
 import { FleetFilterBar } from './FleetFilterBar';
+import { FleetData } from './fleetData';
 import { FleetStrip } from './FleetStrip';
 import { FleetTable } from './FleetTable';
 import { useFleet } from './useFleet';
@@ -70,6 +72,19 @@ function UnknownFilters(props: {
   );
 }
 
+/** Whether the list is empty or incomplete, which a mistake in the setup can cause. */
+function suggestsSetupProblem(data: FleetData, isFiltered: boolean): boolean {
+  const isLoading = data.clusters.some(({ state }) => state === 'loading');
+  return (
+    (data.items.length === 0 && !isFiltered && !isLoading) ||
+    Boolean(data.problems?.length) ||
+    data.clusters.some(
+      ({ state, configProblems }) =>
+        (state !== 'live' && state !== 'loading') || configProblems?.length,
+    )
+  );
+}
+
 /** All stateful apps that the user may see, worst first. */
 export function Fleet() {
   const t = useText();
@@ -90,6 +105,10 @@ export function Fleet() {
   const isSorting =
     state.status === 'connecting' && last.restriction === restriction;
   const shown = isSorting ? last.data : data;
+  const isFiltered = Object.values(restrictions).some(Boolean);
+  const isSetupInDoubt =
+    state.status === 'failed' ||
+    (shown !== undefined && suggestsSetupProblem(shown, isFiltered));
   return (
     <Content>
       <ContentHeader
@@ -119,6 +138,7 @@ export function Fleet() {
           }
         />
       )}
+      {isSetupInDoubt && <SetupLink isProminent />}
       {state.status === 'connecting' && !shown && (
         <FleetSkeleton label={t('fleet.loading')} />
       )}
@@ -134,7 +154,7 @@ export function Fleet() {
             isSorting={isSorting}
             sorting={{ sort, order }}
             onSort={setFilters}
-            isFiltered={Object.values(restrictions).some(Boolean)}
+            isFiltered={isFiltered}
             onClearFilters={() =>
               setFilters({
                 cluster: undefined,
@@ -151,6 +171,7 @@ export function Fleet() {
           />
         </ServerClock.Provider>
       )}
+      {!isSetupInDoubt && <SetupLink />}
     </Content>
   );
 }

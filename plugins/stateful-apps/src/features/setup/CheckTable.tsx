@@ -1,0 +1,104 @@
+import Paper from '@material-ui/core/Paper';
+import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import { SetupCheck } from '@stateful-apps/backstage-plugin-common';
+import { useId } from 'react';
+import { CopyBlock } from '../../components/Copy';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { SETUP_TONES } from './model';
+
+const useStyles = makeStyles(
+  theme => ({
+    root: { marginTop: theme.spacing(2), overflowWrap: 'anywhere' },
+    title: {
+      padding: theme.spacing(2, 2, 1),
+      fontSize: '1rem',
+      fontWeight: 600,
+    },
+    table: {
+      width: '100%',
+      tableLayout: 'fixed',
+      borderCollapse: 'collapse',
+      fontFamily: theme.typography.fontFamily,
+      fontSize: '0.875rem',
+      lineHeight: 1.5,
+      '& th, & td': {
+        padding: theme.spacing(1, 0, 1, 2),
+        textAlign: 'left',
+        verticalAlign: 'top',
+      },
+      '& td:last-child': { paddingRight: theme.spacing(2) },
+      '& thead th': { fontWeight: 400, color: toneColor('quiet', theme) },
+      '& tbody tr': { borderTop: `1px solid ${theme.palette.divider}` },
+    },
+    statusColumn: { width: 'min(8.5rem, 25vw)' },
+    checkColumn: { width: '22%' },
+    status: { display: 'flex', gap: theme.spacing(0.5), fontWeight: 600 },
+    icon: { fontSize: '1.25rem' },
+    fix: { margin: theme.spacing(0.5, 0) },
+  }),
+  { name: 'StatefulAppsCheckTable' },
+);
+
+/** The checks of one cluster, or of the backend, each with its fix. */
+export function CheckTable(props: { cluster?: string; checks: SetupCheck[] }) {
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  const titleId = useId();
+  const cluster = visibleText(props.cluster ?? '');
+  return (
+    <Paper variant="outlined" className={classes.root}>
+      <Typography id={titleId} component="h3" className={classes.title}>
+        {cluster ? t('setup.cluster', { name: cluster }) : t('setup.backend')}
+      </Typography>
+      <table className={classes.table} aria-labelledby={titleId}>
+        <thead>
+          <tr>
+            <th scope="col" className={classes.statusColumn}>
+              {t('setup.columns.status')}
+            </th>
+            <th scope="col" className={classes.checkColumn}>
+              {t('setup.columns.check')}
+            </th>
+            <th scope="col">{t('setup.columns.result')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {props.checks.map(({ id, title, status, message, fix, commands }) => (
+            <tr key={id}>
+              <td className={tones[SETUP_TONES[status]]}>
+                <span className={classes.status}>
+                  <ToneIcon
+                    tone={SETUP_TONES[status]}
+                    className={classes.icon}
+                  />
+                  {t(`setup.status.${status}`)}
+                </span>
+              </td>
+              <th scope="row">{visibleText(title)}</th>
+              <td>
+                {visibleText(message)}
+                {fix && (
+                  <p className={classes.fix}>
+                    <strong>{t('setup.fix')}</strong> {visibleText(fix)}
+                  </p>
+                )}
+                {commands && (
+                  <CopyBlock
+                    title={t('setup.commands', { cluster })}
+                    text={commands.join('\n')}
+                    copyLabel={t('setup.copy', { check: title, cluster })}
+                  />
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Paper>
+  );
+}

@@ -1,0 +1,33 @@
+/** The English text of the setup check. */
+export const setupMessages = {
+  open: 'Check the setup',
+  hint: 'Missing apps or data? The setup check tests credentials, RBAC and the path to the pods, and shows how to fix each failure.',
+  title: 'Setup check',
+  running: 'Running the setup check. This can take up to a minute.',
+  again: 'Run again',
+  unsupported: 'This implementation of the API has no setup check.',
+  error: 'The setup check could not run',
+  notAllowed: 'You do not have permission to run the setup check',
+  headline: {
+    passed: 'All checks passed',
+    warning: 'No check failed, but some have warnings',
+    'not-tested': 'No check failed, but some could not be tested',
+    failed: 'The setup has problems',
+    skipped: 'Nothing was tested',
+  },
+  status: {
+    passed: 'Passed',
+    warning: 'Warning',
+    'not-tested': 'Not tested',
+    failed: 'Failed',
+    skipped: 'Skipped',
+  },
+  tally: '{{status}}: {{value}}',
+  asOf: 'Tested at {{time}}, from one backend replica. Nothing was changed in a cluster.',
+  backend: 'Backend',
+  cluster: 'Cluster {{name}}',
+  columns: { status: 'Status', check: 'Check', result: 'Result' },
+  fix: 'Fix:',
+  commands: 'Run as an administrator of {{cluster}}',
+  copy: 'Copy the commands for {{check}} in {{cluster}}',
+} as const;
