@@ -185,6 +185,8 @@ export interface PodFacts extends ObjectFacts {
   message?: string;
   podIP?: string;
   startTime?: string;
+  /** From the pod's own spec, which can differ from the current template. */
+  terminationGracePeriodSeconds?: number;
   deletionGracePeriodSeconds?: number;
   /**
    * Seconds until the pod is evicted from an unreachable node. Absent if it is

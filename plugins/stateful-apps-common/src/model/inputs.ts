@@ -110,6 +110,11 @@ export interface IdentityIncarnation {
    * been lost since. A force-deleted pod has no grace period.
    */
   wasTerminating?: boolean;
+  /**
+   * The longest grace period observed in the pod's spec or in a deletion of
+   * the pod. Absent if it is 0, and in older records.
+   */
+  gracePeriodSeconds?: number;
 }
 
 /**

@@ -14,7 +14,8 @@ import { findLostHost } from './lostHosts';
 /**
  * By default, a node stays Ready through a partition of up to 50 s, and its
  * kubelet learns of a deletion only afterwards. A kubelet that renews its Lease
- * later than this has seen the deletion.
+ * later than this has seen the deletion. A running replacement on the same
+ * node does not shorten the wait: see ADR 32.
  */
 const DELETION_SEEN_MS = 70_000;
 
@@ -29,7 +30,7 @@ const SILENT_MS = 60_000;
 function fenceOfReady(
   context: AssessContext,
   node: NodeFacts,
-  { at, ordinal }: PodTermination,
+  { at, ordinal, from }: PodTermination,
 ): Fence {
   const { inputs, set, slots } = context;
   const { name, readySince } = node;
@@ -69,8 +70,12 @@ function fenceOfReady(
       evidence(`Lease/${name}`, 'metadata.managedFields', renewedAt, renewedAt),
     ],
   };
-  const needed =
-    since + DELETION_SEEN_MS + set.terminationGracePeriodSeconds * 1000;
+  // A force deletion does not shorten a grace period that has already begun.
+  const graceSeconds = Math.max(
+    set.terminationGracePeriodSeconds,
+    from.gracePeriodSeconds ?? 0,
+  );
+  const needed = since + DELETION_SEEN_MS + graceSeconds * 1000;
   const left = needed - Date.parse(renewedAt);
   if (left <= 0) {
     return { ...found, state: 'fenced', why: `stopped on ${name}` };
@@ -87,7 +92,7 @@ function fenceOfReady(
     state: 'waiting',
     why: `ran on ${name} until recently, and counts as stopped in ${Math.ceil(
       left / 1000,
-    )} s`,
+    )} s. The wait includes its pod's grace period of ${graceSeconds} s`,
   };
 }
 
