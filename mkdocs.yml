@@ -13,6 +13,7 @@ nav:
       - The Stateful tab: stateful-tab.md
       - Forecasts: forecast.md
       - Alerts: notifications.md
+      - Prometheus metrics: metrics.md
       - Recover from quorum loss: repair.md
       - Maintenance operations: operations.md
       - Backup and restore: backup-restore.md
@@ -59,5 +60,7 @@ nav:
       - adr/0028-kinds-of-apps-are-not-added-from-outside.md
       - adr/0029-backups-are-age-encrypted-consul-snapshots.md
       - adr/0030-created-consul-clusters-are-accessed-with-their-own-secrets.md
+      - adr/0031-select-watched-objects-on-the-server.md
+      - adr/0032-a-running-replacement-does-not-shorten-fencing.md
 plugins:
   - techdocs-core
