@@ -1,5 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
+import { gunzipSync } from 'node:zlib';
 import { RawData } from 'ws';
 
 /** A WebSocket's message as one buffer. */
@@ -29,6 +31,30 @@ export async function readBody(
     chunks.push(chunk);
   }
   return Buffer.concat(chunks, size);
+}
+
+/**
+ * Like `readBody`, for a response that may be compressed with gzip. `maxBytes`
+ * also limits the decompressed size.
+ */
+export async function readDecodedBody(
+  response: IncomingMessage,
+  maxBytes: number,
+): Promise<Buffer> {
+  const body = await readBody(response, maxBytes);
+  if (response.headers['content-encoding'] !== 'gzip') return body;
+  try {
+    // The size limit keeps this short, and the thread pool would cost more.
+    return gunzipSync(body, { maxOutputLength: maxBytes });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') {
+      throw tooLargeError(maxBytes);
+    }
+    throw new GatewayError(
+      'malformed',
+      'The response is not valid gzip. Check for a proxy that alters responses between the pod and this backend.',
+    );
+  }
 }
 
 /**

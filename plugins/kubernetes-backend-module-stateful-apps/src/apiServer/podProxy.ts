@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { ClusterSettings } from '../config/clusterSettings';
 import { ApiServerClient } from './ApiServerClient';
-import { readBody, tooLargeError } from './body';
+import { readDecodedBody, tooLargeError } from './body';
 import { errorFromStatus } from './errors';
 import { podProxyPath } from './paths';
 import { isKubernetesStatus } from './status';
@@ -102,6 +102,16 @@ export async function requestMember(
   return requestOnce(client, request);
 }
 
+/**
+ * The encoding to accept. Consul compresses `agent/self` to a third. Pages stay
+ * plain, because the API server rewrites their links.
+ */
+export function encodingOf({
+  operation,
+}: MemberProxyRequest): 'gzip' | 'identity' {
+  return operation === 'web-page' ? 'identity' : 'gzip';
+}
+
 /** The path and query that an operation requests. */
 export function requestOf({ operation, path }: MemberProxyRequest): {
   path: readonly string[];
@@ -153,13 +163,13 @@ async function requestOnce(
       use: 'probe',
       segments: [...proxy, ...segments],
       query,
-      headers: { accept: '*/*', 'accept-encoding': 'identity' },
+      headers: { accept: '*/*', 'accept-encoding': encodingOf(request) },
       headTimeoutMs: request.timeoutMs,
       signal: request.signal,
     },
     async response => {
       const status = response.statusCode ?? 0;
-      const body = await readBody(
+      const body = await readDecodedBody(
         response,
         status < 400 ? request.maxBytes : MAX_FAILURE + request.maxBytes,
       );

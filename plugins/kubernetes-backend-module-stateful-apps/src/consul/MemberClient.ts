@@ -1,7 +1,8 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
-import { readBody } from '../apiServer/body';
+import { readDecodedBody } from '../apiServer/body';
 import {
+  encodingOf,
   MemberProxyRequest,
   MemberProxyResponse,
   requestMember,
@@ -121,11 +122,11 @@ export class MemberClient {
     if (transport === 'proxy') return requestMember(this.client, question);
     return this.tunnels.forward(
       question,
-      requestOf(question),
+      { ...requestOf(question), encoding: encodingOf(question) },
       async response => ({
         status: response.statusCode ?? 0,
         contentType: response.headers['content-type'],
-        body: await readBody(response, question.maxBytes),
+        body: await readDecodedBody(response, question.maxBytes),
       }),
     );
   }

@@ -1,6 +1,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { TLSSocket } from 'node:tls';
+import { gzipSync } from 'node:zlib';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { eventually } from '../__testUtils__/eventually';
 import { forwardPorts } from '../__testUtils__/forwardPorts';
@@ -164,6 +165,15 @@ describe('members that require a token or certificate', () => {
     } finally {
       patched.mockRestore();
     }
+  });
+
+  it('may compress responses, in which the token is still masked', async () => {
+    consul.answer = (_request, response) =>
+      response
+        .writeHead(200, { 'Content-Encoding': 'gzip' })
+        .end(gzipSync(`echo ${TOKEN}`));
+    expect((await ask('consul')).text).toBe('echo <hidden>');
+    expect(consul.seen[0].headers['accept-encoding']).toBe('gzip');
   });
 
   it('are queried again over the open connection', async () => {

@@ -34,7 +34,11 @@ export const parameterSchemas = {
 
 /** Parses the path and query parameters. Throws `InputError`. */
 export function parseRequest<T>(request: Request, schema: z.ZodType<T>): T {
-  const result = schema.safeParse({ ...request.query, ...request.params });
+  return parseValues({ ...request.query, ...request.params }, schema);
+}
+
+function parseValues<T>(values: unknown, schema: z.ZodType<T>): T {
+  const result = schema.safeParse(values);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
   throw new InputError(
@@ -130,7 +134,7 @@ const node = z.object({ cluster, node: objectName });
 export const parseParameters = {
   list: (request: Request) => checked(request, list),
   watch: (request: Request) => checked(request, watch),
-  member: (request: Request) => parseRequest(request, member),
+  member: (values: unknown) => parseValues(values, member),
   log: (request: Request) => parseRequest(request, log),
   node: (request: Request) => parseRequest(request, node),
 };

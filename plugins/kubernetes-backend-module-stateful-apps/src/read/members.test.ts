@@ -1,3 +1,8 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
+import { unpackOutcomes } from '@stateful-apps/backstage-plugin-node';
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { gzipSync } from 'node:zlib';
 import { eventually } from '../__testUtils__/eventually';
 import { GatewayHarness } from '../__testUtils__/GatewayHarness';
 import { outcomesOf } from '../__testUtils__/outcomesOf';
@@ -135,6 +140,81 @@ describe('members', () => {
       response.writeHead(200).end('x'.repeat(101));
     expect(await ask()).toMatchObject({ failure: { reason: 'too-large' } });
     await eventually(() => rig.upstream.openStreams === 0);
+  });
+
+  it('may compress responses, within the size limit', async () => {
+    const send = (body: Buffer) => {
+      rig.upstream.answer = (_request, response) =>
+        response.writeHead(200, { 'Content-Encoding': 'gzip' }).end(body);
+      return ask();
+    };
+    expect((await send(gzipSync('x'.repeat(100)))).text).toBe('x'.repeat(100));
+    expect(rig.upstream.seen[0].headers['accept-encoding']).toBe('gzip');
+    expect(await send(gzipSync('x'.repeat(101)))).toMatchObject({
+      failure: { reason: 'too-large' },
+    });
+    expect(await send(gzipSync('x').subarray(0, 15))).toMatchObject({
+      failure: { reason: 'malformed' },
+    });
+  });
+
+  describe('in a batch', () => {
+    const member = (pod: string, cluster = 'one') => ({
+      ...Object.fromEntries(new URLSearchParams(rig.member.split('?')[1])),
+      ...{ cluster, namespace: 'course', pod, timeoutMs: '30000' },
+    });
+    const post = (members: unknown, authorization?: string) =>
+      rig.stack.send('POST', '/members?timeoutMs=30000', {
+        body: { members },
+        ...(authorization && { authorization }),
+      });
+
+    it('are answered, refused and audited one by one', async () => {
+      const held: Array<() => void> = [];
+      rig.upstream.answer = ({ url }, response) =>
+        url?.includes('hung')
+          ? held.push(() => response.end('late'))
+          : response.end('prompt');
+      const { createEvent } = rig.stack.audit;
+      createEvent.mockClear();
+      const response = await post([
+        member('hung'),
+        member('consul-1'),
+        member('../secrets'),
+        member('consul-1', 'other'),
+      ]);
+      const results: unknown[] = [];
+      const order: number[] = [];
+      const input = Readable.from(response.body as AsyncIterable<Uint8Array>);
+      for await (const line of createInterface({ input })) {
+        const { index, packed, error } = JSON.parse(line);
+        results[index] =
+          error?.reason ?? unpackOutcomes(Buffer.from(packed, 'base64'), 1)[0];
+        if (order.push(index) !== 3) continue;
+        await eventually(() => held.length > 0);
+        held[0]();
+      }
+      expect(order[3]).toBe(0);
+      expect(results).toMatchObject([
+        { body: Buffer.from('late') },
+        { body: Buffer.from('prompt') },
+        'malformed',
+        'unreadable',
+      ]);
+      expect(createEvent.mock.calls.map(([{ meta }]) => meta?.pod)).toEqual([
+        'hung',
+        'consul-1',
+        'consul-1',
+      ]);
+    });
+
+    it('are limited to 64, and cannot be requested by users', async () => {
+      const one = [member('consul-0')];
+      expect((await post(Array(65).fill(one[0]))).status).toBe(400);
+      expect((await post('consul-0')).status).toBe(400);
+      expect((await post(one, mockCredentials.user.header())).status).toBe(403);
+      expect(rig.upstream.seen).toEqual([]);
+    });
   });
 
   it("serve pages without the proxy's link prefix", async () => {

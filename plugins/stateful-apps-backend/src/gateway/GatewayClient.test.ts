@@ -133,6 +133,13 @@ describe('GatewayClient', () => {
       { reason: 'too-large' },
       self,
     ]);
+    const batch = ['fake', 'other'].map(cluster =>
+      gateway.askMember({ ...member, cluster }),
+    );
+    expect(await Promise.allSettled(batch)).toMatchObject([
+      { value: [{ status: 403 }, self] },
+      { reason: { reason: 'unreadable' } },
+    ]);
     await expect(
       gateway.askMember({ ...member, cluster: 'other' }),
     ).rejects.toMatchObject({ reason: 'unreadable' });

@@ -9,23 +9,17 @@ import {
   MemberOutcome,
   MemberRequest,
   PodLogRequest,
-  unpackOutcomes,
 } from '@stateful-apps/backstage-plugin-node';
 import { truncatedResponseError } from './errors';
 import { GatewayConnection, withTimeout } from './GatewayConnection';
-import { readBytes, readLines } from './streams';
+import { MemberBatcher } from './MemberBatcher';
+import { readLines } from './streams';
 
 /** Longer than the gateway's own timeouts. */
 const TIMEOUT_MS = 75_000;
 
 /** Short, because a repair plan waits for the Lease. */
 const LEASE_TIMEOUT_MS = 7_000;
-
-/** Extra time for a member's responses to travel back. */
-const MEMBER_GRACE_MS = 2_000;
-
-/** Size limit of the metadata that the gateway adds to a member's responses. */
-const MAX_HEAD_BYTES = 256 * 1024;
 
 const MAX_LIST_BYTES = 64 * 1024 * 1024;
 const MAX_STATS_BYTES = 16 * 1024 * 1024;
@@ -46,9 +40,11 @@ const MAX_LOG_LINE_BYTES = 3 * 4096 + 64;
  */
 export class GatewayClient implements Gateway {
   readonly #connection: GatewayConnection;
+  readonly #members: MemberBatcher;
 
   private constructor(connection: GatewayConnection) {
     this.#connection = connection;
+    this.#members = new MemberBatcher(connection);
   }
 
   static create(options: {
@@ -134,29 +130,8 @@ export class GatewayClient implements Gateway {
     }
   }
 
-  async askMember(request: MemberRequest): Promise<MemberOutcome[]> {
-    const { cluster, namespace, pod, operations } = request;
-    const { app, uid, scheme, port, tlsPort, serverName } = request;
-    const { path, timeoutMs, maxBytes } = request;
-    const response = await this.#connection.request({
-      path: [
-        ...['clusters', cluster, 'namespaces', namespace],
-        ...['pods', pod, 'member'],
-      ],
-      query: {
-        operations: operations.join(),
-        ...{ app, uid, scheme, port, tlsPort, serverName },
-        ...{ path, timeoutMs, maxBytes },
-      },
-      signal: withTimeout(request.signal, timeoutMs + MEMBER_GRACE_MS),
-    });
-    const packed = await readBytes(
-      response,
-      MAX_HEAD_BYTES + operations.length * maxBytes,
-    ).catch(error => {
-      throw truncatedResponseError(error);
-    });
-    return unpackOutcomes(packed, operations.length);
+  askMember(request: MemberRequest): Promise<MemberOutcome[]> {
+    return this.#members.ask(request);
   }
 
   async *podLog(

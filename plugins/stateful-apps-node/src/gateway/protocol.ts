@@ -16,12 +16,20 @@ import { GatewayErrorReason } from './GatewayError';
  *   `operations` (separated by commas), `app`, `uid`, `scheme`, `port`,
  *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `maxBytes`: the outcome of each
  *   operation, in the form of {@link packOutcomes}.
+ * - `POST {base}/members` with `timeoutMs` and `{ members }` as JSON, at most 64
+ *   sets of the previous route's parameters: one line of JSON per member, in
+ *   order of completion. It has `index`, and either `packed` (base64) or the
+ *   `error` of a {@link GatewayErrorBody}. Older gateways lack this route.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/containers/:container/log`
  *   with `follow`, `previous` (`true` or `false`), `tailLines`, `sinceTime`:
  *   lines with timestamps, passed through, never compressed.
  * - `GET  {base}/clusters/:cluster/nodes/:node/lease`: `{ object }`, the Lease of
  *   its kubelet, or `{}` if there is none.
  * - `GET  {base}/clusters/:cluster/nodes/:node/stats`: the kubelet's summary.
+ * - `GET  {base}/clusters/:cluster/setup/:use/identity`: `{ username? }`, after
+ *   reloading the credential.
+ * - `POST {base}/clusters/:cluster/setup/:use/access-reviews` with `namespace`
+ *   and `{ permissions }`: `{ allowed }`, one boolean each.
  *
  * Below `{base}/clusters/:cluster/create` requests use the credential
  * of `statefulApps.create.clusters`, for the resources of

@@ -7,7 +7,7 @@ import http, { IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
 import { ApiServerClient } from '../../apiServer/ApiServerClient';
-import { readBody } from '../../apiServer/body';
+import { readDecodedBody } from '../../apiServer/body';
 import { exchange } from '../../apiServer/exchange';
 import { requirePod } from '../../apiServer/objects';
 import { buildUrl } from '../../apiServer/paths';
@@ -48,6 +48,9 @@ export interface TunnelTarget
   /** The Kubernetes credential that opens the port-forward. Default: `probe`. */
   use?: CredentialUse;
 }
+
+/** `encoding` is the accepted content encoding. Default: `identity`. */
+type TunnelRequest = ConsulRequest & { encoding?: string };
 
 interface Route extends TunnelEndpoints {
   /** Absent if the server has no TLS. */
@@ -94,8 +97,9 @@ export class MemberTunnels {
     const token = tokenSetting && (await resolveTextSetting(tokenSetting));
     const { segments: path, query } = memberPaths[question.operation];
     const as = { access, token, agent: this.#agent };
-    return this.#exchange(question, as, { path, query }, async response => {
-      const body = await readBody(response, question.maxBytes);
+    const request = { path, query, encoding: 'gzip' };
+    return this.#exchange(question, as, request, async response => {
+      const body = await readDecodedBody(response, question.maxBytes);
       return {
         status: response.statusCode ?? 0,
         contentType: response.headers['content-type'],
@@ -158,7 +162,7 @@ export class MemberTunnels {
    */
   async forward<T>(
     end: TunnelTarget,
-    request: ConsulRequest,
+    request: TunnelRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
     const isRead = (request.method ?? 'GET') === 'GET';
@@ -176,7 +180,7 @@ export class MemberTunnels {
       | { access: ConsulAccess; token?: string }
       | { access?: undefined; token?: undefined }
     ),
-    { method = 'GET', path, query, body }: ConsulRequest,
+    { method = 'GET', path, query, body, encoding }: TunnelRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
     const route = as.access
@@ -187,7 +191,7 @@ export class MemberTunnels {
       agent: as.agent,
       headers: {
         accept: '*/*',
-        'accept-encoding': 'identity',
+        'accept-encoding': encoding ?? 'identity',
         ...(as.token && { 'x-consul-token': as.token }),
         ...((typeof body === 'string' || body instanceof Uint8Array) && {
           'content-length': Buffer.byteLength(body),
