@@ -6,6 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../lib/clock';
+import { ProbeLimiter } from './ProbeLimiter';
 import { ProbeTarget } from './probeTargets';
 import { nextProbeTime, ServerProber } from './ServerProber';
 import { ViewerTracker } from './ViewerTracker';
@@ -18,6 +19,15 @@ const IDLE_PROBE_INTERVAL_MS = 60_000;
  */
 const FAST_PROBE_INTERVAL_MS = 1_000;
 const FAST_PROBE_DURATION_MS = 20_000;
+
+/** A timer can fire slightly before it is due. */
+const TIMER_SLACK_MS = 10;
+
+type Ask = (
+  target: ProbeTarget,
+  signal: AbortSignal,
+  previous: MemberProbe | undefined,
+) => Promise<MemberProbe>;
 
 interface ProbedApp {
   ref: AppRef;
@@ -42,10 +52,8 @@ interface ProbedApp {
 export class MemberProber {
   readonly #clock: Clock;
   readonly #viewers: ViewerTracker;
-  readonly #probe: (
-    target: ProbeTarget,
-    signal: AbortSignal,
-  ) => Promise<MemberProbe>;
+  readonly #probe: Ask;
+  readonly #limiter = new ProbeLimiter();
   readonly #onProbe: (ref: AppRef) => void;
   readonly #onError: (error: Error) => void;
   readonly #apps = new Map<string, ProbedApp>();
@@ -54,7 +62,7 @@ export class MemberProber {
   constructor(options: {
     clock: Clock;
     viewers: ViewerTracker;
-    ask: (target: ProbeTarget, signal: AbortSignal) => Promise<MemberProbe>;
+    ask: Ask;
     /** Called when a server of this app has a new probe. */
     onProbe: (ref: AppRef) => void;
     onError: (error: Error) => void;
@@ -106,6 +114,7 @@ export class MemberProber {
     const key = stringifyAppRef(ref);
     let app = this.#apps.get(key);
     if (!app) {
+      if (targets.length === 0) return;
       app = {
         ref,
         since: this.#clock.elapsed(),
@@ -165,7 +174,9 @@ export class MemberProber {
   #server(app: ProbedApp, target: ProbeTarget): ServerProber {
     return new ServerProber({
       clock: this.#clock,
-      ask: signal => this.#probe(target, signal),
+      limiter: this.#limiter,
+      isViewed: () => this.#viewers.has(app.ref),
+      ask: signal => this.#probe(target, signal, app.probes.get(target.podUid)),
       dueAfter: last => this.#dueAfter(app, target, last),
       onProbe: probe => {
         app.probes.set(target.podUid, probe);
@@ -195,8 +206,11 @@ export class MemberProber {
   #dueAfter(app: ProbedApp, { podUid }: ProbeTarget, last: number): number {
     const interval = this.#intervalMs(app);
     const soonest = last + FAST_PROBE_INTERVAL_MS;
-    if (interval <= FAST_PROBE_INTERVAL_MS || last === -Infinity)
-      return soonest;
+    if (last === -Infinity) return soonest;
+    if (interval <= FAST_PROBE_INTERVAL_MS) {
+      // All fast probes start on the full second, and so share a gateway request.
+      return Math.floor((soonest + TIMER_SLACK_MS) / interval) * interval;
+    }
     const turn = [...app.targets.keys()].indexOf(podUid) / app.targets.size;
     return nextProbeTime(app.since + turn * interval, interval, soonest);
   }

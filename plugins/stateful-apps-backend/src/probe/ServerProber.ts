@@ -1,5 +1,6 @@
 import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
+import { Lane, ProbeLimiter, Ticket } from './ProbeLimiter';
 
 /**
  * The earliest time at or after `soonest` in the series `first + n * interval`.
@@ -18,6 +19,8 @@ const SILENT_MS = 1_000;
 /** Probes one server on the schedule of `dueAfter`, never concurrently. */
 export class ServerProber {
   readonly #clock: Clock;
+  readonly #limiter: ProbeLimiter;
+  readonly #isViewed: () => boolean;
   readonly #probe: (signal: AbortSignal) => Promise<MemberProbe>;
   readonly #dueAfter: (last: number) => number;
   readonly #onProbe: (probe: MemberProbe) => void;
@@ -27,11 +30,16 @@ export class ServerProber {
   #lastStart = -Infinity;
   /** When the last probe was due, if it ran early. */
   #hadEarly?: number;
-  #running = false;
+  /** Set while a probe waits for the limiter or runs. */
+  #ticket?: Ticket;
+  /** Whether the last probe, or the running one, took over a second. */
+  #isSlow = false;
   #cancel?: () => void;
 
   constructor(options: {
     clock: Clock;
+    limiter: ProbeLimiter;
+    isViewed: () => boolean;
     ask: (signal: AbortSignal) => Promise<MemberProbe>;
     /**
      * The next probe time, given the last one (`-Infinity` if none). Both are
@@ -48,7 +56,10 @@ export class ServerProber {
     onError: (error: Error) => void;
   }) {
     this.#clock = options.clock;
-    this.#probe = options.ask;
+    this.#limiter = options.limiter;
+    this.#isViewed = options.isViewed;
+    // A probe never ends synchronously, before its ticket is stored.
+    this.#probe = async signal => options.ask(signal);
     this.#dueAfter = options.dueAfter;
     this.#onProbe = options.onProbe;
     this.#onSilence = options.onSilence;
@@ -56,10 +67,12 @@ export class ServerProber {
   }
 
   /**
-   * Reschedules the next probe. Call it whenever `dueAfter` may have changed.
+   * Reschedules the next probe. Call it whenever `dueAfter` or `isViewed` may
+   * have changed.
    */
   plan(): void {
-    if (this.#running || this.#stop.signal.aborted) return;
+    this.#ticket?.move(this.#lane());
+    if (this.#ticket || this.#stop.signal.aborted) return;
     this.#cancel?.();
     const wait = Math.max(0, this.#due() - this.#clock.elapsed());
     this.#cancel = this.#clock.after(wait, () => this.#turn());
@@ -70,17 +83,18 @@ export class ServerProber {
    * closer in time.
    */
   probeEarly(): void {
-    if (this.#running || this.#stop.signal.aborted) return;
+    if (this.#ticket || this.#stop.signal.aborted) return;
     const now = this.#clock.elapsed();
     const due = this.#due();
     if (now - this.#lastStart < due - now) return;
     this.#cancel?.();
-    void this.#turn(due);
+    this.#turn(due);
   }
 
   stop(): void {
     this.#stop.abort();
     this.#cancel?.();
+    this.#ticket?.release();
   }
 
   #due(): number {
@@ -88,18 +102,36 @@ export class ServerProber {
     return due === this.#hadEarly ? this.#dueAfter(due) : due;
   }
 
-  async #turn(insteadOf?: number): Promise<void> {
+  #lane(): Lane {
+    const app = this.#isViewed() ? 'viewed' : 'unviewed';
+    return `${app} ${this.#isSlow ? 'slow' : 'responsive'}`;
+  }
+
+  #turn(insteadOf?: number): void {
     this.#hadEarly = insteadOf;
-    this.#running = true;
+    this.#ticket = this.#limiter.enter(this.#lane(), ticket => {
+      void this.#run(ticket);
+    });
+  }
+
+  async #run(ticket: Ticket): Promise<void> {
     this.#lastStart = this.#clock.elapsed();
-    this.#cancel = this.#clock.after(SILENT_MS, this.#onSilence);
+    let isSilent = false;
+    this.#cancel = this.#clock.after(SILENT_MS, () => {
+      isSilent = true;
+      this.#isSlow = true;
+      ticket.move(this.#lane());
+      this.#onSilence();
+    });
     try {
       const probe = await this.#probe(this.#stop.signal);
       if (!this.#stop.signal.aborted) this.#onProbe(probe);
     } catch (error) {
       this.#onError(error as Error);
     } finally {
-      this.#running = false;
+      this.#isSlow = isSilent;
+      this.#ticket = undefined;
+      ticket.release();
       this.plan();
     }
   }

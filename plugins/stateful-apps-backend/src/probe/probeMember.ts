@@ -6,11 +6,13 @@ import {
   parseConsulAnswer,
   parseWebPage,
   ProbeError,
+  ProbeErrorKind,
   WebProbe,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'crypto';
 import { Clock, isoTime } from '../lib/clock';
+import { impliedFacts } from './impliedFacts';
 import { ProbeTarget } from './probeTargets';
 import { requestOperations, toProbeError } from './requestOperations';
 
@@ -21,7 +23,11 @@ async function probeWeb(
   target: ProbeTarget,
   signal: AbortSignal,
 ): Promise<WebProbe> {
-  const about = { kind: 'web' as const, podUid: target.podUid };
+  const about = {
+    kind: 'web' as const,
+    podUid: target.podUid,
+    at: isoTime(clock),
+  };
   const { path = '/' } = target.endpoint;
   const operations = ['web-page'] as const;
   const [{ outcome }] = await requestOperations(
@@ -32,11 +38,11 @@ async function probeWeb(
   );
   if (outcome instanceof Error) {
     const errors = [toProbeError(outcome, target, `GET ${path}`)];
-    return { ...about, at: isoTime(clock), errors };
+    return { ...about, errors };
   }
   const sha256 = createHash('sha256').update(outcome.body).digest('hex');
   const facts = parseWebPage({ ...outcome, sha256, path });
-  return { ...about, at: isoTime(clock), ...facts };
+  return { ...about, ...facts };
 }
 
 /** Every server answers these locally, with or without a leader. */
@@ -47,6 +53,14 @@ const OPERATIONS: ConsulOperation[] = [
   'consul-agent-self',
   'consul-raft-configuration',
 ];
+
+/**
+ * Enough to find out whether a silent server is back: one operation that needs
+ * no token and one that does, because the two can take different routes.
+ */
+const PINGS: ConsulOperation[] = ['consul-status-leader', 'consul-agent-self'];
+
+const SILENCE: ProbeErrorKind[] = ['timeout', 'unreachable', 'refused'];
 
 const MEMBERS = 'consul-agent-members';
 
@@ -59,17 +73,21 @@ const SETTLING_MS = 60_000;
 /**
  * Queries one Consul server's own view in one request. The leader is also
  * queried for Autopilot's health.
+ *
+ * `previous` only predicts which operations will be redundant. Every fact comes
+ * from this probe's own responses.
  */
 async function probeConsul(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
   signal: AbortSignal,
+  previous: MemberProbe | undefined,
 ): Promise<ConsulProbe> {
   const probe: ConsulProbe = {
     kind: 'consul',
     podUid: target.podUid,
-    at: '',
+    at: isoTime(clock),
     errors: [],
   };
   const query = async (
@@ -100,7 +118,13 @@ async function probeConsul(
       if (error) probe.errors.push(error);
     }
   };
-  await query(OPERATIONS);
+  const skipped = deferredOperations(previous);
+  await query(OPERATIONS.filter(operation => !skipped.includes(operation)));
+  const implied = impliedFacts(probe);
+  for (const operation of skipped) Object.assign(probe, implied[operation]);
+  const missing = skipped.filter(operation => !implied[operation]);
+  // A silent server is reported at once, not after a second timeout.
+  if (missing.length > 0 && !isSilent(probe)) await query(missing);
   const tooLarge = errorOf(probe, MEMBERS);
   if (tooLarge?.kind === 'too-large') {
     probe.errors = probe.errors.filter(error => error !== tooLarge);
@@ -112,8 +136,34 @@ async function probeConsul(
   if (isSettling(probe, clock.now())) {
     await query(['consul-autopilot-configuration']);
   }
-  probe.at = isoTime(clock);
   return probe;
+}
+
+/** The operations that the previous probe suggests are not worth sending. */
+function deferredOperations(
+  previous: MemberProbe | undefined,
+): ConsulOperation[] {
+  if (previous?.kind !== 'consul') return [];
+  if (isSilent(previous)) {
+    return OPERATIONS.filter(operation => !PINGS.includes(operation));
+  }
+  const implied = previous.errors.length === 0 ? impliedFacts(previous) : {};
+  return OPERATIONS.filter(operation => implied[operation]);
+}
+
+/** Whether no request reached the server. */
+function isSilent({
+  leader,
+  peers,
+  members,
+  nodeId,
+  raftServers,
+  errors,
+}: ConsulProbe): boolean {
+  return (
+    (leader ?? peers ?? members ?? nodeId ?? raftServers) === undefined &&
+    errors.every(({ kind }) => SILENCE.includes(kind))
+  );
 }
 
 function errorOf(
@@ -151,16 +201,20 @@ function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
   );
 }
 
-/** Probes one server. Never rejects: failures are part of the probe. */
+/**
+ * Probes one server. Never rejects: failures are part of the probe. A probe has
+ * the time when it was sent, so a delayed response never looks newer than it is.
+ */
 export function probeMember(
   gateway: Gateway,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
   signal: AbortSignal,
+  previous?: MemberProbe,
 ): Promise<MemberProbe> {
   switch (target.kind) {
     case 'consul':
-      return probeConsul(gateway, clock, target, signal);
+      return probeConsul(gateway, clock, target, signal, previous);
     case 'web':
       return probeWeb(gateway, clock, target, signal);
     default:

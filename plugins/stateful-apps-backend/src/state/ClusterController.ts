@@ -10,6 +10,7 @@ import {
   PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
+  THRESHOLDS,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -34,6 +35,8 @@ import { unassessedView } from './unassessedView';
  * long a problem has lasted.
  */
 const UNHEALTHY_MS = 5_000;
+
+const PROBES_EXPIRED_MS = THRESHOLDS.probeAge + 1;
 
 /** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
@@ -271,6 +274,8 @@ export class ClusterController {
     const { state, reason } = record.view.verdict;
     this.#prober.setHealthy(ref, state === 'healthy');
     if (state !== 'healthy') app.schedule(UNHEALTHY_MS);
+    // If probes stall, the status must expire with the probes that it rests on.
+    else if (this.#prober.probes(ref).size > 0) app.schedule(PROBES_EXPIRED_MS);
     if (SETTLING.has(reason)) this.#prober.speedUp(ref);
   }
 
@@ -361,6 +366,8 @@ export class ClusterController {
     const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
     this.#prober.setTargets(ref, probeTargets(ref, set, pods));
     this.#usage.setNodes(ref, nodes);
+    // An app without an endpoint is never probed, so it needs no fingerprint.
+    if (!(set.app.candidate ?? set.app).endpoint) return;
     const fingerprint = [
       ...pods.map(podFingerprint),
       ...[...nodes].map(node => {

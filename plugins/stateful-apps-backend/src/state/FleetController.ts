@@ -15,7 +15,7 @@ import { MemberProber } from '../probe/MemberProber';
 import { probeMember } from '../probe/probeMember';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { TimelineRecorder, TimelineUpdate } from '../timeline/TimelineRecorder';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
 import { ClusterController } from './ClusterController';
@@ -76,10 +76,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#queue = new SlicedQueue(options.clock);
     this.#unsubscribe = [
       this.#fleet.subscribe(it => this.#onChange(it)),
-      // The view includes the ID of the newest timeline entry.
-      this.#timeline.subscribe(({ ref }) =>
-        this.#controllers.get(ref.cluster)?.requeue(ref),
-      ),
+      this.#timeline.subscribe(update => this.#onTimeline(update)),
       this.#backups?.subscribe(ref =>
         this.#controllers.get(ref.cluster)?.requeue(ref),
       ) ?? (() => {}),
@@ -171,6 +168,20 @@ export class FleetController implements ClusterDirectory, InputsSource {
     }
   }
 
+  /**
+   * The view includes the ID of the newest timeline entry. Only an action, such
+   * as a repair, can change more than that and needs a new assessment.
+   */
+  #onTimeline({ ref, entries }: TimelineUpdate): void {
+    const record = this.#apps.get(ref);
+    const timeline = this.#timeline.last(ref);
+    if (entries.some(({ lane }) => lane === 'action')) {
+      this.#controllers.get(ref.cluster)?.requeue(ref);
+    } else if (record && record.view.timeline !== timeline) {
+      this.#apps.put({ ...record.view, timeline }, record.statefulSet);
+    }
+  }
+
   #syncClusters(): void {
     const watched = this.#fleet.clusters();
     for (const [name, controller] of this.#controllers) {
@@ -203,8 +214,14 @@ export class FleetController implements ClusterDirectory, InputsSource {
         new MemberProber({
           clock,
           viewers,
-          ask: async (target, signal) => {
-            const probe = await probeMember(gateway, clock, target, signal);
+          ask: async (target, signal, previous) => {
+            const probe = await probeMember(
+              gateway,
+              clock,
+              target,
+              signal,
+              previous,
+            );
             if (!signal.aborted) this.#onProbe?.(cluster.name, probe);
             return probe;
           },

@@ -135,7 +135,7 @@ export interface ConsulConfigFacts {
 export interface ConsulProbe {
   kind: 'consul';
   podUid: string;
-  /** When the responses arrived, ISO 8601. */
+  /** When the first request was sent, ISO 8601. No fact is older. */
   at: string;
   /** `ip:port`, `''` when the server knows no leader. */
   leader?: string;

@@ -47,6 +47,7 @@ describe('parseConsulAnswer', () => {
       address: '10.244.3.10',
       build: '1.22.5',
       datacenter: 'dc1',
+      leader: '10.244.3.10:8300',
       raft: {
         servers: ['10.244.3.10', '10.244.2.9', '10.244.1.10'].map(host => ({
           nodeId: expect.stringMatching(/^[0-9a-f-]{36}$/),

@@ -7,6 +7,7 @@ import {
   asText,
 } from '../../lib/json';
 import { ConsulConfigFacts, ConsulProbe, RaftStatsFacts } from '../../model';
+import { parseLeader } from './parseRaft';
 import { parseBuild, parseGoDuration, redactJoinAddress } from './values';
 
 const ADDRESSES = 64;
@@ -173,7 +174,7 @@ function isFederated(
 }
 
 /**
- * `agent/self`: the agent's identity, Raft statistics and configuration.
+ * `agent/self`: the agent's identity, leader, Raft statistics and configuration.
  *
  * @internal
  */
@@ -189,6 +190,7 @@ export function parseSelf(
       | 'datacenter'
       | 'isFederated'
       | 'isClient'
+      | 'leader'
       | 'raft'
       | 'config'
     >
@@ -212,6 +214,7 @@ export function parseSelf(
     ...(datacenter && { datacenter }),
     ...(isFederated(config, stats) && { isFederated: true as const }),
     ...(config?.Server === false && { isClient: true as const }),
+    ...parseLeader(asRecord(stats?.consul)?.leader_addr),
     ...(raft && { raft }),
     ...(running && { config: running }),
   };
