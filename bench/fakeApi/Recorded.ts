@@ -9,6 +9,7 @@ export interface RecordedObject {
     namespace?: string;
     uid: string;
     resourceVersion: string;
+    creationTimestamp: string;
     labels?: Record<string, string>;
     [field: string]: any;
   };

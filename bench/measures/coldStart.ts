@@ -84,12 +84,14 @@ export function heapWithOneApp(options: Options): Promise<number> {
   );
 }
 
-/** The lower bound of a cold start: seconds of `JSON.parse` for all watched lists. */
+/** The lower bound of a cold start: seconds of `JSON.parse` for the watched lists. */
 export async function parsingSeconds(rig: Rig): Promise<number> {
   const lists: string[] = [];
   for (const { group, version, name } of Object.values(RESOURCES)) {
     const root = group ? `/apis/${group}` : '/api';
-    const url = `${rig.apiServerUrl}${root}/${version}/${name}`;
+    // Normal events are only listed for apps with a problem.
+    const query = name === 'events' ? '?fieldSelector=type=Warning' : '';
+    const url = `${rig.apiServerUrl}${root}/${version}/${name}${query}`;
     lists.push(await fetchText(url, 'bench'));
   }
   const seconds = Array.from({ length: PARSE_RUNS }, () => {

@@ -24,7 +24,9 @@ export async function measureFailing(
       openViewer(backend.url, rig.tokens[app], {
         namespace: namespaceOf(app),
         onMessage: message => {
-          if (message.type === 'view') states[app] = message.view.verdict.state;
+          if (message.type !== 'view') return;
+          const { state, reason } = message.view.verdict;
+          states[app] = `${state} ${reason}`;
         },
       }),
     ),
@@ -37,8 +39,10 @@ export async function measureFailing(
       () => backend.coresDuring(() => sleep(seconds * 1000)),
     );
     const { probeRequests } = await rig.counts();
-    if (states.some(state => state === 'healthy' || state === 'no view')) {
-      throw new Error(`Not all apps are failing: ${states.join(', ')}.`);
+    const statuses = [...new Set(states)].join(', ');
+    console.log(`# statuses after the ${name}: ${statuses}`);
+    if (states.some(state => /^(healthy|no view)/.test(state))) {
+      throw new Error(`Not all apps are failing: ${statuses}.`);
     }
     const row = { id: 'B7', size: counted(length, 'failing Consul app') };
     return [

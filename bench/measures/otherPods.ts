@@ -15,6 +15,7 @@ interface Listing {
   seconds: number;
   wireMegabytes: number;
   jsonMegabytes: number;
+  serviceMegabytes: number;
 }
 
 /** Compares a cluster that has many pods of Deployments with one that has none. */
@@ -44,6 +45,13 @@ export async function measureOtherPods(options: Options): Promise<Result[]> {
       unit: 'MB',
       plugin: crowded.plugin.jsonMegabytes - alone.plugin.jsonMegabytes,
       goal: { atMost: LISTED_MB },
+    },
+    {
+      id: 'B14',
+      measure: 'of that, their Services',
+      size: `${apps}, ${others}`,
+      unit: 'MB',
+      plugin: crowded.plugin.serviceMegabytes - alone.plugin.serviceMegabytes,
     },
   ];
 }
@@ -75,5 +83,6 @@ function listingOf(seconds: number, traffic: TrafficCounts): Listing {
     seconds,
     wireMegabytes: (traffic.bytes - traffic.probeBytes) / 1e6,
     jsonMegabytes: json / 1e6,
+    serviceMegabytes: traffic.listedBytes.services / 1e6,
   };
 }
