@@ -14,6 +14,7 @@ import { Options } from './options';
 import { PlannedStage } from './plan/PlannedStage';
 import { planStages } from './plan/planStages';
 import { playStages } from './plan/playStages';
+import { KUBELET_RESTARTED, LONG_GRACE } from './repair/outlivedPod';
 import { REFUSED } from './repair/quorumRepairRefused';
 import { rebuildSettings } from './repair/rebuildCases';
 import { IN_BROWSER } from './repair/repairedInBrowser';
@@ -90,9 +91,15 @@ export async function testCluster(
         ...backedUp,
         ...rebuilt.repaired,
         created,
-        ...[...apps, REPAIRED, REFUSED, RETURNING, IN_BROWSER].map(
-          app => `${prefix}-${app.namespace}`,
-        ),
+        ...[
+          ...apps,
+          REPAIRED,
+          REFUSED,
+          RETURNING,
+          IN_BROWSER,
+          LONG_GRACE,
+          KUBELET_RESTARTED,
+        ].map(app => `${prefix}-${app.namespace}`),
       ],
       guarded: [creations.smoke.consulSecured.ref, foreignConsul(prefix)],
       restored: [creations.backedUp.ref, ...rebuilt.guarded],

@@ -6,6 +6,7 @@ import { withOwnBackend } from '../create/directCreation';
 import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
 import { approvalsRefused } from '../repair/approvalsRefused';
+import { kubeletRestarted, longGracePeriod } from '../repair/outlivedPod';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
 import { rebuildCases } from '../repair/rebuildCases';
 import { repairedInBrowser } from '../repair/repairedInBrowser';
@@ -22,6 +23,7 @@ import { diskUse } from '../stages/diskUse';
 import { fleetListed } from '../stages/fleetListed';
 import { forbiddenKinds } from '../stages/forbiddenKinds';
 import { foreignManifests } from '../stages/foreignManifests';
+import { labelsLost } from '../stages/labelsLost';
 import { logsRead } from '../stages/logsRead';
 import { lossUnwatched } from '../stages/lossUnwatched';
 import { nodeStopped } from '../stages/nodeStopped';
@@ -75,6 +77,7 @@ const FIRST: readonly PlannedStage[] = [
   { name: 'fleet', when: 'alone', apps: [], steps: [fleetListed] },
   { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
   { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
+  { name: 'labels-lost', when: 'alone', apps: [web], steps: [labelsLost] },
   // Late, as it takes a minute until the use of a new volume is known.
   { name: 'disk-use', when: 'alone', apps: EVERY_APP, steps: [allDiskUse] },
   {
@@ -90,6 +93,15 @@ const SERVER_CAME_BACK: PlannedStage = {
   when: 'alone',
   apps: [],
   steps: [serverCameBack],
+};
+
+const LONG_GRACE_PERIOD = together('long-grace-period', [longGracePeriod]);
+
+const KUBELET_RESTARTED: PlannedStage = {
+  name: 'kubelet-restarted',
+  when: 'alone',
+  apps: [],
+  steps: [kubeletRestarted],
 };
 
 /** Runs alone, because it measures how long a restore takes. */
@@ -182,6 +194,7 @@ const FULL: readonly PlannedStage[] = [
   together('create', [run => createApps(run, 'full'), removeCreated]),
   together('repair-in-place', [repairedInPlace]),
   REBUILDS,
+  LONG_GRACE_PERIOD,
   together('conditions', [conditionsTold]),
   together('foreign-manifests', [foreignManifests]),
   together('repair-refused', [quorumRepairRefused]),
@@ -206,6 +219,7 @@ const FULL: readonly PlannedStage[] = [
     run => nodeStopped(run, EVERY_APP, 'power cut'),
   ]),
   SERVER_CAME_BACK,
+  KUBELET_RESTARTED,
   alone('api-server', [apiServerLost]),
   {
     name: 'backend-asleep',
@@ -238,9 +252,13 @@ export function planStages(
   named: readonly string[] = [],
 ): PlannedStage[] {
   // Too long for every smoke run, but available without `--full`, which writes to the docs.
-  const onRequest = [BACKUPS, RESTRICTED, REBUILDS].filter(({ name }) =>
-    named.includes(name),
-  );
+  const onRequest = [
+    BACKUPS,
+    RESTRICTED,
+    REBUILDS,
+    LONG_GRACE_PERIOD,
+    KUBELET_RESTARTED,
+  ].filter(({ name }) => named.includes(name));
   return extent === 'full'
     ? [...FIRST, ...FULL, ...scenarios]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
