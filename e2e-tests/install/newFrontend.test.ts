@@ -63,7 +63,11 @@ test('create: the copied template creates a Consul cluster', async ({
 }) => {
   await open(page, '/create/templates/default/consul-cluster', 'Description');
   const form = new TemplateForm(page);
-  await form.nameApp('registry');
+  await form.field(/^Name/).fill('registry');
+  await form.field(/^Description/).fill('Made by a template');
+  // In a new Backstage the guest is in no group, so no owner is preselected.
+  await form.field(/^Owner/).fill('guests');
+  await page.getByRole('option', { name: /guests/ }).click();
   await form.next();
   await form.pick(/^Namespace/, 'lab');
   await form.field(/^No volume/).click();

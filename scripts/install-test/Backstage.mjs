@@ -132,4 +132,5 @@ export class Backstage {
   }
 }
 
-const withoutRequests = log => log.replace(/^.*incomingRequest.*\n/gm, '');
+const withoutRequests = log =>
+  log.replace(/^.*(incomingRequest|isAuditEvent).*\n/gm, '');
