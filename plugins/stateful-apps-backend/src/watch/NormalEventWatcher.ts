@@ -88,7 +88,7 @@ export class NormalEventWatcher {
       set,
       pods,
       claims: store.claimsNamedAfter(set),
-      events: pods.flatMap(({ uid }) => store.eventsOf(uid)),
+      events: [set, ...pods].flatMap(({ uid }) => store.eventsOf(uid)),
       now: clock.now(),
     });
   }

@@ -3,6 +3,7 @@ import {
   PodFacts,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 import { compareResourceVersions, objectKey } from './store/keys';
 import { ClusterStore, StoreEvent } from './types';
@@ -17,6 +18,9 @@ const POLL_MS = 5_000;
 const FIRST_RECHECK_MS = 15_000;
 const LAST_RECHECK_MS = 300_000;
 
+/** A failed lookup is retried after `POLL_MS`, then less and less often. */
+const LAST_RETRY_MS = 30_000;
+
 /** A lookup that takes longer than this makes the app's pods unknown. */
 const OVERDUE_MS = 5_000;
 
@@ -29,7 +33,10 @@ interface Lookup {
   /** A `Clock.elapsed` value. */
   dueAt: number;
   recheckMs: number;
+  failures: number;
   isRunning: boolean;
+  /** The last lookup found a pod. */
+  isPolled?: boolean;
   /** Since when the store may be wrong about this name. */
   doubtedAt?: number;
   /** The StatefulSet has just been read, so nothing is known about this name. */
@@ -164,6 +171,7 @@ export class PodLookups {
       name,
       dueAt: this.#options.clock.elapsed(),
       recheckMs: FIRST_RECHECK_MS,
+      failures: 0,
       isRunning: false,
       isFirst: earlier?.isFirst ?? doubt.isFirst,
       doubtedAt: earlier?.doubtedAt ?? doubt.doubtedAt,
@@ -205,8 +213,10 @@ export class PodLookups {
     for (const lookup of this.#lookups.values()) {
       if (!lookup.isRunning && lookup.dueAt > now) {
         next = Math.min(next, lookup.dueAt);
-      } else if (!lookup.isRunning) {
+      } else if (!lookup.isRunning && this.#running < CONCURRENCY) {
         this.#start(lookup);
+      } else if (lookup.isPolled) {
+        lookup.doubtedAt ??= now;
       }
       if (lookup.doubtedAt === undefined || lookup.problem) continue;
       const overdueAt = lookup.doubtedAt + OVERDUE_MS;
@@ -233,7 +243,7 @@ export class PodLookups {
       return;
     }
     if (stored) lookup.doubtedAt ??= clock.elapsed();
-    if (this.#running < CONCURRENCY) void this.#read(lookup);
+    void this.#read(lookup);
   }
 
   async #read(lookup: Lookup): Promise<void> {
@@ -249,6 +259,8 @@ export class PodLookups {
       const facts = await read(namespace, name);
       if (!isCurrent()) return;
       const stored = this.#stored(lookup);
+      lookup.failures = 0;
+      lookup.isPolled = facts !== undefined;
       if (facts) apply({ type: 'upsert', resource: 'pods', facts });
       else {
         if (stored)
@@ -258,7 +270,11 @@ export class PodLookups {
       }
       this.#settle(lookup);
     } catch (error) {
-      if (lookup.doubtedAt === undefined) waitMs = lookup.recheckMs;
+      const backoffMs = Math.min(POLL_MS * 2 ** lookup.failures, LAST_RETRY_MS);
+      const askedMs = error instanceof GatewayError ? error.retryAfterMs : 0;
+      lookup.failures += 1;
+      waitMs = Math.max(backoffMs, askedMs ?? 0);
+      if (lookup.doubtedAt === undefined) waitMs += lookup.recheckMs;
       else if (isCurrent()) this.#report(lookup, toError(error).message);
     } finally {
       this.#running -= 1;

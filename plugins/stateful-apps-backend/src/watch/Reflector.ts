@@ -17,6 +17,15 @@ import { describeFailure, WatchFailure } from './WatchFailure';
 /** Bookmarks come about every 60 s; without a line in this time the stream may be dead. */
 const STALL_MS = 90_000;
 
+/**
+ * Watches on events bypass the API server's cache and get no bookmarks. Silence
+ * is normal for them, up to the longest `timeoutSeconds`.
+ */
+const EVENTS_STALL_MS = 660_000;
+
+/** etcd keeps five minutes of history, so an older version cannot be resumed. */
+const RESUMABLE_MS = 240_000;
+
 /** API servers open a watch at once. One that takes longer after a stall confirms it. */
 const REOPEN_MS = 5_000;
 
@@ -62,6 +71,8 @@ export class Reflector {
   #state: ReflectorState;
   #mustList = true;
   #listedAt?: number;
+  /** When a list or an event last gave a resource version. */
+  #versionAt = 0;
   /** The last activity before a stall, until a new watch opens. */
   #stalledSince?: number;
   readonly #unreadable = new UnreadableObjects();
@@ -93,9 +104,11 @@ export class Reflector {
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { endsWhenForbidden, clock, counters } = this.#options;
+    const { endsWhenForbidden, clock, counters, resource } = this.#options;
     while (!signal.aborted) {
       try {
+        this.#mustList ||=
+          resource === 'events' && clock.now() - this.#versionAt > RESUMABLE_MS;
         if (this.#mustList) await this.#list(signal);
         await this.#watch(signal);
       } catch (error) {
@@ -146,6 +159,7 @@ export class Reflector {
     this.#version.reset(version);
     this.#mustList = false;
     this.#listedAt = clock.now();
+    this.#versionAt = clock.now();
   }
 
   #firstVersion(version: string): string {
@@ -164,7 +178,8 @@ export class Reflector {
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
-    const { clock, counters } = this.#options;
+    const { clock, counters, resource } = this.#options;
+    const stallMs = resource === 'events' ? EVENTS_STALL_MS : STALL_MS;
     const watch = new AbortController();
     const end = () => watch.abort();
     signal.addEventListener('abort', end);
@@ -178,7 +193,7 @@ export class Reflector {
     const recordActivity = () => {
       lastActivityAt = clock.now();
       cancelStall();
-      cancelStall = clock.after(STALL_MS, () => {
+      cancelStall = clock.after(stallMs, () => {
         hasStalled = true;
         end();
       });
@@ -198,6 +213,7 @@ export class Reflector {
         recordActivity();
         this.#options.onResponse();
         lines += 1;
+        if (event.type !== 'ERROR') this.#versionAt = clock.now();
         if (this.#take(event) === 'lost' && !cancelRelist) {
           const wait = (this.#listedAt ?? 0) + RELIST_MS - clock.now();
           cancelRelist = clock.after(Math.max(0, wait), () => {

@@ -82,6 +82,28 @@ describe('a cluster with other workloads', () => {
     expect(rig.api.count('list', 'events')).toBe(1);
   });
 
+  it('relists quiet events only when their watch cannot be resumed', async () => {
+    await rig.watchLive();
+    await rig.becomes('events', 'live');
+    const reopen = async (afterMs: number) => {
+      const before = rig.api.count('watch', 'events');
+      await rig.clock.advance(afterMs);
+      rig.api.endWatches('events');
+      await eventually(
+        () =>
+          rig.api.count('watch', 'events') > before &&
+          rig.api.openWatches('events') === 1,
+        'a new watch',
+      );
+    };
+
+    await reopen(200_000);
+    expect(rig.api.count('list', 'events')).toBe(1);
+    await reopen(100_000);
+    expect(rig.api.count('list', 'events')).toBe(2);
+    expect(rig.freshness('events').state).toBe('live');
+  });
+
   it('is read only in the configured namespaces', async () => {
     putApp();
     putApp('db', 'elsewhere');
@@ -153,6 +175,19 @@ describe('a pod that leaves the watch', () => {
     rig.api.fault = undefined;
     await until(() => shownPods().state === 'live', 'the retry', 1_000);
     expect(rig.podUids()).toEqual(['web-0-uid', 'web-2-uid']);
+  });
+
+  it('is looked up no sooner than Retry-After allows', async () => {
+    const headers = { 'Retry-After': '20' };
+    rig.api.fault = ({ name }) => (name ? { status: 429, headers } : undefined);
+    rig.api.remove('pods', pod('web', 1));
+    await eventually(() => shownPods().state === 'partial', 'the failure');
+    await rig.clock.advance(19_000);
+    rig.api.fault = undefined;
+    rig.api.remove('pods', pod('web', 2));
+
+    await rig.hasPods('web-0-uid', 'web-1-uid');
+    expect(lookups()).toEqual(['web-1', 'web-2']);
   });
 
   it('needs no answer once another pod has its name', async () => {

@@ -8,7 +8,9 @@ const needs = (inputs: AppInputs, laterMs = 0) =>
     set: inputs.statefulSet,
     pods: inputs.pods,
     claims: inputs.claims,
-    events: inputs.events.filter(({ involved }) => involved.kind === 'Pod'),
+    events: inputs.events.filter(
+      ({ involved }) => involved.kind !== 'PersistentVolumeClaim',
+    ),
     now: Date.parse(inputs.now) + laterMs,
   });
 
@@ -30,6 +32,12 @@ describe('needsNormalEvents', () => {
       expect(needs(loadFixture(name), HOUR)).toBe(true);
     },
   );
+
+  it('is true as long as the StatefulSet has a FailedCreate event', () => {
+    const { events } = loadFixture('pod-not-created');
+    const recovered = { ...loadFixture('web-two-identities'), events };
+    expect(needs(recovered, HOUR)).toBe(true);
+  });
 
   it('is true for 15 minutes after a container exited or a pod had a warning', () => {
     const restarted = { ...loadFixture('web-two-identities'), events: [] };

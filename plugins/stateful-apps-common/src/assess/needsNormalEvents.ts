@@ -8,7 +8,7 @@ const RECENT_MS = 15 * 60_000;
  * only to explain a missing or unready pod, an unbound PVC or a killed
  * container.
  *
- * @param app - `events` are those of the pods; `now` is in milliseconds.
+ * @param app - `events` are those of the StatefulSet and its pods; `now` is in milliseconds.
  * @internal
  */
 export function needsNormalEvents(app: {
@@ -28,6 +28,11 @@ export function needsNormalEvents(app: {
     pods.length < set.replicas ||
     pods.some(isTroubled) ||
     claims.some(({ phase }) => phase !== 'Bound') ||
-    events.some(it => it.type === 'Warning' && isRecent(it.lastTimestamp))
+    // Only a later `SuccessfulCreate` shows that a `FailedCreate` is over.
+    events.some(
+      ({ type, reason, lastTimestamp }) =>
+        reason === 'FailedCreate' ||
+        (type === 'Warning' && isRecent(lastTimestamp)),
+    )
   );
 }
