@@ -34,6 +34,23 @@ describe('readCreateSettings', () => {
     expect(settings.off).toMatch(/statefulApps\.create\.clusters/);
   });
 
+  it('is limited to the watched clusters and namespaces', () => {
+    const create = {
+      enabled: true,
+      clusters: [{ name: 'one', namespaces: ['team-*', 'lab'] }, clusters[1]],
+    };
+    const watch = { clusters: [{ name: 'one', namespaces: 'team-a, shop' }] };
+    const settings = readCreateSettings(
+      new ConfigReader({
+        permission: { enabled: true },
+        statefulApps: { create, watch },
+      }),
+    );
+    expect([...settings.clusters]).toEqual([
+      ['one', { namespaces: ['team-a'], createNamespaces: false }],
+    ]);
+  });
+
   it("reads each cluster's namespaces, and creates none by default", () => {
     const settings = read({ enabled: true, clusters }, { enabled: true });
     expect(settings.off).toBeUndefined();

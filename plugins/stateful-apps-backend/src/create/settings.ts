@@ -1,9 +1,11 @@
 import { Config } from '@backstage/config';
 import {
+  matchesNamespace,
   parseNamespaceList,
   splitList,
 } from '@stateful-apps/backstage-plugin-common';
 import { withConfigProblems } from '../lib/config';
+import { readWatchScope } from '../watch/watchScope';
 
 /** Where apps may be created in one cluster. */
 interface CreateClusterSettings {
@@ -29,7 +31,8 @@ const PATH = 'statefulApps.create';
 
 /**
  * Reads `statefulApps.create`. Creation also requires the permission framework,
- * because without it every user is allowed everything.
+ * because without it every user is allowed everything. It is limited to what is
+ * watched, because any other app would never be shown or backed up.
  */
 export function readCreateSettings(config: Config): CreateSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
@@ -47,10 +50,16 @@ export function readCreateSettings(config: Config): CreateSettings {
     );
   }
   const clusters = new Map<string, CreateClusterSettings>();
+  const scope = readWatchScope(config);
   for (const cluster of config.getOptionalConfigArray(`${PATH}.clusters`) ??
     []) {
-    clusters.set(cluster.getString('name').trim(), {
-      namespaces: parseNamespaceList(cluster.get('namespaces')),
+    const name = cluster.getString('name').trim();
+    if (scope && !scope.has(name)) continue;
+    const entries = parseNamespaceList(cluster.get('namespaces'));
+    clusters.set(name, {
+      namespaces:
+        scope?.get(name)?.filter(it => matchesNamespace(entries, it)) ??
+        entries,
       createNamespaces: cluster.getOptionalBoolean('createNamespaces') ?? false,
       ...(cluster.getOptionalBoolean('useAppSecrets') && {
         useAppSecrets: true,
