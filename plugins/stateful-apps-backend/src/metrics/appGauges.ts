@@ -50,11 +50,13 @@ export function appGauges(sources: AppSources): Gauge[] {
       unit: '{server}',
       read() {
         const stateOf = currentStates(sources);
-        return perConsulApp(({ view }) =>
-          stateOf(view) === 'unknown'
-            ? NO_VALUE
-            : view.quorum?.canLose ?? NO_VALUE,
-        );
+        return perConsulApp(({ view }) => {
+          const { canLose, leader } = view.quorum ?? {};
+          const state = stateOf(view);
+          if (state === 'unknown' || canLose === undefined) return NO_VALUE;
+          // Without a leader, writes have stopped however many voters are alive.
+          return state === 'healthy' || leader !== undefined ? canLose : 0;
+        });
       },
     },
     {

@@ -1,0 +1,27 @@
+import { makeView } from '../__testUtils__/makeView';
+import { appGauges } from './appGauges';
+
+const NOW = '2026-11-22T10:00:00.000Z';
+
+function toleranceOf(state, leader?: string) {
+  const quorum = { leader, canLose: 1, sentence: '' };
+  const view = makeView({ kind: 'consul', state, quorum });
+  const watcher = {
+    freshness: () => [{ resource: 'pods', state: 'live', since: NOW }],
+    answeredAt: () => NOW,
+  };
+  const gauges = appGauges({
+    fleet: { clusters: () => new Map([[view.ref.cluster, { watcher }]]) },
+    store: { records: () => [{ view }] },
+    clock: { now: () => Date.parse(NOW) },
+  } as any);
+  const [[value]] = gauges.find(it => it.name.endsWith('tolerance'))!.read();
+  return value;
+}
+
+describe('the failure tolerance', () => {
+  it('is 0 without a leader, even if all voters are alive', () => {
+    expect(toleranceOf('needs-person', 'consul-0')).toBe(1);
+    expect(toleranceOf('needs-person')).toBe(0);
+  });
+});
