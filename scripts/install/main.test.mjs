@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -217,13 +217,17 @@ for (const [name, files, step, notLoaded] of [
   });
 }
 
+/** Stands in for `run.js pack`. */
+const packInto = packed =>
+  `require('fs').cpSync(${JSON.stringify(
+    packed.path,
+  )}, 'dist-packages', { recursive: true });`;
+
 test('installs a ref of a git+file URL, and removes the clone', t => {
   const { home, repo, packed, install } = setUp(t);
   const origin = folderAt(join(home, 'origin'), {
     'scripts/install.mjs': '',
-    'scripts/run.js': `require('fs').cpSync(${JSON.stringify(
-      packed.path,
-    )}, 'dist-packages', { recursive: true });`,
+    'scripts/run.js': packInto(packed),
   });
   const git = command =>
     execFileSync(
@@ -256,6 +260,19 @@ test('installs a ref of a git+file URL, and removes the clone', t => {
   assert.equal(from(` ${url}#release/1\n`, '-y').status, 0);
   assert.match(repo.read(BACKEND_INDEX), /@stateful-apps/);
   assert.deepEqual(readdirSync(env.TMPDIR), []);
+});
+
+test('run from a checkout, it packs first and stops if that fails', t => {
+  const { home, repo, packed, install } = setUp(t);
+  const from = join(home, 'checkout', 'scripts');
+  cpSync(packed.path, from, { recursive: true });
+  const scripts = folderAt(from, { 'run.js': 'process.exit(1);' });
+  assert.match(install(['-y'], { from }).stderr, /could not be built/);
+  assert.equal(repo.read(BACKEND_INDEX), INDEX);
+
+  scripts.write('run.js', packInto(packed));
+  assert.equal(install(['-y'], { from }).status, 0);
+  assert.match(repo.read(BACKEND_INDEX), /@stateful-apps/);
 });
 
 test('translates the forms of Git URLs', () => {
