@@ -78,6 +78,24 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
     expect(onQuery.mock.calls.length).toBeLessThan(10);
   });
 
+  it('saves many apps at once, and each change only once', async () => {
+    const { store } = await create();
+    const refs = Array.from({ length: 120 }, (_, n) => ({
+      ...REF,
+      name: `app-${Math.floor(n / 2)}`,
+    }));
+    const results = await Promise.all(
+      refs.map(ref => store.keep(ref, seen(change(ref.name, 0)))),
+    );
+    expect(results.flatMap(({ news }) => news)).toHaveLength(60);
+    for (const [n, ref] of refs.entries()) {
+      expect(await store.load(ref)).toEqual({
+        marks: seen(change(ref.name, 0)).marks,
+        last: results[n].last,
+      });
+    }
+  });
+
   it("persists each app's timeline across a restart", async () => {
     const { store, open } = await create();
     await store.keep(REF, seen(change('failed', 1)));

@@ -77,6 +77,12 @@ describe('TimelineRecorder', () => {
     expect(await kept()).toContain('PodReplaced');
   });
 
+  it('saves an observation that arrives before the timeline is loaded', async () => {
+    replica().observe({ ...BEFORE(), incarnations: {} });
+    await eventually(async () => (await kept()).length > 0, 'it is saved');
+    expect(await kept()).toEqual([assessApp(BEFORE(), 1).verdict.reason]);
+  });
+
   it('publishes each change from one of two backend replicas, and both see it', async () => {
     const both = [replica(), replica()];
     for (const each of both) await each.loaded();

@@ -24,7 +24,7 @@ describe('a group of writes', () => {
 
   it("uses few commits, and returns each write's result", async () => {
     const { write, notes, commits } = await prepare();
-    const texts = Array.from({ length: 90 }, (_, n) => String(n + 10));
+    const texts = Array.from({ length: 300 }, (_, n) => String(n + 100));
     expect(await Promise.all(texts.map(write))).toEqual(texts);
     expect(await notes()).toEqual(texts);
     expect(commits()).toBe(3);
@@ -32,7 +32,7 @@ describe('a group of writes', () => {
 
   it('yields to the event loop between commits', async () => {
     const { write, commits } = await prepare();
-    const writes = Array.from({ length: 90 }, (_, n) => write(String(n)));
+    const writes = Array.from({ length: 300 }, (_, n) => write(String(n)));
     await writes[0];
     await new Promise(resolve => setImmediate(resolve));
     expect(commits()).toBeLessThan(3);

@@ -1,9 +1,15 @@
 import { Knex } from 'knex';
-import { setImmediate } from 'node:timers/promises';
+import { setTimeout } from 'node:timers/promises';
 import { isSqlite } from './openDatabase';
 
-/** Limits a group, so that other writers do not wait long. */
-const MAX_GROUP_SIZE = 30;
+/**
+ * Limits a group, so that other writers do not wait long. One row per item
+ * still fits into one statement.
+ */
+const MAX_GROUP_SIZE = 100;
+
+/** Longer than the pause between two slices of assessments. */
+const PAUSE_MS = 2;
 
 /** Writes several items, and returns one result per item, in order. */
 type WriteAll<Item, Result> = (
@@ -49,9 +55,7 @@ export class CommitGroup<Item, Result> {
   async #writeWaiting(): Promise<void> {
     this.#isWriting = true;
     while (this.#waiting.length > 0) {
-      // SQLite is synchronous. Without yielding, requests would wait for all
-      // groups.
-      await setImmediate();
+      await this.#collect();
       const group = this.#waiting.splice(0, MAX_GROUP_SIZE);
       try {
         const results = await this.#commit(group.map(({ item }) => item));
@@ -63,6 +67,21 @@ export class CommitGroup<Item, Result> {
       }
     }
     this.#isWriting = false;
+  }
+
+  /**
+   * Waits until the group is full or writes stop arriving. It always yields,
+   * because SQLite is synchronous and requests would wait for all groups.
+   */
+  async #collect(): Promise<void> {
+    let size: number;
+    do {
+      size = this.#waiting.length;
+      await setTimeout(PAUSE_MS);
+    } while (
+      this.#waiting.length > size &&
+      this.#waiting.length < MAX_GROUP_SIZE
+    );
   }
 
   async #writeAlone(item: Item): Promise<Result> {
