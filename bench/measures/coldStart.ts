@@ -139,7 +139,8 @@ export function addedHeapRow(
     size: counted(apps, 'StatefulSet'),
     unit: 'MB',
     plugin: megabytes / (apps / 1000),
-    goal: { atMost: HEAP_MB_PER_THOUSAND },
+    // With few apps, compiled code outweighs the apps' own memory.
+    goal: apps >= 1000 ? { atMost: HEAP_MB_PER_THOUSAND } : undefined,
   };
 }
 
