@@ -99,6 +99,8 @@ export function assessAccess(
       !username &&
         !isBorrowed &&
         `The commands assume the ServiceAccount backstage:stateful-apps-${credential}.`,
+      commands.some(command => command.includes('docs/rbac/')) &&
+        'In your Backstage repository, replace docs/rbac with dist-packages/rbac.',
       missing.some(it => it.grant === 'read' && it.namespace) &&
         'If the ClusterRole does not exist, see "Limit reading to some namespaces" in docs/rbac.md.',
       missing.some(it => it.grant === 'create-namespaces') &&
