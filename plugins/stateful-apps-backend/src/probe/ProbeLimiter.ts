@@ -31,11 +31,15 @@ export class ProbeLimiter {
   enter(lane: Lane, start: (ticket: Ticket) => void): Ticket {
     let queue: Queue | undefined;
     let isRunning = false;
-    const admit = () => {
+    const ticket: Ticket = {
+      move: to => queue && moveTo(this.#queueOf(to)),
+      release: () => moveTo(undefined),
+    };
+    function admit() {
       isRunning = true;
       start(ticket);
-    };
-    const moveTo = (next: Queue | undefined) => {
+    }
+    function moveTo(next: Queue | undefined) {
       const last = queue;
       if (next === last) return;
       queue = next;
@@ -48,11 +52,7 @@ export class ProbeLimiter {
       }
       if (last) admitWaiting(last);
       if (next) admitWaiting(next);
-    };
-    const ticket: Ticket = {
-      move: to => queue && moveTo(this.#queueOf(to)),
-      release: () => moveTo(undefined),
-    };
+    }
     moveTo(this.#queueOf(lane));
     return ticket;
   }
