@@ -12,6 +12,9 @@ const INTERVAL_MS = 15_000;
 /** A working API server responds well within this time. */
 const TIMEOUT_MS = 5_000;
 
+/** It has no StatefulSets, so the response is small and the server scans nothing. */
+const EMPTY_NAMESPACE = 'kube-node-lease';
+
 /**
  * Sends a minimal request to an API server that has been silent for a while. A
  * hung server leaves its watches open, and a quiet watch looks like a dead one
@@ -72,6 +75,7 @@ export class ApiServerHealthCheck {
     const cancel = this.#clock.after(TIMEOUT_MS, end);
     try {
       await this.#gateway.list(this.#cluster, 'statefulsets', {
+        namespace: EMPTY_NAMESPACE,
         limit: 1,
         signal: limit.signal,
       });
