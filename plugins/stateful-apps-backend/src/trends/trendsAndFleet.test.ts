@@ -48,7 +48,13 @@ beforeAll(async () => {
     }),
   });
   for (const name of ['web', 'api', 'consul']) {
-    await plugin.ready(`/apps/one/course/${name}`);
+    const path = `/apps/one/course/${name}`;
+    await plugin.ready(path);
+    // A status that changes between two pages would move its row.
+    await eventually(async () => {
+      const { notLive = [], timeline } = (await get(APP, path)).body;
+      return notLive.length === 0 && timeline > 0;
+    }, `the first known status of ${name}`);
   }
 });
 
