@@ -3,6 +3,7 @@ import {
   MemberProbe,
   PodFacts,
   stringifyAppRef,
+  THRESHOLDS,
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../lib/clock';
@@ -80,6 +81,15 @@ export class MemberProber {
 
   probes(ref: AppRef): ReadonlyMap<string, MemberProbe> {
     return this.#apps.get(stringifyAppRef(ref))?.probes ?? new Map();
+  }
+
+  /** The time until the next of the app's probes is too old to count; `Infinity` if none counts. */
+  nextExpiryMs(ref: AppRef): number {
+    const now = this.#clock.now();
+    const left = [...this.probes(ref).values()].map(
+      ({ at }) => Date.parse(at) + THRESHOLDS.probeAge + 1 - now,
+    );
+    return Math.min(...left.filter(ms => ms > 0));
   }
 
   /**

@@ -2,8 +2,9 @@
 export const LANE_LIMIT = 32;
 
 /**
- * Each lane has its own limit, so slow servers never hold up responsive ones,
- * and unviewed apps never hold up an app that is viewed or under repair.
+ * Each lane has its own limit. A server that starts to hang holds a responsive
+ * slot for one second only, and unviewed apps never hold up an app that is
+ * viewed or under repair.
  */
 export type Lane = `${'viewed' | 'unviewed'} ${'responsive' | 'slow'}`;
 

@@ -48,10 +48,11 @@ export class AssessmentScheduler {
   }
 
   /**
-   * Queues a low-priority assessment, for changes that affect all apps at once.
+   * Queues a low-priority assessment within `delayMs`, for changes that affect
+   * all apps at once.
    */
-  scheduleWithOthers(): void {
-    this.#schedule(0);
+  scheduleWithOthers(delayMs = 0): void {
+    if (delayMs < Infinity) this.#schedule(delayMs);
   }
 
   #schedule(delayMs: number): void {

@@ -10,7 +10,6 @@ import {
   PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
-  THRESHOLDS,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -35,8 +34,6 @@ import { unassessedView } from './unassessedView';
  * long a problem has lasted.
  */
 const UNHEALTHY_MS = 5_000;
-
-const PROBES_EXPIRED_MS = THRESHOLDS.probeAge + 1;
 
 /** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
@@ -275,7 +272,7 @@ export class ClusterController {
     this.#prober.setHealthy(ref, state === 'healthy');
     if (state !== 'healthy') app.schedule(UNHEALTHY_MS);
     // If probes stall, the status must expire with the probes that it rests on.
-    else if (this.#prober.probes(ref).size > 0) app.schedule(PROBES_EXPIRED_MS);
+    else app.scheduleWithOthers(this.#prober.nextExpiryMs(ref));
     if (SETTLING.has(reason)) this.#prober.speedUp(ref);
   }
 

@@ -16,7 +16,13 @@ describe('an app whose probes stall', () => {
       jest
         .spyOn(PracticeGateway.prototype, 'askMember')
         .mockReturnValue(new Promise(() => {}));
-      await stage.pass(THRESHOLDS.probeAge + 1_000);
+      await stage.pass(30_000);
+      // A reassessment in between must not postpone the expiry.
+      const { name } = (await stage.view())!.ref;
+      stage.world.store.update('statefulsets', 'course', name, set => {
+        set.metadata.labels = { ...set.metadata.labels, touched: 'yes' };
+      });
+      await stage.pass(THRESHOLDS.probeAge - 29_000);
       expect(await state()).toBe('unknown');
     } finally {
       await stage.stop();
