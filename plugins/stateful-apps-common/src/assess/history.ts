@@ -179,6 +179,25 @@ function withoutAgent({
   return incarnation;
 }
 
+/** A pod that the StatefulSet has orphaned can still be deleted with a long grace period. */
+function withOrphansGrace(
+  incarnations: IdentityIncarnations,
+  { pods, namesakes = [] }: AppInputs,
+): IdentityIncarnations {
+  let result = incarnations;
+  for (const pod of [...pods, ...namesakes]) {
+    const { ordinal = -1, deletionGracePeriodSeconds: seconds = 0 } = pod;
+    const last = incarnations[ordinal];
+    if (last?.podUid === pod.uid && seconds > (last.gracePeriodSeconds ?? 0)) {
+      result = {
+        ...result,
+        [ordinal]: { ...last, gracePeriodSeconds: seconds },
+      };
+    }
+  }
+  return result;
+}
+
 /**
  * Records when a pod was first seen to be gone, because its replacement may
  * take long.
@@ -243,5 +262,6 @@ export function nextHistory(
     );
     if (known) changes.push({ ...known, to: withoutAgent(to) });
   }
+  incarnations = withOrphansGrace(incarnations, inputs);
   return { incarnations: withEnds(incarnations, inputs), changes };
 }

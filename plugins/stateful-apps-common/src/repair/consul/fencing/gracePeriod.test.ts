@@ -63,6 +63,22 @@ describe('the grace period of a force-deleted pod', () => {
     });
   });
 
+  it('is remembered if the StatefulSet had orphaned the pod', () => {
+    const [pod, ...pods] = inputs.pods;
+    const { incarnations } = nextHistory({}, inputs);
+    const orphan = {
+      ...pod,
+      owner: undefined,
+      deletionGracePeriodSeconds: 600,
+    };
+    const next = nextHistory(incarnations, {
+      ...inputs,
+      pods,
+      namesakes: [orphan],
+    });
+    expect(next.incarnations[pod.ordinal!].gracePeriodSeconds).toBe(600);
+  });
+
   it("adds no wait if it is the template's", () => {
     expect(fenceAfter(10, [10, 0])).toMatchObject({ outcome: 'pass' });
   });
