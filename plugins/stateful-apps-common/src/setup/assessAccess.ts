@@ -99,8 +99,6 @@ export function assessAccess(
       !username &&
         !isBorrowed &&
         `The commands assume the ServiceAccount backstage:stateful-apps-${credential}.`,
-      commands.some(command => command.includes('docs/rbac/')) &&
-        'In your Backstage repository, replace docs/rbac with dist-packages/rbac.',
       missing.some(it => it.grant === 'read' && it.namespace) &&
         'If the ClusterRole does not exist, see "Limit reading to some namespaces" in docs/rbac.md.',
       missing.some(it => it.grant === 'create-namespaces') &&
@@ -213,7 +211,8 @@ function commandsFor(
   username: string | undefined,
 ): string[] {
   const { file, kind, role } = GRANTS[grant];
-  const path = `docs/rbac/${file}`;
+  // The installer copies docs/rbac to this folder of the user's repository.
+  const path = `dist-packages/rbac/${file}`;
   const documented = `system:serviceaccount:backstage:stateful-apps-${credential}`;
   const isDocumented = (username ?? documented) === documented;
   const bind = (name: string) =>

@@ -4,7 +4,13 @@ import { Finding, OUT_OF_TIME, sentence } from './findings';
 const PORT_FORWARD =
   'allow port-forwarding in this namespace; see "Allow port-forwarding" in docs/consul-access.md';
 
-/** Whether requests reach the pods of one namespace. One response proves the path. */
+const WORST_FIRST: ReadonlyArray<Finding['status']> = [
+  'failed',
+  'warning',
+  'not-tested',
+];
+
+/** Whether requests reach the pods of one namespace. Ports and certificates differ by app, so the worst app counts. */
 export function assessPath(requests: SetupPodRequest[]): Finding {
   if (requests.length === 0) {
     return {
@@ -12,6 +18,18 @@ export function assessPath(requests: SetupPodRequest[]): Finding {
       message: 'No pod of a Consul or web app is running in this namespace.',
     };
   }
+  const appOf = ({ pod }: SetupPodRequest): string => pod.replace(/-\d+$/, '');
+  const findings = [...new Set(requests.map(appOf))].map(app =>
+    assessApp(requests.filter(request => appOf(request) === app)),
+  );
+  const [worst = findings[0]] = WORST_FIRST.flatMap(status =>
+    findings.filter(finding => finding.status === status),
+  );
+  return worst;
+}
+
+/** One response proves the path to an app. */
+function assessApp(requests: SetupPodRequest[]): Finding {
   const answered = requests.filter(({ failure }) => !failure);
   if (answered.length > 0) {
     const { pod, port, tokenFailure } =

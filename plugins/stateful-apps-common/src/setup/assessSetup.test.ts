@@ -82,7 +82,7 @@ describe('assessSetup', () => {
       expect(check.status).toBe('failed');
       expect(check.message).toMatch(/cannot get pods\/exec.* namespaces a, b/);
       expect(check.commands).toEqual([
-        'kubectl apply -f docs/rbac/repair.yaml',
+        'kubectl apply -f dist-packages/rbac/repair.yaml',
         `kubectl -n a ${bind}`,
         `kubectl -n b ${bind}`,
       ]);
@@ -93,7 +93,7 @@ describe('assessSetup', () => {
       expect(
         assess({ credential, denied: ['read'] })['read-rbac'].commands,
       ).toEqual([
-        'kubectl apply -f docs/rbac/read.yaml',
+        'kubectl apply -f dist-packages/rbac/read.yaml',
         "kubectl create clusterrolebinding stateful-apps-read-o-neil-id --clusterrole=stateful-apps-read '--user=o'\\''neil; id'",
       ]);
     });
@@ -120,7 +120,7 @@ describe('assessSetup', () => {
       expect(result['probe-credential'].status).toBe('warning');
       expect(result['probe-rbac']).toMatchObject({
         status: 'failed',
-        commands: ['kubectl -n shop apply -f docs/rbac/probe.yaml'],
+        commands: ['kubectl -n shop apply -f dist-packages/rbac/probe.yaml'],
       });
     });
 
@@ -205,6 +205,18 @@ describe('assessSetup', () => {
     expect(assess(requests(refused, timeout))['path/shop']).toMatchObject({
       status: 'failed',
       fix: expect.stringContaining('port 8500'),
+    });
+  });
+
+  it("does not let one app's response hide another app's failure", () => {
+    const both = [
+      { pod: 'web-0', port: 80 },
+      { ...POD, failure: { reason: 'timeout', message: 'No answer.' } },
+    ];
+    const paths = [{ namespace: 'shop', requests: both }];
+    expect(assess({ cluster: { paths } })['path/shop']).toMatchObject({
+      status: 'failed',
+      message: expect.stringContaining('consul-0 on port 8500'),
     });
   });
 
