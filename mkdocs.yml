@@ -62,5 +62,6 @@ nav:
       - adr/0030-created-consul-clusters-are-accessed-with-their-own-secrets.md
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
+      - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
 plugins:
   - techdocs-core
