@@ -40,7 +40,6 @@ test('a template creates nginx with two replicas, each with its own page', async
   await expect(page.getByText('Did you mean `10Gi`?')).toBeVisible();
   await form.field('Size of each volume').fill('500Mi');
   await expectAccessible();
-  await picture('create-place');
   await form.next();
 
   await form.field('Inline HTML').click();
@@ -68,7 +67,6 @@ test('a template creates nginx with two replicas, each with its own page', async
   await expect(form.liveTab()).toHaveCount(0);
   await form.ended();
   await expect(form.logLine(/greetings-1\s+ready/)).toBeVisible();
-  await picture('create-done');
   await expectAccessible();
 
   await form.openTab();

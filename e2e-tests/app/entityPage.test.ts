@@ -5,13 +5,11 @@ test('the overview has a card with the status and a link to the tab', async ({
   open,
   page,
   expectAccessible,
-  picture,
 }) => {
   await open('/catalog/default/component/consul');
   const link = page.getByRole('link', { name: /Open the Stateful tab/ });
   await expect(link).toBeVisible();
   await expectAccessible();
-  await picture('card');
   await link.click();
   await expect(page).toHaveURL(/\/component\/consul\/stateful$/);
 });

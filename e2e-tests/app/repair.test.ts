@@ -45,7 +45,6 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       'Blocked by a precheck.',
     );
     await expectAccessible('[role=dialog]');
-    await picture('repair-not-yet');
   });
 
   let task = '';
@@ -54,7 +53,6 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     const form = new TemplateForm(page);
     await form.pick(/^App/, /^course\/consul on practice: Action required/);
     await expectAccessible();
-    await picture('repair-template-form');
     await form.next('Review');
     await form.start();
     await expect(form.logLine(/Waiting for a precheck/)).toBeVisible();
@@ -88,7 +86,6 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       /^[1-9]\d* of \d+ steps done$/,
       NOTICED,
     );
-    await picture('repair-runs');
   });
 
   await test.step('a later visitor finds the repair and sees it succeed', async () => {
@@ -113,7 +110,6 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     await expectAccessible();
     const report = repair.getByRole('heading', { name: /^Repair of / });
     await report.evaluate(heading => heading.scrollIntoView());
-    await picture('repair-report');
     const saved = page.waitForEvent('download');
     await repair
       .getByRole('button', { name: /^Download consul-0-data\.tar\.gz/ })
@@ -146,7 +142,6 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     const log = await events.text();
     expect(log).toContain('Waiting for a precheck');
     for (const form of [SECRET, btoa(SECRET)]) expect(log).not.toContain(form);
-    await picture('repair-template');
   });
 });
 

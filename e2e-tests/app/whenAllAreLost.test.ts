@@ -32,7 +32,6 @@ test('what happens if we lose a pod, two, three', async ({
     await expect(board.cell('Member', 1)).toContainText('not in Raft', NOTICED);
     await expect(board.root).toContainText('Healing');
     await expectAccessible();
-    await picture('lost-one');
     await expectHealthy(board, HEALED);
   });
 
@@ -70,6 +69,5 @@ test('what happens if we lose a pod, two, three', async ({
     await expect(board.reason('(AllLost|RecreatedEmpty)')).toBeVisible(NOTICED);
     await expect(board.cell('Member', 0)).toContainText('voter', NOTICED);
     await expectAccessible();
-    await picture('lost-three');
   });
 });
