@@ -76,7 +76,9 @@ export function addToBackend(text, packages) {
   return lines.join(lineEnding(text));
 }
 
-const YARN_INSTALL = /\byarn\s+(install|workspaces\s+focus)\b/;
+// Without a command, Yarn installs.
+const YARN_INSTALL =
+  /\syarn(\s+(install|workspaces\s+focus)\b|(\s+--(?!version)[\w-]+)*\s*($|&&|;))/;
 
 /** Each instruction of a Dockerfile, with its first line and its build stage. */
 function readInstructions(lines) {
@@ -97,7 +99,9 @@ function readInstructions(lines) {
 function copyBefore(text, folder, select) {
   const lines = text.split(/\r?\n/);
   const instructions = readInstructions(lines);
-  const copied = new RegExp(`\\s(\\./?|\\S*\\b${folder}/?)\\s+\\S`);
+  const copied = new RegExp(
+    `\\s(\\./?|(\\./)?${folder}/?)\\s+\\S|--from=.*/${folder}/?\\s+\\S`,
+  );
   for (const { at, stage } of select(instructions).reverse()) {
     const copies = instructions
       .filter(other => other.stage === stage && other.at < at)
@@ -124,9 +128,17 @@ const installSteps = instructions =>
         ),
   );
 
+/** The last CMD or ENTRYPOINT of each stage, because any such stage can be the image. */
+function startCommands(instructions) {
+  const commands = instructions.filter(({ text }) =>
+    /^(CMD|ENTRYPOINT)\s/i.test(text),
+  );
+  return commands.filter(({ stage }, at) => commands[at + 1]?.stage !== stage);
+}
+
 /**
  * Copies the tarballs before Yarn installs in each stage, and the templates into
- * the final image. Returns `undefined` if the Dockerfile has no Yarn install.
+ * each image. Returns `undefined` if the Dockerfile has no Yarn install.
  */
 export function addToDockerfile(text) {
   const instructions = readInstructions(text.split(/\r?\n/));
@@ -134,7 +146,7 @@ export function addToDockerfile(text) {
   return copyBefore(
     copyBefore(text, 'dist-packages', installSteps),
     'templates',
-    all => all.filter(it => /^(CMD|ENTRYPOINT)\s/i.test(it.text)).slice(-1),
+    startCommands,
   );
 }
 

@@ -94,6 +94,26 @@ ${copy('templates', '--chown=node:node ')}CMD ["node", "packages/backend"]
   assert.equal(addToDockerfile(edited), edited);
 });
 
+test('a Dockerfile with a bare yarn, other templates and a debug stage is complete', () => {
+  const file = (copy = () => '') => `FROM node AS build
+RUN corepack enable yarn --version
+${copy('dist-packages')}RUN yarn --immutable && yarn tsc
+
+FROM node AS prod
+COPY --from=build /app/dist-packages ./dist-packages
+RUN yarn workspaces focus
+COPY examples/templates ./examples/templates
+${copy('templates')}CMD ["node"]
+
+FROM prod AS debug
+${copy('templates')}CMD ["node", "--inspect"]
+`;
+  assert.equal(
+    addToDockerfile(file()),
+    file(folder => `COPY ${folder} ./${folder}\n\n`),
+  );
+});
+
 test('the preview has only the lines that change', () => {
   assert.deepEqual(
     changedLines('{\n"a": "1",\n"b": "1"\n}', '{\n"a": "2",\n"b": "1",\nc\n}'),

@@ -37,7 +37,8 @@ export async function installFromCheckout(checkout, flags) {
 export async function installFromGit(text, flags) {
   const { url, ref } = parseGitUrl(text);
   const clone = mkdtempSync(join(tmpdir(), 'stateful-apps-'));
-  const git = (...args) => succeeds(['git', ...args]);
+  const git = (...args) =>
+    succeeds(['git', ...args], { stdio: ['inherit', 'inherit', 'pipe'] });
   try {
     if (!(await git('clone', '--quiet', '--', url, clone))) {
       throw new InstallError(

@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -134,6 +141,45 @@ test('an upgrade keeps edited and deleted templates, and the owner', t => {
   ]);
   assert.match(repo.read(NGINX), /^ {2}owner: sre$[^]*# newer\n$/m);
   assert.equal(existsSync(join(repo.path, deleted)), false);
+});
+
+test("an upgrade keeps an added file, and updates a skeleton's owner", t => {
+  const { repo, packed, install } = setUp(t);
+  const notes = 'templates/consul-cluster/NOTES.md';
+  const skeleton = 'templates/nginx-with-identities/skeleton/catalog-info.yaml';
+  install();
+  repo.write(notes, 'mine');
+  packed.write(notes, 'theirs');
+  packed.write(skeleton, repo.read(skeleton).replace('  owner: ', '$&new '));
+
+  assert.match(install().stdout, /consul-cluster was not upgraded/);
+  assert.equal(repo.read(notes), 'mine');
+  assert.match(repo.read(skeleton), /^ {2}owner: new /m);
+});
+
+test('adds no lines to a backend with feature discovery', t => {
+  const index = INDEX.replace(
+    'backend.start',
+    'backend.add(discoveryFeatureLoader);\n$&',
+  );
+  const { repo, install } = setUp(t, { [BACKEND_INDEX]: index });
+  assert.match(install().stdout, /uses feature discovery/);
+  assert.equal(repo.read(BACKEND_INDEX), index);
+  assert.match(repo.read('packages/backend/package.json'), /@stateful-apps/);
+});
+
+test("masks a token that Git's error repeats", t => {
+  const { home, install } = setUp(t);
+  const bin = folderAt(join(home, 'bin'), {
+    git: `#!/bin/sh\necho "fatal: could not read Password for '$4'" >&2\nexit 1\n`,
+  });
+  chmodSync(join(bin.path, 'git'), 0o755);
+  const env = { PATH: `${bin.path}:${process.env.PATH}` };
+  const { stderr } = install(['https://TOKEN@git.invalid/a.git', '-y'], {
+    env,
+  });
+  assert.match(stderr, /Password for 'https:\/\/\*\*\*@git\.invalid/);
+  assert.doesNotMatch(stderr, /TOKEN/);
 });
 
 test('upgrades a manual installation', t => {

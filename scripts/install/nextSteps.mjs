@@ -23,7 +23,8 @@ const RBAC = `Create the ServiceAccounts for reading, in each cluster:
   kubectl -n backstage create serviceaccount stateful-apps-probe
   kubectl -n <namespace> apply -f dist-packages/rbac/probe.yaml # in each app namespace
   export PROD_READ_TOKEN=$(kubectl -n backstage create token stateful-apps-read --duration=8760h)
-  export PROD_PROBE_TOKEN=$(kubectl -n backstage create token stateful-apps-probe --duration=8760h)`;
+  export PROD_PROBE_TOKEN=$(kubectl -n backstage create token stateful-apps-probe --duration=8760h)
+  export PROD_CA_DATA=$(kubectl config view --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')`;
 
 const CONFIG = `Add the cluster to app-config.yaml. If the Kubernetes plugin already has it, keep your "kubernetes" section and see "Use an existing ServiceAccount" in docs/rbac.md.
 
@@ -53,7 +54,7 @@ const OPTIONAL = `Optional: repairs, creation and backups are disabled. Each has
       - allow: [Template]`;
 
 const UPGRADE =
-  'Apply the manifests in dist-packages/rbac that you use again, and read the upgrade notes in docs/upgrade.md.';
+  'Read the upgrade notes in docs/upgrade.md. Then apply the manifests in dist-packages/rbac that you use again; probe.yaml requires -n <namespace>. Warning: read.yaml grants reading in all namespaces. If you limit reading to some, delete its two ClusterRoleBindings again.';
 
 /** What remains to do after the installer, as numbered steps. */
 export function nextSteps({ root, manualSteps }, { appConfig, isInstalled }) {

@@ -65,6 +65,16 @@ function findUnloaded(plan, { root, backend, workspaces }) {
   const code = withoutComments(source);
   const modules = workspaces.filter(({ role }) => role.startsWith('backend'));
   const moduleCode = withoutComments(readSources(root, modules));
+  // A plugin that is both discovered and added stops the backend from starting.
+  if (/\bdiscoveryFeatureLoader\b/.test(code)) {
+    plan.manualSteps.push(
+      `Your backend uses feature discovery, so no backend.add lines were added. Unless backend.packages is "all", include these packages there: ${[
+        KUBERNETES,
+        ...BACKEND,
+      ].join(', ')}.`,
+    );
+    return [];
+  }
   return [KUBERNETES, ...BACKEND].filter(name => {
     if (mentions(code, name)) return false;
     if (name === GATEWAY && /kubernetesRouterExtensionPoint/.test(moduleCode)) {

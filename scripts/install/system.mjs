@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -40,10 +41,16 @@ export function listFiles(folder) {
 
 /**
  * Runs a program in this terminal and returns whether it succeeded. A signal
- * stops only the program, so that the caller can still clean up.
+ * stops only the program, so that the caller can still clean up. If `stdio`
+ * pipes its errors, they are printed without the credentials of URLs.
  */
 export async function succeeds([command, ...args], options) {
   const child = spawn(command, args, { stdio: 'inherit', ...options });
+  if (child.stderr) {
+    createInterface(child.stderr).on('line', line =>
+      process.stderr.write(`${line.replace(/:\/\/[^/\s]*@/g, '://***@')}\n`),
+    );
+  }
   const forward = signal => child.kill(signal);
   SIGNALS.forEach(signal => process.on(signal, forward));
   try {

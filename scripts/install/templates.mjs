@@ -9,11 +9,14 @@ const RECORD = 'templates/.stateful-apps.json';
 /** `spec.owner`, which users are expected to set. An upgrade keeps it. */
 const OWNER = /^ {2}owner: .*/m;
 
+const ownerIn = (file, text) =>
+  file === 'template.yaml' ? OWNER.exec(text ?? '')?.[0] : undefined;
+
 function checksum(folder, files) {
   const hash = createHash('sha256');
   for (const file of files) {
     const text = readText(join(folder, file))?.replaceAll('\r\n', '\n') ?? '';
-    hash.update(`${file}\0${text.replace(OWNER, '')}\0`);
+    hash.update(`${file}\0${text.replace(ownerIn(file, text) ?? '', '')}\0`);
   }
   return hash.digest('hex');
 }
@@ -34,11 +37,15 @@ export function planTemplates(plan, source) {
     const installed = before[name];
     const matches = it =>
       it && checksum(to, it.files.split(' ')) === it.checksum;
+    // The user may have added a file whose name the new version also has.
+    const isAdded = file =>
+      !installed.files.split(' ').includes(file) && existsSync(join(to, file));
+    const isUnedited = () => matches(installed) && !files.some(isAdded);
     if (matches(wanted)) {
       record[name] = wanted;
-    } else if (existsSync(to) ? matches(installed) : !installed) {
+    } else if (existsSync(to) ? isUnedited() : !installed) {
       for (const file of files) {
-        const [owner] = OWNER.exec(readText(join(to, file)) ?? '') ?? [];
+        const owner = ownerIn(file, readText(join(to, file)));
         const text = readText(join(from, file));
         plan.write(
           `templates/${name}/${file}`,
