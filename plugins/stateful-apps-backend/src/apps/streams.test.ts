@@ -4,6 +4,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { SseReader } from '../__testUtils__/SseReader';
 import { startPlugin } from '../__testUtils__/startPlugin';
+import { eventually } from '../gateway/__testUtils__/eventually';
 
 const APP = '/apps/one/course/web';
 const APP_EVENTS = '/apps/{cluster}/{namespace}/{name}/events';
@@ -64,6 +65,12 @@ describe('the event streams', () => {
     plugin = await startPlugin({ gateway, clock });
     await plugin.ready(APP);
     await clock.advance(1000);
+    // The first timeline entry changes the view once the database has saved it.
+    await eventually(async () => {
+      await clock.advance(20);
+      const response = await fetch(`${plugin.url}${APP}`);
+      return (await response.json()).timeline > 0;
+    }, 'the first timeline entry');
   });
 
   afterEach(async () => {

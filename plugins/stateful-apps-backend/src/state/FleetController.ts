@@ -169,13 +169,14 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   /**
-   * The view includes the ID of the newest timeline entry. Only an action, such
-   * as a repair, can change more than that and needs a new assessment.
+   * The view includes the ID of the newest timeline entry. The first ID is set
+   * directly, so that a start assesses each app once. Later ones go through an
+   * assessment, which limits the rate of updates.
    */
   #onTimeline({ ref, entries }: TimelineUpdate): void {
     const record = this.#apps.get(ref);
     const timeline = this.#timeline.last(ref);
-    if (entries.some(({ lane }) => lane === 'action')) {
+    if (record?.view.timeline || entries.some(it => it.lane === 'action')) {
       this.#controllers.get(ref.cluster)?.requeue(ref);
     } else if (record && record.view.timeline !== timeline) {
       this.#apps.put({ ...record.view, timeline }, record.statefulSet);
