@@ -104,15 +104,14 @@ function whyNoRecord(
  */
 function whyNoEndpoint(
   { inputs: { service } }: AssessContext,
-  { podIP, labels, conditions, deletionTimestamp }: PodFacts,
+  pod: PodFacts,
 ): string | undefined {
+  const { podIP, labels, deletionTimestamp } = pod;
   if (!podIP || !matchesLabels({ matchLabels: service?.selector }, labels)) {
     return 'The Service has no endpoint for the pod.';
   }
-  const isReady =
-    !deletionTimestamp &&
-    conditions.some(it => it.type === 'Ready' && it.status === 'True');
-  return isReady || service?.publishNotReadyAddresses
+  return (isReady(pod) && !deletionTimestamp) ||
+    service?.publishNotReadyAddresses
     ? undefined
     : 'Its pod is not ready.';
 }

@@ -1,4 +1,5 @@
 import { ClaimFacts, EventFacts, PodFacts, StatefulSetFacts } from '../model';
+import { isReady } from './identityState';
 
 /** `checkProbeKills` reports a restart loop for up to this long after a kill. */
 const RECENT_MS = 15 * 60_000;
@@ -21,9 +22,9 @@ export function needsNormalEvents(app: {
   const { set, pods, claims, events, now } = app;
   const isRecent = (at: string | undefined): boolean =>
     at !== undefined && now - Date.parse(at) < RECENT_MS;
-  const isTroubled = ({ conditions, containers }: PodFacts): boolean =>
-    !conditions.some(it => it.type === 'Ready' && it.status === 'True') ||
-    containers.some(it => isRecent(it.lastTermination?.finishedAt));
+  const isTroubled = (pod: PodFacts): boolean =>
+    !isReady(pod) ||
+    pod.containers.some(it => isRecent(it.lastTermination?.finishedAt));
   return (
     pods.length < set.replicas ||
     pods.some(isTroubled) ||
