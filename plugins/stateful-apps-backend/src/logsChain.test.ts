@@ -14,8 +14,6 @@ describe('logs, from the kubelets to the reader', () => {
   const readers: SseReader[] = [];
   let cluster: PracticeCluster;
   let chain: Awaited<ReturnType<typeof startChain>>;
-  /** The API server's open streams while no logs are read. */
-  let watches: number;
 
   beforeAll(async () => {
     cluster = await startPracticeCluster();
@@ -25,7 +23,6 @@ describe('logs, from the kubelets to the reader', () => {
       await new Promise(resolve => setTimeout(resolve, 50));
       ({ clusters } = await (await fetch(`${chain.url}/apps`)).json());
     }
-    watches = cluster.counters.openStreams;
   });
 
   afterAll(async () => {
@@ -77,7 +74,7 @@ describe('logs, from the kubelets to the reader', () => {
     const many = Array.from({ length: 5 }, follow);
     const [reader] = many;
     for (const each of many) await each.next();
-    expect(cluster.counters.openStreams).toBe(watches + SERVERS.length);
+    expect(cluster.counters.openLogs).toBe(SERVERS.length);
 
     cluster.store.delete('pods', 'course', 'consul-2');
     const has = (matches: (entry: LogEntry) => boolean) =>
@@ -89,7 +86,7 @@ describe('logs, from the kubelets to the reader', () => {
     await has(({ time }) => first.startsWith(time));
 
     for (const each of many) each.close();
-    while (cluster.counters.openStreams > watches) {
+    while (cluster.counters.openLogs > 0) {
       await new Promise(resolve => setTimeout(resolve, 50));
     }
   });

@@ -10,6 +10,7 @@ export class Counters {
   private readonly requests = new Map<string, number>();
   private readonly sockets = new Set<Socket>();
   private streams = 0;
+  private logs = 0;
   private bytesOfClosed = 0;
   private bytesBeforeReset = 0;
 
@@ -31,6 +32,11 @@ export class Counters {
   /** Watches and followed logs whose connection is open. */
   get openStreams(): number {
     return this.streams;
+  }
+
+  /** Followed logs whose connection is open. */
+  get openLogs(): number {
+    return this.logs;
   }
 
   get openConnections(): number {
@@ -71,6 +77,12 @@ export class Counters {
   /** @internal */
   countStream(change: 1 | -1): void {
     this.streams += change;
+  }
+
+  /** @internal */
+  countLog(change: 1 | -1): void {
+    this.logs += change;
+    this.countStream(change);
   }
 
   private allBytes(): number {

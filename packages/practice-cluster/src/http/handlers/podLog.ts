@@ -38,7 +38,7 @@ export function podLog(context: ResourceContext): void {
   }
 
   response.flushHeaders();
-  counters.countStream(1);
+  counters.countLog(1);
   const stop = runtime.followLogs(
     namespace,
     target.name!,
@@ -47,7 +47,7 @@ export function podLog(context: ResourceContext): void {
     () => response.end(),
   );
   response.once('close', () => {
-    counters.countStream(-1);
+    counters.countLog(-1);
     stop();
   });
 }
