@@ -7,6 +7,6 @@ test('the plugin stays within its first-load budget in the built app @main', () 
   const [added] = measureBundle(join(__dirname, '..', '..'));
   // The plugin is part of the first load, so a size near zero would be a
   // measuring error.
-  expect(added.ours).toBeGreaterThan(1_000);
-  expect(judge(added), `${added.ours} B with gzip`).toBe('yes');
+  expect(added.plugin).toBeGreaterThan(1_000);
+  expect(judge(added), `${added.plugin} B with gzip`).toBe('yes');
 });
