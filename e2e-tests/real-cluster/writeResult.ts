@@ -117,8 +117,8 @@ function leaderlessTable(verdicts: readonly VerdictTimes[]): string {
       measure: 'longest time reported healthy without a leader',
       size: `${seconds.length} scenarios that lose the leader`,
       unit: 's',
-      ours: Math.max(0, ...seconds),
-      goal: { kind: 'most', atMost: LEADERLESS_SECONDS },
+      plugin: Math.max(0, ...seconds),
+      goal: { atMost: LEADERLESS_SECONDS },
     },
   ]);
 }
