@@ -17,31 +17,39 @@ const review = z.object({
   }),
 });
 
+/** Posts a review of the request's own credential, and returns the parsed response. */
+export function postReview(
+  client: ApiServerClient,
+  request: Omit<UpstreamRequest, 'segments' | 'headers'>,
+  { group, kind, spec }: { group: string; kind: string; spec?: object },
+): Promise<unknown> {
+  return client.request(
+    {
+      ...request,
+      method: 'POST',
+      segments: ['apis', group, 'v1', `${kind.toLowerCase()}s`],
+      headers: {
+        accept: 'application/json',
+        'accept-encoding': 'identity',
+        'content-type': 'application/json',
+      },
+      body: JSON.stringify({ apiVersion: `${group}/v1`, kind, spec }),
+    },
+    async response => parseJson(await readBody(response, MAX_BYTES)),
+  );
+}
+
 /** Checks one RBAC permission of the request's credential. */
 export async function reviewAccess(
   client: ApiServerClient,
   request: Omit<UpstreamRequest, 'segments' | 'headers'>,
   attributes: AccessAttributes,
 ): Promise<{ allowed: boolean; reason?: string }> {
-  const group = 'authorization.k8s.io';
-  const answer = await client.request(
-    {
-      ...request,
-      method: 'POST',
-      segments: ['apis', group, 'v1', 'selfsubjectaccessreviews'],
-      headers: {
-        accept: 'application/json',
-        'accept-encoding': 'identity',
-        'content-type': 'application/json',
-      },
-      body: JSON.stringify({
-        apiVersion: `${group}/v1`,
-        kind: 'SelfSubjectAccessReview',
-        spec: { resourceAttributes: attributes },
-      }),
-    },
-    async response => parseJson(await readBody(response, MAX_BYTES)),
-  );
+  const answer = await postReview(client, request, {
+    group: 'authorization.k8s.io',
+    kind: 'SelfSubjectAccessReview',
+    spec: { resourceAttributes: attributes },
+  });
   const parsed = review.safeParse(answer);
   if (!parsed.success) {
     throw new GatewayError(

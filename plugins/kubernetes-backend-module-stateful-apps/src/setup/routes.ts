@@ -3,8 +3,7 @@ import type { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { UpstreamRequest } from '../apiServer/ApiServerClient';
-import { parseJson, readBody } from '../apiServer/body';
-import { reviewAccess } from '../apiServer/reviewAccess';
+import { postReview, reviewAccess } from '../apiServer/reviewAccess';
 import { GatewayContext, requestSignal } from '../http/context';
 import {
   parameterSchemas,
@@ -18,7 +17,6 @@ import { writeTarget } from '../http/writeTarget';
 const RESPONSE_TIMEOUT_MS = 8_000;
 const TOTAL_TIMEOUT_MS = 30_000;
 const CONCURRENT_REVIEWS = 4;
-const MAX_BYTES = 256 * 1024;
 
 const parameters = z.object({
   cluster: parameterSchemas.cluster,
@@ -72,29 +70,13 @@ export async function serveIdentity(
   const where = parseRequest(request, parameters);
   credentials.forget(await directory.get(where.cluster), where.use);
   const target = await targetOf(context, where, response);
-  const group = 'authentication.k8s.io';
-  const answer = await client
-    .request(
-      {
-        ...target,
-        method: 'POST',
-        segments: ['apis', group, 'v1', 'selfsubjectreviews'],
-        headers: {
-          accept: 'application/json',
-          'accept-encoding': 'identity',
-          'content-type': 'application/json',
-        },
-        body: JSON.stringify({
-          apiVersion: `${group}/v1`,
-          kind: 'SelfSubjectReview',
-        }),
-      },
-      async upstream => parseJson(await readBody(upstream, MAX_BYTES)),
-    )
-    .catch((error: GatewayError) => {
-      if (error.status === 403 || error.status === 404) return undefined;
-      throw error;
-    });
+  const answer = await postReview(client, target, {
+    group: 'authentication.k8s.io',
+    kind: 'SelfSubjectReview',
+  }).catch((error: GatewayError) => {
+    if (error.status === 403 || error.status === 404) return undefined;
+    throw error;
+  });
   const username =
     identitySchema.safeParse(answer).data?.status.userInfo.username;
   if (username === undefined) {
