@@ -246,7 +246,7 @@ describe('connections with TLS', () => {
   it('reads the token file of probes again when the token is rejected', async () => {
     const ask = async () => {
       const response = await stack.get(
-        '/clusters/data/namespaces/course/pods/web-0/member?operations=web-page&app=web&uid=uid-0&scheme=http&port=80&timeoutMs=1000&maxBytes=1000',
+        '/clusters/data/namespaces/course/pods/web-0/member?operations=web-page&app=web&uid=uid-0&scheme=http&port=80&timeoutMs=30000&maxBytes=1000',
       );
       const [{ text }] = await outcomesOf(response);
       return JSON.parse(text!).authorization;

@@ -10,7 +10,7 @@ export class GatewayHarness {
   readonly pods = '/clusters/one/resources/pods';
   readonly watch = `${this.pods}/watch?resourceVersion=1&timeoutSeconds=300`;
   readonly member =
-    '/clusters/one/namespaces/course/pods/consul-0/member?operations=consul-status-leader&app=consul&uid=uid-0&scheme=http&port=8500&timeoutMs=1000&maxBytes=100';
+    '/clusters/one/namespaces/course/pods/consul-0/member?operations=consul-status-leader&app=consul&uid=uid-0&scheme=http&port=8500&timeoutMs=30000&maxBytes=100';
   readonly log =
     '/clusters/one/namespaces/course/pods/consul-0/containers/consul/log?follow=true&previous=false&tailLines=10';
   readonly objects = '/clusters/one/create/objects';

@@ -10,6 +10,7 @@ import { outcomesOf } from '../__testUtils__/outcomesOf';
 import { REPAIRS_ON } from '../__testUtils__/RepairHarness';
 import { startStack } from '../__testUtils__/startStack';
 import { startUpstream } from '../__testUtils__/startUpstream';
+import { timeOutWhen } from '../__testUtils__/timeOutWhen';
 import { requireSecureTransport } from './tunnel/TunnelAgent';
 
 jest.setTimeout(60_000);
@@ -115,7 +116,7 @@ describe('members that require a token or certificate', () => {
         scheme: 'https',
         port: '8501',
       },
-      ...{ timeoutMs: '5000', maxBytes: '1000', ...more },
+      ...{ timeoutMs: '30000', maxBytes: '1000', ...more },
     });
     const response = await stack.get(
       `/clusters/one/namespaces/course/pods/consul-0/member?${parameters}`,
@@ -348,7 +349,13 @@ describe('members that require a token or certificate', () => {
 
   it('leave no connection open if they do not respond', async () => {
     consul.answer = () => {};
-    expect(await failure('consul', SELF, { timeoutMs: '100' })).toMatchObject({
+    await eventually(() => consul.openStreams === 0);
+    expect(
+      await timeOutWhen(
+        () => consul.openStreams === 1,
+        ms => failure('consul', SELF, { timeoutMs: String(ms) }),
+      ),
+    ).toMatchObject({
       reason: 'timeout',
     });
     await eventually(() => consul.openStreams === 0);

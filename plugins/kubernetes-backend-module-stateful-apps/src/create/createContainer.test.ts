@@ -4,6 +4,7 @@ import { eventually } from '../__testUtils__/eventually';
 import { makeCertificates } from '../__testUtils__/makeCertificates';
 import { startStack } from '../__testUtils__/startStack';
 import { startUpstream } from '../__testUtils__/startUpstream';
+import { timeOutWhen } from '../__testUtils__/timeOutWhen';
 
 jest.setTimeout(60_000);
 
@@ -102,7 +103,7 @@ describe('a command in a container', () => {
     const parameters = new URLSearchParams(
       Object.entries({
         uid: 'uid-1',
-        timeoutMs: 5000,
+        timeoutMs: 30_000,
         maxBytes: 1000,
         ...query,
       }).map(([name, value]) => [name, String(value)]),
@@ -251,26 +252,36 @@ describe('a command in a container', () => {
     });
   });
 
-  it('leaves no connection open after a timeout or a disconnect', async () => {
+  const timeOut = (isReached: () => boolean) =>
+    timeOutWhen(isReached, timeoutMs => failure({ timeoutMs }));
+
+  it('leaves no connection open after a timeout', async () => {
     onExec = () => {};
-    expect(await failure({ timeoutMs: 100 })).toMatchObject({
+    await eventually(() => sockets.clients.size === 0);
+    expect(await timeOut(() => sockets.clients.size === 1)).toMatchObject({
       reason: 'timeout',
     });
     await eventually(() => sockets.clients.size === 0);
-    // The same if the API server never completes the upgrade.
-    let isOpen = true;
+  });
+
+  it('leaves no connection open if the upgrade never completes', async () => {
+    let state = 'unused';
     upstream.upgrade = (_request, socket) => {
+      state = 'open';
       socket.on('close', () => {
-        isOpen = false;
+        state = 'closed';
       });
       socket.resume();
     };
-    expect(await failure({ timeoutMs: 100 })).toMatchObject({
+    expect(await timeOut(() => state === 'open')).toMatchObject({
       reason: 'timeout',
     });
-    await eventually(() => !isOpen);
-    upstream.upgrade = (request, socket, head) =>
-      sockets.handleUpgrade(request, socket, head, onExec);
+    await eventually(() => state === 'closed');
+  });
+
+  it('leaves no connection open after a disconnect', async () => {
+    onExec = () => {};
+    await eventually(() => sockets.clients.size === 0);
     const abort = new AbortController();
     const attempt = run({}, abort.signal).catch(error => error.name);
     await eventually(() => sockets.clients.size === 1);

@@ -28,7 +28,7 @@ describe('the create routes refuse', () => {
     rig = await GatewayHarness.start();
     ({ web } = rig);
     container =
-      '/clusters/one/create/namespaces/course/pods/consul-0/containers/consul/operations/consul-members?uid=1&timeoutMs=1000&maxBytes=1000';
+      '/clusters/one/create/namespaces/course/pods/consul-0/containers/consul/operations/consul-members?uid=1&timeoutMs=30000&maxBytes=1000';
     rig.upstream.answer = (_request, response) => response.end('{}');
   });
   beforeEach(() => {

@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { eventually } from '../__testUtils__/eventually';
 import { GatewayHarness } from '../__testUtils__/GatewayHarness';
 import { outcomesOf } from '../__testUtils__/outcomesOf';
+import { timeOutWhen } from '../__testUtils__/timeOutWhen';
 
 jest.setTimeout(60_000);
 
@@ -22,6 +23,8 @@ describe('members', () => {
 
   const ask = async (path = rig.member) =>
     (await outcomesOf(await rig.stack.get(path)))[0];
+  const within = (timeoutMs: number) =>
+    rig.member.replace(/timeoutMs=\d+/, `timeoutMs=${timeoutMs}`);
 
   it('are queried with the probe credential, and can return any response', async () => {
     rig.upstream.answer = (_request, response) =>
@@ -67,8 +70,12 @@ describe('members', () => {
       'consul-agent-self',
       'consul-status-peers',
     ];
-    const response = await rig.stack.get(
-      rig.member.replace('consul-status-leader', operations.join()),
+    const response = await timeOutWhen(
+      () => rig.upstream.seen.length >= 4 && rig.upstream.openStreams === 1,
+      timeoutMs =>
+        rig.stack.get(
+          within(timeoutMs).replace('consul-status-leader', operations.join()),
+        ),
     );
     expect(await outcomesOf(response, 4)).toMatchObject([
       { status: 200, text: '"10.0.0.1:8300"' },
@@ -134,8 +141,9 @@ describe('members', () => {
 
   it('fail if they are too slow or their response is too large', async () => {
     rig.upstream.answer = () => {};
-    const slow = rig.member.replace('timeoutMs=1000', 'timeoutMs=50');
-    expect(await ask(slow)).toMatchObject({ failure: { reason: 'timeout' } });
+    expect(await ask(within(50))).toMatchObject({
+      failure: { reason: 'timeout' },
+    });
     rig.upstream.answer = (_request, response) =>
       response.writeHead(200).end('x'.repeat(101));
     expect(await ask()).toMatchObject({ failure: { reason: 'too-large' } });
