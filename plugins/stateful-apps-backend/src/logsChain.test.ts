@@ -1,5 +1,6 @@
-import { LogEntry } from '@stateful-apps/backstage-plugin-common';
+import { LogEntry, LogsView } from '@stateful-apps/backstage-plugin-common';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
+import { eventually } from './gateway/__testUtils__/eventually';
 import { expectDescribed } from './__testUtils__/openApi';
 import { SseReader } from './__testUtils__/SseReader';
 import { startChain } from './__testUtils__/startChain';
@@ -39,6 +40,22 @@ describe('logs, from the kubelets to the reader', () => {
     return reader;
   }
 
+  /** The route waits only briefly for slow logs, so one request may be too early. */
+  async function logsOnce(
+    url: string,
+    isComplete: (logs: LogsView) => boolean,
+  ) {
+    let logs!: LogsView;
+    await eventually(async () => {
+      const response = await fetch(`${url}/apps/practice/course/consul/logs`);
+      if (response.status !== 200) return false;
+      logs = await response.json();
+      expectDescribed(LOGS, response.status, logs);
+      return isComplete(logs);
+    }, 'the logs');
+    return logs;
+  }
+
   /** As `kubectl logs --timestamps` prints them. */
   async function printed(pod: string): Promise<string[]> {
     const response = await fetch(
@@ -49,19 +66,17 @@ describe('logs, from the kubelets to the reader', () => {
   }
 
   it('has the same lines as kubectl, in chronological order', async () => {
-    const response = await fetch(
-      `${chain.url}/apps/practice/course/consul/logs`,
+    const { entries } = await logsOnce(chain.url, logs =>
+      SERVERS.every(
+        pod => logs.entries.filter(entry => entry.pod === pod).length > 20,
+      ),
     );
-    const body = await response.json();
-    expectDescribed(LOGS, response.status, body);
-    const entries: LogEntry[] = body.entries;
     const times = entries.map(({ time }) => time);
     expect(times).toEqual([...times].sort());
     for (const pod of SERVERS) {
       const ours = entries
         .filter(entry => entry.pod === pod)
         .map(({ time, text }) => `${time} ${text}`.trim());
-      expect(ours.length).toBeGreaterThan(20);
       const theirs = (await printed(pod)).map(line =>
         // Displayed lines have no tabs.
         line.replaceAll('\t', ' ').trim(),
@@ -74,6 +89,10 @@ describe('logs, from the kubelets to the reader', () => {
     const many = Array.from({ length: 5 }, follow);
     const [reader] = many;
     for (const each of many) await each.next();
+    await eventually(
+      () => cluster.counters.openLogs >= SERVERS.length,
+      'open logs',
+    );
     expect(cluster.counters.openLogs).toBe(SERVERS.length);
 
     cluster.store.delete('pods', 'course', 'consul-2');
@@ -96,13 +115,12 @@ describe('logs, from the kubelets to the reader', () => {
       users: { probe: { rules: [] } },
     });
     const other = await startChain(strict);
-    const url = `${other.url}/apps/practice/course/consul/logs`;
-    let response = await fetch(url);
-    while (response.status !== 200) {
-      await new Promise(resolve => setTimeout(resolve, 50));
-      response = await fetch(url);
-    }
-    const { sources } = await response.json();
+    const { sources } = await logsOnce(
+      other.url,
+      logs =>
+        logs.sources.length > 0 &&
+        logs.sources.every(({ state }) => state !== 'opening'),
+    );
     expect(sources).toHaveLength(3);
     expect(sources[0]).toMatchObject({
       state: 'failed',

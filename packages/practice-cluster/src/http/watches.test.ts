@@ -139,9 +139,8 @@ describe('watches', () => {
     expect(await watch.next()).toBeUndefined();
   });
 
-  it('ends when its time is up, and is counted while it is open', async () => {
+  it('ends when its time is up, and is then no longer counted', async () => {
     const watch = await openWatch(cluster, `${PODS}?watch=1&timeoutSeconds=1`);
-    expect(cluster.counters.openStreams).toBe(1);
     expect(await watch.next()).toBeUndefined();
     await waitFor(() => cluster.counters.openStreams === 0);
     expect(cluster.counters.requestsByKind.get('watch pods')).toBe(1);

@@ -1,3 +1,5 @@
+import { channel } from 'node:diagnostics_channel';
+import { once } from 'node:events';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { X509Certificate } from 'crypto';
 import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
@@ -223,11 +225,17 @@ describe('creating apps', () => {
 
   it('stops before the next write when the caller disconnects', async () => {
     const asking = new AbortController();
+    const requests = channel('http.server.request.start');
+    let closed: Promise<unknown>;
+    const onRequest = ({ response }: any) => {
+      closed = once(response, 'close');
+      requests.unsubscribe(onRequest);
+    };
+    requests.subscribe(onRequest);
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'services') {
         asking.abort();
-        // Until the server has seen the connection end.
-        await new Promise(go => setTimeout(go, 200));
+        await closed;
       }
     };
     const answer = fetch(`${creator.plugin.url}/create`, {

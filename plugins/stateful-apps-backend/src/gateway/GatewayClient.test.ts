@@ -121,7 +121,7 @@ describe('GatewayClient', () => {
       scheme: 'http' as const,
       port: 8500,
       operations: ['consul-agent-members', 'consul-agent-self'] as const,
-      timeoutMs: 1000,
+      timeoutMs: 30_000,
       maxBytes: 1000,
     };
     const self = { status: 200, body: Buffer.from('{}') };

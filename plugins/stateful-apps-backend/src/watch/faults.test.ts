@@ -306,7 +306,8 @@ describe('faults between us and the API server', () => {
   it('8: counts and skips invalid lines, and relists for what it may have missed', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
-    await rig.clock.advance(120_000);
+    // Late enough for a relist, but before the silent watch counts as stalled.
+    await rig.clock.advance(61_000);
     for (const line of [
       '{"type":"ADDED","object":{"metadata":',
       'null',
@@ -320,6 +321,7 @@ describe('faults between us and the API server', () => {
     await rig.hasPods('web-0-uid', 'web-1-uid');
     await rig.clock.advance(0);
     await eventually(() => rig.api.count('list', 'pods') === 2, 'a list');
+    await eventually(() => rig.api.count('watch', 'pods') === 2, 'a watch');
     expect(rig.watcher.counters('pods').skippedLines).toBeGreaterThan(0);
     expect(rig.freshness('pods').state).toBe('live');
 
