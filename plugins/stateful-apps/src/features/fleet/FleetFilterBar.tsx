@@ -55,16 +55,10 @@ export function FleetFilterBar(props: {
   const { filters, clusters, items, onChange } = props;
   const classes = useStyles();
   const t = useText();
-  const [typed, setTyped] = useTypedValue(filters.search);
-  useDebounce(
-    () => {
-      if (typed !== (filters.search ?? '')) {
-        onChange({ search: typed || undefined });
-      }
-    },
-    TYPING_PAUSE_MS,
-    [typed],
+  const { typed, setTyped, apply } = useTypedValue(filters.search, search =>
+    onChange({ search }),
   );
+  useDebounce(() => apply(typed), TYPING_PAUSE_MS, [typed]);
   const namespaces = [
     ...new Set(items.map(({ id }) => parseAppId(id).namespace)),
   ].sort();

@@ -83,13 +83,10 @@ export function NamespaceFilter(props: {
   const { value, listed, onChange } = props;
   const classes = useFilterStyles();
   const t = useText();
-  const [typed, setTyped] = useTypedValue(value);
+  const { typed, setTyped, apply } = useTypedValue(value, onChange);
   // Filtered rows have only one namespace, so keep the earlier suggestions.
   const [known, setKnown] = useState(listed);
   if (!value && listed.join() !== known.join()) setKnown(listed);
-  const apply = (text: string) => {
-    if (text !== (value ?? '')) onChange(text || undefined);
-  };
   return (
     <>
       <TextField
