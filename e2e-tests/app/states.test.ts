@@ -88,6 +88,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(board.cell('Member', 0)).toContainText('voter');
       await expectAccessible();
       // The browser logs each reconnection attempt as an error.
+      await page.close();
       browserErrors.length = 0;
     });
 
@@ -107,6 +108,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       );
       await expectAccessible();
       // The browser logs each failed request as an error.
+      await page.close();
       browserErrors.length = 0;
     });
   });

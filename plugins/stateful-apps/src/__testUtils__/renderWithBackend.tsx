@@ -10,6 +10,11 @@ import { permissionApiRef } from '@backstage/plugin-permission-react';
 import { statefulAppsApiRef, StatefulAppsClient } from '../api';
 import { LeanStyles } from './LeanStyles';
 
+let endedTests = 0;
+afterEach(() => {
+  endedTests += 1;
+});
+
 /** Renders an element with the real API client, below an entity if one is given. */
 export function renderWithBackend(
   element: JSX.Element,
@@ -22,9 +27,14 @@ export function renderWithBackend(
   } = {},
 ) {
   const { entity, path, authorize } = options;
+  const ownTest = endedTests;
   const client = new StatefulAppsClient({
     discoveryApi: mockApis.discovery({ baseUrl: 'http://localhost:7007' }),
-    fetchApi: { fetch: (input, init) => fetch(input, init) },
+    fetchApi: {
+      // Live stores outlast their page, and must not reach a later test's backend.
+      fetch: (input, init) =>
+        endedTests === ownTest ? fetch(input, init) : new Promise(() => {}),
+    },
   });
   return renderInTestApp(
     <LeanStyles>

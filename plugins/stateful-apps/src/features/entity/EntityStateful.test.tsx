@@ -64,11 +64,21 @@ describe('EntityStateful', () => {
     expect(row('Volumes')).toHaveTextContent('survives pod deletion');
     expect(screen.getByText('Can lose 1 more server.')).toBeInTheDocument();
     await expectNoViolations(container);
+  });
+
+  it("shows a replica's details", async () => {
+    show([consulView(3)]);
+    await board();
     const details = await detailsOf('consul-1');
     expect(details).toContain('index 812 · term 9');
     expect(details).toContain('consul-1.consul.course.svc');
     expect(details).toContain('310 MiB of 1 GiB used');
     expect(details).toContain('Seen alive by3 of 3');
+  });
+
+  it("shows the servers' settings", async () => {
+    const { container } = show([consulView(3)]);
+    await board();
     await openTab('Config');
     const settings = screen.getByRole('table', { name: 'Settings' });
     within(settings).getByRole('row', {
@@ -145,13 +155,15 @@ describe('EntityStateful', () => {
       reason: 'Healing' as const,
       sentence: 'consul-1 is joining.',
     };
-    const next = { since: later(-40), by: later(40), sentence: 'It joins.' };
+    const next = {
+      since: later(-40),
+      by: later(12_600),
+      sentence: 'It joins.',
+    };
     const { backend } = show([{ ...view, verdict: { ...healing, next } }]);
     await board();
     expect(screen.getByText(/It joins\./)).toBeInTheDocument();
-    expect(screen.getByRole('timer')).toHaveTextContent(
-      /^about [34]\d s left$/,
-    );
+    expect(screen.getByRole('timer')).toHaveTextContent(/^about 3 h left$/);
 
     const command = 'kubectl get pods';
     const person = { ...healing, next: { sentence: 'Look.', command } };

@@ -80,12 +80,8 @@ describe('StatefulCard', () => {
   });
 
   it('keeps its data after a lost connection, and shows its age', async () => {
-    // Streams of earlier tests can reach this backend too, so the app has its own name.
-    const ref = { cluster: 'practice', namespace: 'course', name: 'cut-off' };
-    const { backend } = show([consulView(3, { ref })]);
-    await waitFor(() =>
-      expect(backend.streamsAsked.join()).toContain('cut-off'),
-    );
+    const { backend } = show([consulView(3)]);
+    await backend.streamOpened();
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     await act(async () => backend.hangUp());
     expect(

@@ -339,12 +339,17 @@ describe('Fleet', () => {
     await expectNoViolations(container);
   });
 
-  it('says what failed, and keeps its rows when that happens later', async () => {
+  it('says what failed', async () => {
     const { backend, container } = show();
     backend.failure = { status: 500, name: 'Error', message: 'disk is full' };
     expect(await screen.findByRole('alert')).toHaveTextContent('disk is full');
     await expectNoViolations(container);
+  });
 
+  it('recovers from a failure, and keeps its rows after a later one', async () => {
+    const { backend } = show();
+    backend.failure = { status: 500, name: 'Error', message: 'disk is full' };
+    await screen.findByRole('alert');
     backend.failure = undefined;
     await table();
     await backend.streamOpened();
