@@ -15,6 +15,7 @@ function speedUp(project) {
   return {
     ...project,
     transform: shareTransforms(project.transform),
+    setupFiles: [...(project.setupFiles ?? []), testing('seedProperties')],
     ...(!isBrowser && { runtime: testing('NodeRuntime') }),
   };
 }
