@@ -1,9 +1,14 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import knexFactory from 'knex';
 import { ManualClock } from '../__testUtils__/ManualClock';
+import { openDatabase } from '../lib/database/openDatabase';
 import { SetupChecker } from './SetupChecker';
 
+jest.setTimeout(60_000);
+
+const databases = TestDatabases.create({ disableDocker: true });
 const never = () => new Promise(() => {});
 const OFF = { off: 'Off.', disabled: 'Off.', clusters: new Map() };
 
@@ -16,7 +21,7 @@ describe('SetupChecker', () => {
   afterAll(() => knex.destroy());
 
   /** Clusters whose name starts with `hung` never respond. */
-  function create(names, store = undefined) {
+  function create(names, store = undefined, database = knex) {
     const clock = new ManualClock();
     const signals = [];
     const listClusters = jest.fn(async () =>
@@ -41,7 +46,7 @@ describe('SetupChecker', () => {
       backupSettings: OFF,
       storage: store && { store, storeWarnings: async () => [] },
       config: new ConfigReader({}),
-      knex,
+      knex: database,
       clock,
     } as any);
     async function run() {
@@ -95,13 +100,21 @@ describe('SetupChecker', () => {
     });
   });
 
-  it('fails a database that lacks the tables', async () => {
-    const { checker } = create([]);
-    expect(find(await checker.run(), 'database')).toMatchObject({
-      status: 'failed',
-      message: expect.stringContaining('no such table'),
-    });
-  });
+  it.each(databases.eachSupportedId())(
+    'fails a database until it has the tables: %s',
+    async id => {
+      const database = await databases.init(id);
+      const { checker } = create([], undefined, database);
+      expect(find(await checker.run(), 'database')).toMatchObject({
+        status: 'failed',
+        message: expect.stringMatching(
+          /no such table|"repairs" does not exist/,
+        ),
+      });
+      await openDatabase(mockServices.database({ knex: database }));
+      expect(find(await checker.run(), 'database').status).toBe('passed');
+    },
+  );
 
   function memoryStore(changes) {
     const files = new Map();

@@ -19,6 +19,7 @@ import {
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { streamOf } from '../../__testUtils__/snapshots';
 import { isoTime } from '../../lib/clock';
+import { checkStore } from '../../setup/checkStore';
 import {
   APP,
   filesOf,
@@ -221,6 +222,17 @@ async function freePorts(count: number): Promise<number[]> {
       await harness.clock.advance(25 * HOUR_MS);
       await maintain();
       expect(await uploads()).toEqual(['other.bin']);
+    });
+
+    it('passes the setup check only with the right key, and keeps no file', async () => {
+      const check = async (changes = {}) =>
+        checkStore((await start(changes)).store, new AbortController().signal);
+      await check();
+      expect(await objects()).toEqual([]);
+      const wrong = { ...credentials, secretAccessKey: 'wrong-secret' };
+      await expect(check({ credentials: wrong })).rejects.toThrow(
+        /write to .* s3:\/\/backups.*signature/,
+      );
     });
 
     it('names wrong credentials and a store that is down, and loses nothing', async () => {
