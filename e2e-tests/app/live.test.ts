@@ -26,7 +26,7 @@ test('a deleted pod is replaced in place, and its server comes back', async ({
     table,
     { timeout: 20_000 },
   );
-  // A board that polls says so instead.
+  // Confirms that the board uses the stream, not polling.
   await expect(board.root).toContainText('· live');
 
   await expect(board.cell('Pod', 1)).toContainText('Terminating');

@@ -19,6 +19,14 @@ describe('useTypedValue', () => {
     expect(result.current.typed).toBe('lar');
   });
 
+  it('shows the applied text if it differs from the typed text', () => {
+    const { result, rerender } = field();
+    act(() => result.current.setTyped(' la '));
+    act(() => result.current.apply('la'));
+    rerender('la');
+    expect(result.current.typed).toBe('la');
+  });
+
   it('follows outside changes, also back to a text that it applied', () => {
     const { result, rerender } = field();
     act(() => result.current.apply('la'));
