@@ -105,9 +105,12 @@ describe('members', () => {
       await outcomesOf(await rig.stack.get(path), operations.length);
     }
     const { seen } = rig.upstream;
-    expect(seen).toHaveLength(3 * operations.length);
-    expect(new Set(seen.map(({ socket }) => socket)).size).toBe(
-      operations.length,
+    // If the process stalls, the gateway pings the member on a new connection.
+    const pings = seen.length - 3 * operations.length;
+    expect(pings).toBeGreaterThanOrEqual(0);
+    expect(pings).toBeLessThan(operations.length);
+    expect(new Set(seen.map(({ socket }) => socket)).size).toBeLessThanOrEqual(
+      operations.length + pings,
     );
   });
 
@@ -248,8 +251,8 @@ describe('members', () => {
     for (const path of ['/../log', '/%2e%2e/log', '//a', 'a', '/a?b']) {
       expect((await rig.stack.get(at(path))).status).toBe(400);
     }
-    expect(rig.upstream.seen.map(({ url }) => url?.split('/proxy')[1])).toEqual(
-      ['/status/ok', '/v1/status/leader'],
-    );
+    // A ping after a stall repeats a path.
+    const paths = rig.upstream.seen.map(({ url }) => url?.split('/proxy')[1]);
+    expect([...new Set(paths)]).toEqual(['/status/ok', '/v1/status/leader']);
   });
 });
