@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { ANNOTATION_CREATED_BY } from '../../../plugins/stateful-apps-common/src/annotations';
 import { KubernetesObject } from '../cluster/Kubectl';
 import { commandsIn } from '../documented';
 import { Run } from '../Run';
@@ -95,7 +96,12 @@ async function objectsIn(
 
 function decided({ metadata, ...object }: KubernetesObject): object {
   const { clusterIP, clusterIPs, ...spec } = object.spec ?? {};
-  const { [LAST_APPLIED]: _, ...annotations } = metadata.annotations ?? {};
+  // kubectl and the gateway each add an annotation that is in no manifest.
+  const {
+    [LAST_APPLIED]: _applied,
+    [ANNOTATION_CREATED_BY]: _creator,
+    ...annotations
+  } = metadata.annotations ?? {};
   return {
     labels: metadata.labels,
     annotations,

@@ -23,7 +23,7 @@ export async function tokenEnded(run: Run): Promise<void> {
       const { probingOff = 'They are asked.' } = await run.api.app(
         refOf(run, app),
       );
-      if (!/rejects the credential/.test(probingOff)) {
+      if (!/rejected the credential/.test(probingOff)) {
         throw new Error(probingOff);
       }
       return probingOff;
