@@ -22,6 +22,8 @@ async function remove(
     .split('\n')
     .filter(name => name.split('/')[1]?.startsWith(`${prefix}-`));
   if (ours.length) {
-    await kubectl.run([...where, 'delete', '--wait=false', ...ours]);
+    // A scenario's namespace may finish terminating after it was listed.
+    const flags = ['--wait=false', '--ignore-not-found'];
+    await kubectl.run([...where, 'delete', ...flags, ...ours]);
   }
 }
