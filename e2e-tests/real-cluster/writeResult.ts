@@ -36,26 +36,7 @@ ${describeOrigin(origin, report)}
 
 **${report.summary}**
 
-## Quorum repair
-
-Seconds from approval to the first client write that is accepted and kept. The script, \`bench/scripted-expert.sh\`, runs Consul's recovery guide without checks or pauses. Every second repair loses the leader.
-
-| Cluster | Plugin (s) | Script (s) |
-| --- | --- | --- |
-${report.repairs.map(timesRow).join('\n')}
-
-## Failure detection
-
-Seconds until the API reported each reason, polled every 1 to 2 seconds. A figure in parentheses is how many of those seconds no server knew a leader.
-The test cluster marks a node as failed after 20 seconds and evicts its pods 20 seconds later.
-
-| Scenario | Reason and seconds |
-| --- | --- |
-${report.verdicts.map(verdictsRow).join('\n')}
-
-${leaderlessTable(report.verdicts)}
-
-## All checks
+${describeTimes(report, '##')}## All checks
 
 ${checksTable(report)}
 `,
@@ -80,6 +61,8 @@ ${describeOrigin(origin, report)}
 
 **${report.summary}**
 
+${describeTimes(report, '###')}### Checks
+
 ${checksTable(report)}
 `,
   );
@@ -92,6 +75,32 @@ function describeOrigin({ started, commit }: Origin, report: Report): string {
   const minutes = Math.round((Date.now() - started.getTime()) / 60_000);
   const machine = `${cpus().length} cores, ${type()} ${release()}`;
   return `${day}, commit ${commit}, Consul ${consul}, ${minutes} minutes, ${machine}.`;
+}
+
+/** One section for each kind of time that the run measured. */
+function describeTimes({ repairs, verdicts }: Report, heading: string): string {
+  const repair = `${heading} Quorum repair
+
+Seconds from approval to the first client write that is accepted and kept. The script, \`bench/scripted-expert.sh\`, runs Consul's recovery guide without checks or pauses. Every second repair loses the leader.
+
+| Cluster | Plugin (s) | Script (s) |
+| --- | --- | --- |
+${repairs.map(timesRow).join('\n')}
+
+`;
+  const detection = `${heading} Failure detection
+
+Seconds until the API reported each reason, polled every 1 to 2 seconds. A figure in parentheses is how many of those seconds no server knew a leader.
+The test cluster marks a node as failed after 20 seconds and evicts its pods 20 seconds later.
+
+| Scenario | Reason and seconds |
+| --- | --- |
+${verdicts.map(verdictsRow).join('\n')}
+
+${leaderlessTable(verdicts)}
+
+`;
+  return (repairs.length ? repair : '') + (verdicts.length ? detection : '');
 }
 
 function checksTable({ results }: Report): string {
