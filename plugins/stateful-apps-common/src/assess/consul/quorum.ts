@@ -77,6 +77,23 @@ export interface QuorumFinding {
 }
 
 /**
+ * Replaces "Can tolerate…" while live voters are terminating. They can vote
+ * until their grace period ends, so the count is right but no reassurance.
+ */
+function terminatingSentence(
+  terminating: number,
+  { voters, canLose }: QuorumCount['view'],
+): string | undefined {
+  if (terminating === 0 || !canLose) return undefined;
+  const are = terminating === 1 ? 'is' : 'are';
+  const effect =
+    terminating > canLose
+      ? 'writes may stop'
+      : 'the failure tolerance may drop';
+  return `${terminating} of ${voters} voters ${are} terminating, so ${effect}.`;
+}
+
+/**
  * The quorum according to the Raft configuration, as far as it is known.
  *
  * @param cutOff - live voters that do not count, because they do not follow the
@@ -112,14 +129,21 @@ export function quorumView(
       lost: false,
     };
   }
+  const counts = (entry: RosterEntry): boolean | undefined =>
+    alive.get(entry) && !cutOff.has(entry);
   const { view, lost } = countQuorum(
-    voters.map(entry => alive.get(entry) && !cutOff.has(entry)),
+    voters.map(counts),
     leader.entry !== undefined,
   );
   // A leader without a quorum has not yet noticed that it lost its majority.
   const leads = view.aliveVoters >= view.needed && leader.entry?.name;
+  const terminating = voters.filter(
+    entry => counts(entry) && entry.slot?.pod?.deletionTimestamp,
+  );
+  const sentence =
+    terminatingSentence(terminating.length, view) ?? view.sentence;
   return {
-    view: { ...view, ...(leads && { leader: leads }) },
+    view: { ...view, ...(leads && { leader: leads, sentence }) },
     voters: new Map(voters.map(entry => [entry, alive.get(entry)])),
     dead: voters.filter(entry => alive.get(entry) === false),
     lost,
