@@ -56,6 +56,13 @@ describe('servers that do not answer, and are alive in gossip', () => {
     },
   );
 
+  it('end the probe error with a full stop before the next sentence', () => {
+    const refused = { ...TIMEOUT, message: 'connect: connection refused' };
+    expect(assess(new Map([[1, refused]])).verdict.sentence).toContain(
+      'connection refused. Can tolerate',
+    );
+  });
+
   it('are named where too few others answer', () => {
     const { verdict } = assessApp(loadFixture('consul-two-hang'), 1);
     expect(verdict.sentence).toMatch(/^Quorum unknown/);

@@ -1,3 +1,4 @@
+import { asSentence } from '../../../lib/json';
 import { shellCommand } from '../../../lib/shell';
 import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
@@ -62,7 +63,7 @@ const checkSilentMember: IdentityCheck = item => {
     state: 'unknown',
     mode,
     reason: REASON,
-    sentence: `The server's state is unknown: ${why}`,
+    sentence: `The server's state is unknown: ${asSentence(why)}`,
     next: silenceStep(item, mode, since),
     evidence: facts,
   };
