@@ -96,7 +96,7 @@ async function objectsIn(
 
 function decided({ metadata, ...object }: KubernetesObject): object {
   const { clusterIP, clusterIPs, ...spec } = object.spec ?? {};
-  // kubectl and the gateway each add an annotation that is in no manifest.
+  // kubectl and the backend each add an annotation that is in no manifest.
   const {
     [LAST_APPLIED]: _applied,
     [ANNOTATION_CREATED_BY]: _creator,
