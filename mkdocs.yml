@@ -16,6 +16,7 @@ nav:
       - Prometheus metrics: metrics.md
       - Recover from quorum loss: repair.md
       - Maintenance operations: operations.md
+      - Volumes: volumes.md
       - Backup and restore: backup-restore.md
       - Templates: templates.md
       - Troubleshooting: troubleshooting.md

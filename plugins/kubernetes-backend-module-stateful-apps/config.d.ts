@@ -125,6 +125,49 @@ export interface Config {
          * Default: `false`.
          */
         kubeletStats?: boolean;
+
+        /**
+         * Reads volume usage from Prometheus. Set either `url` or `service`. If
+         * `kubeletStats` is enabled too, it is used only while Prometheus fails.
+         */
+        prometheus?: {
+          /** Base URL of the Prometheus API. Requires no RBAC permission. */
+          url?: string;
+
+          /**
+           * Bearer token for `url`.
+           *
+           * @visibility secret
+           */
+          token?: string;
+
+          /** File that contains `token`. It is read on every use. */
+          tokenFile?: string;
+
+          /**
+           * A Service that is queried through the API server with the probe
+           * credential. Requires the role in docs/rbac/prometheus.yaml.
+           */
+          service?: {
+            namespace: string;
+            name: string;
+
+            /** Number or name of the Service's port. Default: `9090`. */
+            port?: number | string;
+
+            /** `http` or `https`. Default: `http`. */
+            scheme?: string;
+
+            /** Route prefix of Prometheus, such as `/prometheus`. Default: none. */
+            path?: string;
+          };
+
+          /**
+           * Labels that select this cluster's series in a Prometheus that holds
+           * several clusters, such as `{ cluster: prod }`. Default: none.
+           */
+          labels?: { [name: string]: string };
+        };
       };
     }>;
 

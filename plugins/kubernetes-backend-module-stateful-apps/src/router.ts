@@ -32,6 +32,7 @@ import { GatewayContext } from './http/context';
 import { sendFailure } from './http/responses';
 import { serveMember, serveMembers } from './read/members';
 import { serveNodeLease, serveNodeStats } from './read/nodes';
+import { serveVolumeStats } from './read/prometheus';
 import {
   serveClusters,
   serveList,
@@ -169,6 +170,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   route('get', `${pod}/containers/:container/log`, serveLog);
   route('get', '/clusters/:cluster/nodes/:node/lease', serveNodeLease);
   route('get', '/clusters/:cluster/nodes/:node/stats', serveNodeStats);
+  route('get', '/clusters/:cluster/volume-stats', serveVolumeStats);
   route(
     'get',
     '/clusters/:cluster/backup/namespaces/:namespace/pods/:pod/snapshot',

@@ -102,6 +102,10 @@ export class ClusterDirectory {
       const configProblems = this.#problems
         .filter(it => (it.cluster ?? cluster.name) === cluster.name)
         .map(it => it.message);
+      const { prometheus } = settings;
+      if (prometheus && 'problem' in prometheus) {
+        configProblems.push(prometheus.problem);
+      }
       return {
         name: cluster.name,
         title: cluster.title,
@@ -109,6 +113,14 @@ export class ClusterDirectory {
         message,
         probe: settings.probe ? 'own-credential' : 'reading-credential',
         nodeStats: settings.kubeletStats,
+        ...(prometheus && { volumeStats: true }),
+        ...(prometheus &&
+          'service' in prometheus && {
+            prometheusService: {
+              namespace: prometheus.service.namespace,
+              name: prometheus.service.name,
+            },
+          }),
         ...(configProblems.length > 0 && { configProblems }),
       };
     });

@@ -2,6 +2,10 @@ import { Config } from '@backstage/config';
 import { ANNOTATION_KUBERNETES_AUTH_PROVIDER } from '@backstage/plugin-kubernetes-common';
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
 import { ConsulAccess, readConsulAccess } from './consulAccess';
+import {
+  PrometheusSettings,
+  readPrometheusSettings,
+} from './prometheusSettings';
 import { readTokenSetting, TextSetting } from './secretSetting';
 import { readClusterName, WriteSettings, WriteUse } from './writeSettings';
 
@@ -18,6 +22,7 @@ export interface ClusterSettings {
   /** Mistakes in the config that may explain why probes are forbidden. */
   probeProblem?: string;
   kubeletStats: boolean;
+  prometheus?: PrometheusSettings;
   /** Consul clusters that require a token or a certificate. */
   consul: readonly ConsulAccess[];
   /** Absent if apps cannot be created in this cluster. */
@@ -54,6 +59,7 @@ export function readClusterSettings(
         `${path}['${name}'].probe`,
       ),
       kubeletStats: cluster.getOptionalBoolean('usage.kubeletStats') ?? false,
+      prometheus: readPrometheusSettings(cluster, `${path}['${name}']`),
       consul: readConsulAccess(cluster, `${path}['${name}']`),
     });
   }

@@ -175,6 +175,20 @@ export class GatewayClient implements Gateway {
     return (answer.value as { object?: unknown }).object;
   }
 
+  async volumeStats(
+    cluster: string,
+    options?: { signal?: AbortSignal },
+  ): Promise<unknown> {
+    const answer = await this.#connection.requestJson(
+      {
+        path: ['clusters', cluster, 'volume-stats'],
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_STATS_BYTES,
+    );
+    return answer.value;
+  }
+
   async nodeStats(
     cluster: string,
     node: string,

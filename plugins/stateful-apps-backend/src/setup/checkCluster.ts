@@ -34,7 +34,13 @@ export interface ClusterCheckOptions {
 /** Tests the credentials, RBAC permissions and pods of one cluster. Never rejects. */
 export async function checkCluster(
   options: ClusterCheckOptions,
-  { name, probe, nodeStats, snapshotTokenApps = [] }: GatewayCluster,
+  {
+    name,
+    probe,
+    nodeStats,
+    prometheusService,
+    snapshotTokenApps = [],
+  }: GatewayCluster,
   configured: Pick<
     SetupScope,
     'watched' | 'fallback' | 'writes' | 'createNamespaces'
@@ -52,6 +58,7 @@ export async function checkCluster(
   const scope: SetupScope = {
     ...configured,
     kubeletStats: nodeStats === true,
+    prometheusService,
     tokenNamespaces: snapshotTokenApps.map(app => app.split('/')[0]),
     appNamespaces: [...apps.keys()],
     podIn(namespace) {

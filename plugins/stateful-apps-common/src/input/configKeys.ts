@@ -30,7 +30,14 @@ export const CONFIG_KEYS: ConfigKeys = {
       ...inlineOrFile('token', 'repairToken', 'snapshotToken', 'ca'),
       clientCertificate: inlineOrFile('cert', 'key'),
     },
-    usage: keys('kubeletStats'),
+    usage: {
+      kubeletStats: true,
+      prometheus: {
+        ...keys('url', 'labels'),
+        ...inlineOrFile('token'),
+        service: keys('namespace', 'name', 'port', 'scheme', 'path'),
+      },
+    },
   },
   watch: { clusters: keys('name', 'namespaces') },
   create: {

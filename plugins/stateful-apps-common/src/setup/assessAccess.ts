@@ -206,7 +206,7 @@ function describePlaces(namespaces: string[]): string {
 
 /** The commands that grant what was denied, and no more than the configuration needs. */
 function commandsFor(
-  { grant, namespace }: Denial,
+  { grant, namespace, denied }: Denial,
   { credential, plan }: SetupCredentialFacts,
   username: string | undefined,
 ): string[] {
@@ -226,6 +226,13 @@ function commandsFor(
         ? shellCommand`kubectl create clusterrole ${name} --verb=list,watch --resource=nodes,persistentvolumes,storageclasses,volumeattachments`
         : shellCommand`kubectl -n ${namespace} create role ${name} --verb=get --resource=leases`,
       bind(name),
+    ];
+  }
+  // The manifest names an example Service, so create the role with the real name.
+  if (grant === 'probe-prometheus') {
+    return [
+      shellCommand`kubectl -n ${namespace} create role ${role} --verb=get --resource=services/proxy ${`--resource-name=${denied[0].name}`}`,
+      bind(role),
     ];
   }
   const apply =

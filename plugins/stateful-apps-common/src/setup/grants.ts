@@ -11,6 +11,7 @@ export type SetupGrantName =
   | 'probe-logs'
   | 'probe-connect'
   | 'probe-usage'
+  | 'probe-prometheus'
   | 'create'
   | 'create-namespaces'
   | 'create-preflight'
@@ -99,6 +100,12 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     kind: 'ClusterRole',
     role: 'stateful-apps-probe-usage',
     rules: [['get', 'nodes/proxy']],
+  },
+  'probe-prometheus': {
+    file: 'prometheus.yaml',
+    kind: 'Role',
+    role: 'stateful-apps-probe-prometheus',
+    rules: [['get', 'services/proxy']],
   },
   create: {
     file: 'create.yaml',

@@ -26,6 +26,8 @@ export interface SetupScope {
   writes: Partial<Record<'create' | 'repair' | 'backup', readonly string[]>>;
   createNamespaces: boolean;
   kubeletStats: boolean;
+  /** The Service of `usage.prometheus`. `name` is `scheme:name:port`. */
+  prometheusService?: { namespace: string; name: string };
   /** The namespaces whose snapshots need an ACL token, which only port-forward can carry. */
   tokenNamespaces: readonly string[];
   /** The namespaces that have Consul or web apps. */
@@ -74,7 +76,12 @@ export function planSetupAccess(
         need,
         namespace,
         permissions: permissionsOf(grant).map(permission =>
-          forPod(permission, namespace ? scope.podIn(namespace) : undefined),
+          grant === 'probe-prometheus'
+            ? { ...permission, name: scope.prometheusService?.name }
+            : forPod(
+                permission,
+                namespace ? scope.podIn(namespace) : undefined,
+              ),
         ),
       }),
     ),
@@ -109,6 +116,9 @@ function grantsOf(
     ]);
   const clusterWide = (grant: SetupGrantName, isUsed: boolean): Need[] =>
     isUsed ? [[grant, 'required']] : [];
+  const prometheus: Need[] = scope.prometheusService
+    ? [['probe-prometheus', 'required', scope.prometheusService.namespace]]
+    : [];
   switch (credential) {
     case 'read': {
       const leases: Need = [
@@ -135,6 +145,7 @@ function grantsOf(
       return [
         ...inEach('probe', 'probe-logs', 'probe-connect'),
         ...clusterWide('probe-usage', scope.kubeletStats),
+        ...prometheus,
       ];
     case 'create':
       return [

@@ -15,6 +15,10 @@ export interface GatewayCluster {
   probe: 'own-credential' | 'reading-credential';
   /** Whether {@link Gateway.nodeStats} is enabled for the cluster. */
   nodeStats?: boolean;
+  /** Whether {@link Gateway.volumeStats} is enabled for the cluster. */
+  volumeStats?: boolean;
+  /** The Service of Prometheus, if it is queried through the API server. `name` is `scheme:name:port`. */
+  prometheusService?: { namespace: string; name: string };
   /** The StatefulSets that have a `snapshotToken`, as `namespace/name`. Absent if none has. */
   snapshotTokenApps?: string[];
   /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
@@ -340,6 +344,15 @@ export interface Gateway {
     node: string,
     options?: { signal?: AbortSignal },
   ): Promise<unknown | undefined>;
+
+  /**
+   * The usage of all PVCs of a cluster, as the series of one Prometheus query.
+   * Parsed from JSON but not validated.
+   */
+  volumeStats?(
+    cluster: string,
+    options?: { signal?: AbortSignal },
+  ): Promise<unknown>;
 
   /**
    * The kubelet's `stats/summary` of one node, parsed from JSON but not
