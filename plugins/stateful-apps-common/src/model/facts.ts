@@ -223,6 +223,19 @@ export interface ClaimFacts extends ObjectFacts {
   accessModes: string[];
   requestedBytes?: number;
   actualBytes?: number;
+  /** Absent unless the PVC's status reports a resize. */
+  resize?: ClaimResizeFacts;
+}
+
+/** What the status of a PVC reports about a resize. @public */
+export interface ClaimResizeFacts {
+  /** `allocatedResourceStatuses.storage`, such as `NodeResizePending`. */
+  status?: string;
+  /**
+   * Those of `Resizing`, `FileSystemResizePending`, `ControllerResizeError` and
+   * `NodeResizeError` that are true.
+   */
+  conditions: Array<{ type: string; message?: string; since?: string }>;
 }
 
 /** @public */

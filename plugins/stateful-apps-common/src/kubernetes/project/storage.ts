@@ -1,6 +1,14 @@
-import { asName, asRecord, asText, asTextMap } from '../../lib/json';
+import {
+  asTimestamp,
+  asList,
+  asName,
+  asRecord,
+  asText,
+  asTextMap,
+} from '../../lib/json';
 import {
   ClaimFacts,
+  ClaimResizeFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '../../model';
@@ -18,6 +26,28 @@ export function projectBytes(resourceList: unknown): number | undefined {
   return quantity === undefined || quantity < 0
     ? undefined
     : Math.ceil(quantity);
+}
+
+const RESIZE_CONDITIONS = [
+  'Resizing',
+  'FileSystemResizePending',
+  'ControllerResizeError',
+  'NodeResizeError',
+];
+
+function projectResize(raw: unknown): ClaimResizeFacts | undefined {
+  const { conditions: list, allocatedResourceStatuses } = asRecord(raw) ?? {};
+  const all = asList(list, 16).map(asRecord);
+  const conditions = RESIZE_CONDITIONS.flatMap(type => {
+    const found = all.find(it => it?.type === type && it.status === 'True');
+    if (!found) return [];
+    const message = asText(found.message, 400);
+    const since = asTimestamp(found.lastTransitionTime);
+    return { type, ...(message && { message }), ...(since && { since }) };
+  });
+  const status = asName(asRecord(allocatedResourceStatuses)?.storage, 63);
+  if (status) return { status, conditions };
+  return conditions.length > 0 ? { conditions } : undefined;
 }
 
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
@@ -51,6 +81,8 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (requested !== undefined) facts.requestedBytes = requested;
   const actual = projectBytes(status?.capacity);
   if (actual !== undefined) facts.actualBytes = actual;
+  const resize = projectResize(status);
+  if (resize) facts.resize = resize;
   return facts;
 }
 
