@@ -23,14 +23,15 @@ export const USAGE = `Inject a failure into the running practice cluster:
   node block-raft NODE              block Consul's port 8300; gossip continues
   node unblock-raft NODE
   storage off | storage on          stop or start the volume provisioner
+  volume fill PVC [PERCENT]         fill it (default: 100); 0 frees the space
 If several clusters are running, select one with --port PORT.`;
 
 /** The first arguments that select a failure command. */
-export const SUBJECTS = ['pod', 'node', 'storage'];
+export const SUBJECTS = ['pod', 'node', 'storage', 'volume'];
 
 /**
- * Translates a command line into API requests: pod deletions, or a patch of the
- * ConfigMap `kube-system/failures`. `port` selects the cluster, if given.
+ * Translates a command line into API requests: pod deletions, or a patch of a
+ * PVC or of the ConfigMap `kube-system/failures`. `port` selects the cluster, if given.
  */
 export function parseFailure(args) {
   const { values, positionals } = read(args);
@@ -57,6 +58,14 @@ function requestsFor([subject, verb, ...names], values) {
   if (subject === 'storage' && ['on', 'off'].includes(verb) && !names.length) {
     return [change('storage', verb)];
   }
+  if (
+    subject === 'volume' &&
+    verb === 'fill' &&
+    [1, 2].includes(names.length)
+  ) {
+    const percent = /^(100|\d\d?)%?$/.exec(names[1] ?? '100')?.[1];
+    if (percent) return [fill(names[0], percent)];
+  }
   throw new Problem(USAGE);
 }
 
@@ -74,6 +83,17 @@ function read(args) {
   } catch (cause) {
     throw new Problem(USAGE, { cause });
   }
+}
+
+function fill(claim, percent) {
+  return {
+    said: `${claim}: filled to ${percent}%`,
+    method: 'PATCH',
+    path: `/api/v1/namespaces/${NAMESPACE}/persistentvolumeclaims/${encodeURIComponent(
+      claim,
+    )}`,
+    body: { metadata: { annotations: { 'practice-cluster/fill': percent } } },
+  };
 }
 
 function change(name, state) {

@@ -35,6 +35,19 @@ test('nodes and storage are lines of a ConfigMap', () => {
   }
 });
 
+test('a volume is filled through an annotation of its PVC', () => {
+  const filled = percent => [
+    [
+      'PATCH',
+      'persistentvolumeclaims/www-web-1',
+      { metadata: { annotations: { 'practice-cluster/fill': percent } } },
+    ],
+  ];
+  assert.deepEqual(asked('volume fill www-web-1'), filled('100'));
+  assert.deepEqual(asked('volume fill www-web-1 90%'), filled('90'));
+  assert.deepEqual(asked('volume fill www-web-1 0'), filled('0'));
+});
+
 test('a port names one of several clusters', () => {
   const portOf = line => parseFailure(line.split(' ')).port;
   assert.equal(portOf('pod delete --port 4001 consul-0'), 4001);
@@ -52,6 +65,8 @@ test('what it does not know is answered with what it does', () => {
     'node explode node-1',
     'node stop',
     'storage maybe',
+    'volume fill',
+    'volume fill www-web-1 101',
     'node stop --softly node-1',
     'node constructor node-1',
   ]) {

@@ -7,6 +7,8 @@ import { StatefulSetController } from './controllers/statefulset/StatefulSetCont
 import { LocalProvisioner } from './controllers/storage/LocalProvisioner';
 import { StorageProtection } from './controllers/storage/StorageProtection';
 import { VolumeBinder } from './controllers/storage/VolumeBinder';
+import { VolumeFiller } from './controllers/storage/VolumeFiller';
+import { VolumeResizer } from './controllers/storage/VolumeResizer';
 import { DefaultMachines } from './kubelets/DefaultMachines';
 import { DefaultPodRuntime, RuntimeNode } from './kubelets/DefaultPodRuntime';
 import { Kubelet } from './kubelets/Kubelet';
@@ -89,6 +91,8 @@ export function createCore(options: CoreOptions): Core {
       provisioner.setOn(storage);
       new VolumeBinder(store, clock, events).start();
       new StorageProtection(store, clock).start();
+      new VolumeResizer(store, clock, machines).start();
+      new VolumeFiller(store, clock, machines).start();
       new StatefulSetController(store, clock, events).start();
       new Scheduler(as('kube-scheduler'), clock, random, events).start();
       new EndpointsController(store, clock, random).start();

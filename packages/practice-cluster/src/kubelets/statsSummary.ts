@@ -41,11 +41,17 @@ function volumes(worker: PodWorker, machine: Machine, time: string) {
   return (worker.pod().spec.volumes ?? [])
     .filter(({ name }: any) => worker.volumes.has(name))
     .map((source: any) => {
-      const usage = worker.volumes.get(source.name)!.usage();
+      const volume = worker.volumes.get(source.name)!;
+      const { capacity } = volume;
+      const usage = volume.usage();
       const claim = source.persistentVolumeClaim?.claimName;
       return {
         time,
         ...whole,
+        ...(capacity && {
+          capacityBytes: capacity,
+          availableBytes: Math.max(capacity - usage.bytes, 0),
+        }),
         usedBytes: usage.bytes,
         inodesUsed: usage.inodes,
         name: source.name,
@@ -56,7 +62,7 @@ function volumes(worker: PodWorker, machine: Machine, time: string) {
     });
 }
 
-/** Local volumes and emptyDirs are directories of one disk. */
+/** The node's disk, which its emptyDirs share. */
 function fileSystem(machine: Machine) {
   const { capacity, used, inodes, inodesUsed } = machine.disk();
   return {

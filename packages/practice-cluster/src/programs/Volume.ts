@@ -18,6 +18,8 @@ const BLOCK = 4096;
  * @public
  */
 export class Volume {
+  /** Size in bytes. Absent for a directory that shares its node's disk. */
+  capacity?: number;
   private readonly files = new Map<string, VolumeFile>();
   private readonly directories = new Set<string>(['']);
 

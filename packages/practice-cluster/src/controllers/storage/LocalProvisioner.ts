@@ -5,6 +5,7 @@ import { EventRecorder } from '../EventRecorder';
 import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
+import { quantity } from './quantity';
 import { storageNames } from './storageNames';
 
 const CLAIMS = 'persistentvolumeclaims';
@@ -59,6 +60,7 @@ export class LocalProvisioner {
         } as unknown as KubeObject['metadata'],
         provisioner: storageNames.provisioner,
         reclaimPolicy: 'Delete',
+        allowVolumeExpansion: true,
         volumeBindingMode: 'WaitForFirstConsumer',
       });
     }
@@ -114,7 +116,9 @@ export class LocalProvisioner {
       return;
     }
     const path = `/var/volumes/${name}`;
-    machine.makeDirectory(path);
+    machine.makeDirectory(path).capacity = quantity(
+      claim.spec.resources?.requests?.storage,
+    );
     this.store.create(VOLUMES, {
       metadata: {
         name,

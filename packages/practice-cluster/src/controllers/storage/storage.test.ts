@@ -1,3 +1,4 @@
+import { validateClaimUpdate } from '../../machinery/validation/validateClaim';
 import { KubeObject } from '../../types';
 import { isSettled } from '../../world/testing/isSettled';
 import { TestCluster } from '../../world/testing/TestCluster';
@@ -175,5 +176,76 @@ describe('storage', () => {
     expect(data.usedBytes).toBeGreaterThan(64 * 1024 ** 2);
     expect(data.usedBytes).toBeLessThan(65 * 1024 ** 2);
     expect(data.inodesUsed).toBeGreaterThan(3);
+  });
+});
+
+describe('the size of a volume', () => {
+  const MIB = 1024 ** 2;
+  const change = (cluster: TestCluster, edit: (draft: KubeObject) => void) => {
+    cluster.store.update('persistentvolumeclaims', 'course', 'www-web-1', edit);
+    cluster.advance(1);
+  };
+  const request = (cluster: TestCluster, storage: string) =>
+    change(cluster, ({ spec }) => {
+      spec.resources.requests.storage = storage;
+    });
+  const fill = (cluster: TestCluster, percent: string) =>
+    change(cluster, ({ metadata }) => {
+      metadata.annotations!['practice-cluster/fill'] = percent;
+    });
+  const stats = async (cluster: TestCluster) => {
+    const { nodeName } = cluster.pod('web-1')!.spec;
+    const summary: any = await cluster.core.runtime.statsSummary(nodeName);
+    return summary.pods.find(({ podRef }: any) => podRef.name === 'web-1')
+      .volume[0];
+  };
+
+  it('fills, and expands under the running pod', async () => {
+    const cluster = new TestCluster(1).settled();
+    const { uid } = cluster.pod('web-1')!.metadata;
+    fill(cluster, '100');
+    expect(await stats(cluster)).toMatchObject({
+      capacityBytes: 100 * MIB,
+      availableBytes: 0,
+    });
+
+    request(cluster, '200Mi');
+    expect(claim(cluster, 'www-web-1')?.status).toMatchObject({
+      capacity: { storage: '100Mi' },
+      conditions: [{ type: 'Resizing' }, { type: 'FileSystemResizePending' }],
+    });
+    cluster.advance(10);
+    const { status } = claim(cluster, 'www-web-1')!;
+    expect(status.capacity).toEqual({ storage: '200Mi' });
+    expect(status.conditions).toBeUndefined();
+    expect(cluster.pod('web-1')!.metadata.uid).toBe(uid);
+    expect((await stats(cluster)).availableBytes).toBe(100 * MIB);
+
+    fill(cluster, '0');
+    expect((await stats(cluster)).usedBytes).toBeLessThan(MIB);
+  });
+
+  it('recovers from an infeasible request, and never shrinks', () => {
+    const cluster = new TestCluster(1).settled();
+    request(cluster, '30Gi');
+    cluster.advance(60);
+    expect(claim(cluster, 'www-web-1')?.status).toMatchObject({
+      capacity: { storage: '100Mi' },
+      allocatedResourceStatuses: { storage: 'ControllerResizeInfeasible' },
+    });
+    const current = claim(cluster, 'www-web-1')!;
+    const errorsOf = (storage: string) =>
+      validateClaimUpdate(
+        {
+          ...current,
+          spec: { ...current.spec, resources: { requests: { storage } } },
+        },
+        current,
+      );
+    expect(errorsOf('100Mi')).toHaveLength(1);
+    expect(errorsOf('128Mi')).toEqual([]);
+    request(cluster, '128Mi');
+    cluster.advance(10);
+    expect(claim(cluster, 'www-web-1')?.status.capacity.storage).toBe('128Mi');
   });
 });

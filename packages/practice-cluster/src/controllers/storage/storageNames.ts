@@ -11,4 +11,5 @@ export const storageNames = {
   boundByController: 'pv.kubernetes.io/bound-by-controller',
   claimProtection: 'kubernetes.io/pvc-protection',
   volumeProtection: 'kubernetes.io/pv-protection',
+  fill: 'practice-cluster/fill',
 };

@@ -1,3 +1,4 @@
+import { quantityNanos } from '../decode/quantityNanos';
 import { isEqualJson } from '../isEqualJson';
 import { KubeObject } from '../../types';
 import { FieldError } from './FieldError';
@@ -66,13 +67,28 @@ export function validateClaimUpdate(
 ): FieldError[] {
   const bound = current.status?.phase === 'Bound';
   return isEqualJson(fixedPart(next, bound), fixedPart(current, bound))
-    ? []
+    ? validateResize(next, current)
     : [
         FieldError.forbidden(
           'spec',
           'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
         ),
       ];
+}
+
+/** A request can be lowered, but only while it stays above the volume's size. */
+function validateResize(next: KubeObject, current: KubeObject): FieldError[] {
+  const [before, after] = [current, next].map(({ spec }) =>
+    quantityNanos(String(spec.resources?.requests?.storage)),
+  );
+  const size = quantityNanos(String(current.status?.capacity?.storage));
+  if (!before || !after || !size || after >= before || after > size) return [];
+  return [
+    FieldError.forbidden(
+      'spec.resources.requests.storage',
+      'field can not be less than status.capacity',
+    ),
+  ];
 }
 
 function fixedPart({ spec }: KubeObject, bound: boolean) {
