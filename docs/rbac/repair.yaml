@@ -68,7 +68,17 @@ rules:
   - apiGroups: [apps]
     resources: [controllerrevisions]
     verbs: [get]
-  # Deletes a server's PVC, so that the server resyncs onto an empty one.
+  # Deletes a leftover PVC, or a server's PVC so that the server resyncs onto an
+  # empty one.
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
     verbs: [delete]
+  # Expands PVCs, creates empty ones for a Consul that has none, and checks
+  # which volume a rescued PVC is bound to.
+  - apiGroups: ['']
+    resources: [persistentvolumeclaims]
+    verbs: [get, create, patch]
+  # Recreates a StatefulSet around its running pods, to add a PVC template.
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [create, delete]

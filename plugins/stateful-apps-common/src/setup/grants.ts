@@ -16,6 +16,8 @@ export type SetupGrantName =
   | 'create-namespaces'
   | 'create-preflight'
   | 'repair'
+  | 'repair-storage'
+  | 'repair-volumes'
   | 'backup'
   | 'backup-forward';
 
@@ -148,6 +150,21 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
       ['get', 'controllerrevisions.apps'],
       ['delete', 'persistentvolumeclaims'],
     ],
+  },
+  'repair-storage': {
+    file: 'repair.yaml',
+    kind: 'ClusterRole',
+    role: 'stateful-apps-repair',
+    rules: [
+      ['get create patch', 'persistentvolumeclaims'],
+      ['create delete', 'statefulsets.apps'],
+    ],
+  },
+  'repair-volumes': {
+    file: 'volumes.yaml',
+    kind: 'ClusterRole',
+    role: 'stateful-apps-repair-volumes',
+    rules: [['get patch', 'persistentvolumes']],
   },
   backup: {
     file: 'backup.yaml',

@@ -153,7 +153,11 @@ function grantsOf(
         ...clusterWide('create-namespaces', scope.createNamespaces),
       ];
     case 'repair':
-      return inEach('repair');
+      // Only the volume operations need the optional grants.
+      return [
+        ...inEach('repair', 'repair-storage'),
+        ['repair-volumes', 'optional'],
+      ];
     default:
       return namespaces.flatMap((namespace): Need[] => [
         ['backup', 'required', namespace],

@@ -192,12 +192,12 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
         },
         { verbs: ['patch'], apiGroups: [''], resources: ['services'] },
         {
-          verbs: ['delete'],
+          verbs: ['get', 'create', 'patch', 'delete'],
           apiGroups: [''],
           resources: ['persistentvolumeclaims'],
         },
         {
-          verbs: ['get', 'patch'],
+          verbs: ['get', 'create', 'patch', 'delete'],
           apiGroups: ['apps'],
           resources: ['statefulsets'],
         },
