@@ -100,8 +100,18 @@ function flagsOf(file) {
   return Array.from(flags, ([, flag]) => `--${flag}`);
 }
 
+/** Reads the metrics and their labels from the manual, which a test compares with a real scrape. */
+function metricsOf(root) {
+  const manual = readFileSync(join(root, 'docs', 'metrics.md'), 'utf8');
+  const rows = manual.matchAll(/^\| `(stateful_apps_\w+)` *\|(.*?)\|/gm);
+  return Array.from(rows, ([, name, labels]) => [
+    `metric ${name}`,
+    new Set(labels.match(/\w+/g)),
+  ]);
+}
+
 /**
- * Lists the exports, config keys, reason codes, npm scripts and flags of a checkout.
+ * Lists the exports, config keys, reason codes, metrics, npm scripts and flags of a checkout.
  *
  * @returns a set of words for each subject.
  */
@@ -125,7 +135,7 @@ export function readSurface(root) {
       checker.getSymbolAtLocation(program.getSourceFile(file)),
     );
 
-  const surface = new Map();
+  const surface = new Map(metricsOf(root));
   for (const [entry, file] of entries) {
     const name = entry.replace('@stateful-apps/backstage-', '');
     for (const symbol of exportsOf(file)) {

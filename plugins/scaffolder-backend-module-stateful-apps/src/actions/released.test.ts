@@ -1,4 +1,5 @@
-import released from './__fixtures__/releasedActions.json';
+import first from './__fixtures__/releasedActions-5f86ef7.json';
+import second from './__fixtures__/releasedActions-fe085bea.json';
 import { createActions } from './createActions';
 
 /** The dotted paths of a JSON schema's properties, each with its allowed values. */
@@ -21,8 +22,8 @@ const actions = Object.fromEntries(
   ]),
 );
 
-// The fixture was written from the released commit, 5f86ef7. Do not edit it.
-it.each(Object.entries(released))(
+// Each fixture was written from a released commit. Do not edit them.
+it.each([first, second].flatMap(released => Object.entries(released)))(
   '%s keeps its released inputs and outputs, and requires no new input',
   (id, before) => {
     expect(actions[id]).toMatchObject({

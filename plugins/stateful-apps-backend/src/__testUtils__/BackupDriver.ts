@@ -48,6 +48,8 @@ interface Options {
   features?: BackendFeature[];
   /** Runs before the first backend starts. */
   prepare?: (stage: BackupDriver) => Promise<void> | void;
+  /** Fills the database and the store before the first backend starts. */
+  seed?: (stage: BackupDriver) => Promise<void>;
 }
 
 /** One backend replica. */
@@ -97,6 +99,7 @@ export class BackupDriver extends PracticeClusterStage {
     stage.cluster = await startPracticeCluster({ world, manualClock: true });
     stage.directory = await mkdtemp(join(tmpdir(), 'backups-'));
     stage.#database = await openFileDatabase();
+    await options.seed?.(stage);
     await stage.addBackend();
     await stage.verdict('Healthy');
     return stage;

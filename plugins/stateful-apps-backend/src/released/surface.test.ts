@@ -8,7 +8,8 @@ import { startPracticeCluster } from 'practice-cluster';
 import { z } from 'zod';
 import { recordRoutes } from '../__testUtils__/recordRoutes';
 import { startChain } from '../__testUtils__/startChain';
-import released from './__fixtures__/surface.json';
+import first from './__fixtures__/surface-5f86ef7.json';
+import second from './__fixtures__/surface-fe085bea.json';
 
 jest.setTimeout(60_000);
 
@@ -65,13 +66,16 @@ async function readSurface() {
   };
 }
 
-describe('the backend keeps what was released', () => {
-  let surface;
+let surface;
 
-  beforeAll(async () => {
-    surface = await readSurface();
-  });
+beforeAll(async () => {
+  surface = await readSurface();
+});
 
+describe.each([
+  ['5f86ef7', first],
+  ['fe085bea', second],
+])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',
     kind => {

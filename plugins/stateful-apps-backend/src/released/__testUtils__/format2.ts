@@ -1,0 +1,65 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Knex } from 'knex';
+import { BackupDriver } from '../../__testUtils__/BackupDriver';
+
+const MIGRATIONS = join(__dirname, '../../../migrations');
+
+export const OWNED_ENTITY = {
+  apiVersion: 'backstage.io/v1alpha1',
+  kind: 'Component',
+  metadata: { name: 'consul', namespace: 'default', uid: 'entity-uid' },
+  spec: { owner: 'group:default/platform' },
+  relations: [{ type: 'ownedBy', targetRef: 'group:default/platform' }],
+};
+
+/** The identifiers that the practice cluster draws, and that rows refer to. */
+export function identifiersOf({ world: { store }, set }: BackupDriver) {
+  const { metadata, status } = store.get('statefulsets', 'course', set);
+  const uids = ['pods', 'persistentvolumeclaims']
+    .flatMap(resource => store.list(resource, 'course'))
+    .map(it => [it.metadata.name, it.metadata.uid])
+    .filter(([name]) => name.includes(set));
+  return {
+    setUid: metadata.uid,
+    revision: status.updateRevision,
+    ...Object.fromEntries(uids),
+  };
+}
+
+/** Reads format-2.json, with `identifiers` in place of the recorded ones. */
+export function readFormat2(identifiers = {}) {
+  const file = join(__dirname, '../__fixtures__/format-2.json');
+  const text = readFileSync(file, 'utf8');
+  const recorded = JSON.parse(text).identifiers;
+  // Swapped, because the recording may have used today's UID for an earlier pod.
+  const pairs = new Map(
+    Object.keys(recorded).flatMap(name => {
+      const now = identifiers[name] ?? recorded[name];
+      return [
+        [now, recorded[name]],
+        [recorded[name], now],
+      ];
+    }),
+  );
+  const pattern = new RegExp([...pairs.keys()].join('|'), 'g');
+  return JSON.parse(text.replace(pattern, found => pairs.get(found)));
+}
+
+/** Creates the released schema and the recorded rows in an empty database. */
+export async function loadFormat2(knex: Knex, { migrations, tables }) {
+  for (const name of migrations) {
+    await knex.migrate.up({ directory: MIGRATIONS, name });
+  }
+  for (const [table, rows] of Object.entries(tables)) {
+    for (const recorded of rows) {
+      const row = { ...recorded };
+      for (const [column, value] of Object.entries(row)) {
+        if (value?.base64) row[column] = Buffer.from(value.base64, 'base64');
+      }
+      // PostgreSQL's sequence has to issue the IDs; it issues the same ones.
+      if (table === 'timeline_entries') delete row.id;
+      await knex(table).insert(row);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// Writes format-2.json. Runs on the released code: see ../__fixtures__/README.md.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_ENTITY,
+} from '@stateful-apps/backstage-plugin-common';
+import { BackupDriver } from '../../__testUtils__/BackupDriver';
+import { identifiersOf, OWNED_ENTITY } from './format2';
+
+jest.setTimeout(600_000);
+
+async function dumpTables(knex) {
+  const tables = {};
+  // In the order of creation, which satisfies the foreign keys.
+  const names = await knex('sqlite_master').where({ type: 'table' });
+  for (const { name } of names) {
+    if (/^(knex|sqlite)_/.test(name)) continue;
+    tables[name] = (await knex(name)).map(row =>
+      Object.fromEntries(
+        Object.entries(row).map(([column, value]) => [
+          column,
+          Buffer.isBuffer(value) ? { base64: value.toString('base64') } : value,
+        ]),
+      ),
+    );
+  }
+  return tables;
+}
+
+it('records a database of format 2 and its backup store', async () => {
+  const stage = await BackupDriver.start({
+    data: 'claim',
+    entities: [OWNED_ENTITY],
+  });
+  stage.annotate(ANNOTATION_ENTITY, 'component:default/consul');
+  stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '6h');
+  await stage.put('app/kept', 'released');
+  await stage.until(async () => (await stage.list()).items.length > 0);
+  const { backupId } = await stage.backUp();
+  await stage.api(`/backups/${backupId}/rehearsals`, {});
+  await stage.until(async () => {
+    const rehearsal = await stage.knex('backup_rehearsals').first();
+    return !rehearsal.running_app && !rehearsal.pod;
+  });
+  await stage.put('app/kept', 'changed');
+  await stage.repair({ repair: 'restore', backup: backupId });
+  await stage.verdict('Healthy');
+  await stage.repair({ repair: 'refresh-volume', ordinal: 1 });
+  await stage.verdict('Healthy');
+  await stage.pass(20_000);
+
+  const answers = {};
+  for (const path of ['/history', '/timeline', '/repairs', '/backups']) {
+    answers[path] = (await stage.api(path)).body;
+  }
+  const downloads = {};
+  const [{ id }] = answers['/repairs'].repairs;
+  const { backups } = (await stage.api(`/repairs/${id}/backups`)).body;
+  for (const path of [
+    `/backups/${backupId}/download`,
+    ...backups.map(({ name }) => `/repairs/${id}/backups/${name}`),
+  ]) {
+    const { body } = await stage.api(path);
+    downloads[path] = createHash('sha256').update(body).digest('hex');
+  }
+
+  // The upgrade interrupts a restart before it has deleted a pod.
+  const request = { repair: 'restart' };
+  const { body: plan } = await stage.api('/repair-plan?repair=restart');
+  const identifiers = identifiersOf(stage);
+  await stage.knex.raw(
+    "create trigger hold before insert on repair_steps begin select raise(abort, 'held'); end",
+  );
+  const { body: running } = await stage.api('/repairs', {
+    request,
+    planId: plan.id,
+    expiresAt: plan.expiresAt,
+    name: stage.set,
+    acceptsLoss: true,
+    reason: 'A test.',
+  });
+  await stage.backends[0].stop();
+  expect(identifiersOf(stage)).toEqual(identifiers);
+
+  const files = readdirSync(stage.directory, {
+    recursive: true,
+    withFileTypes: true,
+  })
+    .filter(it => it.isFile())
+    .map(it => join(it.parentPath, it.name));
+  const recording = {
+    at: new Date(stage.now()).toISOString(),
+    identifiers,
+    backupId,
+    runningId: running.id,
+    migrations: await stage.knex('knex_migrations').orderBy('id').pluck('name'),
+    tables: await dumpTables(stage.knex),
+    store: Object.fromEntries(
+      files.map(it => [
+        relative(stage.directory, it),
+        readFileSync(it, 'base64'),
+      ]),
+    ),
+    answers,
+    downloads,
+  };
+  writeFileSync(
+    join(__dirname, '../__fixtures__/format-2.json'),
+    `${JSON.stringify(recording)}\n`,
+  );
+  await stage.stop();
+});
