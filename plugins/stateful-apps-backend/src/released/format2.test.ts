@@ -80,7 +80,10 @@ describe('a backend on a format 2 database and its backup store', () => {
     ['/repairs', 'repairs'],
     ['/backups', 'items'],
   ])('still lists what %s listed', async (path, field) => {
-    const before = recording.answers[path][field];
+    // Today's server has not changed its node ID, and the history follows it.
+    const before = recording.answers[path][field].map(
+      ({ nodeId: _, ...item }) => item,
+    );
     expect(before.length).toBeGreaterThan(0);
     const { body } = await stage.api(path);
     expect(body[field].slice(-before.length)).toMatchObject(before);
