@@ -1920,8 +1920,11 @@ components:
         - Applies
         - HasLeader
         - GoneForGood
+        - DataKept
         - OthersHaveData
         - QuorumKept
+        - DisruptionAllowed
+        - CanStart
         - BackupCompatible
 
     RepairRequest:
@@ -2008,6 +2011,10 @@ components:
                 items: { $ref: '#/components/schemas/Evidence' }
               command: { type: string }
         refusedBy: { $ref: '#/components/schemas/RepairGuard' }
+        notChecked:
+          description: What the prechecks could not verify. It does not refuse the plan.
+          type: array
+          items: { type: string }
         strategy: { enum: [restart-in-place, save-and-rebuild] }
         why: { type: string }
         survivors:

@@ -17,6 +17,10 @@ function absentees(simulation: Simulation): string[] {
 /** Describes a brief outage from which every affected pod returns. */
 function backSoon({ steps }: Simulation): string {
   const names = steps[0].identities;
+  const lostEdits = steps.flatMap(({ lost }) => lost).join(' ');
+  const withWhat = lostEdits
+    ? `. ${lostEdits}`
+    : ` with ${pluralizeVerb(names, 'its', 'their')} data.`;
   return `${joinNames(names)} ${pluralizeVerb(
     names,
     'is',
@@ -25,7 +29,7 @@ function backSoon({ steps }: Simulation): string {
     names,
     'returns',
     'return',
-  )} with ${pluralizeVerb(names, 'its', 'their')} data.`;
+  )}${withWhat}`;
 }
 
 /**

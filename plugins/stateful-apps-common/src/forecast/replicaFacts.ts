@@ -1,6 +1,8 @@
 import { leaveFailureReasons } from '../assess/consul/leave';
+import { AssessContext } from '../assess/context';
 import { dataSurvival } from '../assess/dataSurvival';
 import { IdentityView, StatefulSetFacts } from '../model';
+import { joinNames } from './wording';
 
 /** A boolean that may be unknown. @internal */
 export type Tristate = 'yes' | 'no' | 'unknown';
@@ -19,6 +21,41 @@ function areRecreated(
     (holding.source === 'container' ||
       initVolumes?.includes(holding.name) === true)
   );
+}
+
+/**
+ * The statement that new web pods get their pages again, without the edits.
+ *
+ * @returns `undefined` if the pages of these replicas outlive their pods.
+ *
+ * @internal
+ */
+export function describeLostEdits(
+  { set, slots }: AssessContext,
+  views: readonly IdentityView[],
+): string | undefined {
+  const reset = views.filter(
+    view =>
+      view.pod &&
+      areRecreated(set, view) &&
+      ['dies-with-pod', 'dies-with-container'].includes(dataSurvival([view])),
+  );
+  if (reset.length === 0) return undefined;
+  const [{ ordinal, volumes }] = reset;
+  const isCloned = slots
+    .find(slot => slot.ordinal === ordinal)
+    ?.pod?.containers.some(
+      ({ init, name, image }) => init && /\bgit\b/.test(`${name} ${image}`),
+    );
+  const isInImage = volumes.some(
+    ({ holdsData, source }) => holdsData && source === 'container',
+  );
+  const origin =
+    (isInImage && 'a new pod has the pages of its image') ||
+    (isCloned && 'a new pod clones the pages from Git again') ||
+    "a new pod's init container writes the pages again";
+  const names = joinNames(reset.map(({ name }) => name));
+  return `Edits to the pages of ${names} are lost: ${origin}.`;
 }
 
 /**

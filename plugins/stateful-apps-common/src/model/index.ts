@@ -11,6 +11,7 @@ export * from './identityStates';
 export * from './inputs';
 export * from './labels';
 export * from './logs';
+export * from './podStart';
 export * from './probe';
 export * from './raftRecord';
 export * from './ref';

@@ -13,6 +13,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from './facts';
+import { PodStartFacts } from './podStart';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { AppRef } from './ref';
@@ -172,6 +173,8 @@ export interface AppInputs {
   nodeLeases?: readonly NodeLeaseFacts[];
   /** Whether the gateway has a `snapshotToken` for this app. Set only for repair plans, and absent if unknown. */
   hasSnapshotToken?: boolean;
+  /** What a new pod would find. Set only for plans that start pods, and absent if unknown. */
+  podStart?: PodStartFacts;
   storageClasses: StorageClassFacts[];
   volumeAttachments: VolumeAttachmentFacts[];
   controllerRevisions: ControllerRevisionFacts[];

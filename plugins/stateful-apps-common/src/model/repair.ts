@@ -24,10 +24,15 @@ export const REPAIR_GUARDS = {
   HasLeader: 'Consul has a leader, which must commit the change.',
   GoneForGood:
     'The server or volume to be removed is not running, and cannot return automatically.',
+  DataKept:
+    'No step deletes a PVC that a replica needs, or the pod of a Terminating PVC.',
   OthersHaveData:
-    'All other servers are up-to-date voters, and one failure is tolerated.',
+    'All other servers are up-to-date voters, or a majority is if the server is already down.',
   QuorumKept:
     'The forecast keeps quorum, loses no data and recovers automatically.',
+  DisruptionAllowed: 'Every PodDisruptionBudget allows the pods to stop.',
+  CanStart:
+    'Nothing known keeps a new pod from starting, or from joining this cluster.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
 } as const;
@@ -119,6 +124,8 @@ export interface RepairPlan {
   guards: GuardResult[];
   /** The first precheck that did not pass. The plan then has no steps. */
   refusedBy?: RepairGuard;
+  /** What the prechecks could not verify, one sentence each. It does not refuse the plan. */
+  notChecked?: string[];
   strategy?: RepairStrategy;
   /** Why this strategy or operation applies. */
   why?: string;

@@ -54,6 +54,7 @@ export interface ClientAgent {
  *   these Services, so that they select no pods, or removes it.
  * - `delete-pods`: deletes the pods in order, each after the previous deletion
  *   was accepted. The default grace period is the pod's own; 0 force-deletes.
+ *   With `evict`, it uses the Eviction API, unless RBAC denies that.
  * - `restore-snapshot`: restores the snapshot of `prove-copy` into the new
  *   cluster, unless the marker key exists. Reports how many keys it overwrites.
  * - `mend-catalog`: deregisters the catalog nodes with these IDs.
@@ -81,7 +82,12 @@ export type RepairAction =
   | { type: 'recover-peers'; servers: ServerPin[]; peers: RaftPeer[] }
   | { type: 'prove-copy'; server: ServerPin; rescuePod: string; image: string }
   | { type: 'hold-clients' | 'release-clients'; services: string[] }
-  | { type: 'delete-pods'; pods: PodPin[]; gracePeriodSeconds?: number }
+  | {
+      type: 'delete-pods';
+      pods: PodPin[];
+      gracePeriodSeconds?: number;
+      evict?: true;
+    }
   | { type: 'restore-snapshot'; pod: string }
   | { type: 'mend-catalog'; pod: string; nodeIds: string[] }
   | { type: 'reconnect-clients'; pod: string; agents: ClientAgent[] }

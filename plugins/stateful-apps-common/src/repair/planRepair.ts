@@ -6,6 +6,7 @@ import {
   saveAndRebuildSteps,
 } from './consul/steps/strategies';
 import { estimateDataLoss } from './dataLoss';
+import { judgeRecovery } from './judge/judgePlan';
 import { planOperation } from './operations/planOperation';
 import { planWithoutSteps } from './planWithoutSteps';
 
@@ -54,6 +55,11 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     strategy === 'restart-in-place'
       ? restartInPlaceSteps(facts)
       : saveAndRebuildSteps(facts);
+  const refusal = judgeRecovery(facts, steps);
+  if (refusal) {
+    const guards = [...plan.guards, refusal];
+    return { ...plan, guards, refusedBy: refusal.guard };
+  }
   return {
     ...plan,
     strategy,

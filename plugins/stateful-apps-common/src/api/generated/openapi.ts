@@ -684,7 +684,7 @@ export interface components {
             sentence: string;
             explanation: string;
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "OthersHaveData" | "QuorumKept" | "BackupCompatible";
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "BackupCompatible";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
         } | {
@@ -715,6 +715,7 @@ export interface components {
                 command?: string;
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
+            notChecked?: string[];
             strategy?: "restart-in-place" | "save-and-rebuild";
             why?: string;
             survivors: {

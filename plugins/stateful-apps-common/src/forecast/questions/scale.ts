@@ -1,4 +1,5 @@
 import { StatefulSetFacts } from '../../model';
+import { loseServers } from '../consul/raftEvents';
 import { keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
 import { settle, Simulation } from '../simulation/Simulation';
@@ -47,7 +48,11 @@ function reportDataLoss(
     return !simulation.assume(keepsData(set, view, 'pod'), why);
   });
   const names = gone.map(ordinal => simulation.nameOf(ordinal));
-  if (gone.length === 0) {
+  const lostEdits = simulation.lostEdits(ordinals);
+  if (lostEdits.length > 0) {
+    const sentence = 'The pages are deleted with their pods.';
+    simulation.addStep({ sentence, lost: lostEdits }, ordinals);
+  } else if (gone.length === 0) {
     simulation.addStep(
       {
         sentence:
@@ -75,15 +80,39 @@ function reportDataLoss(
   }
 }
 
+/** Replicas without a pod, such as those that a quota blocks, are no longer created. */
+function dropMissingReplicas(simulation: Simulation, ordinals: number[]): void {
+  if (ordinals.length === 0) return;
+  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  simulation.raft &&= loseServers(simulation.raft, ordinals);
+  simulation.addStep(
+    {
+      sentence: `${joinNames(names)} ${pluralizeVerb(
+        names,
+        'has no pod, and is',
+        'have no pods, and are',
+      )} no longer created.`,
+    },
+    ordinals,
+  );
+}
+
 /** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. @internal */
 function simulateScaleDown(simulation: Simulation, replicas: number): void {
   const { set } = simulation;
   const end = set.startOrdinal + replicas;
-  const removed = [...simulation.subject.identities.values()]
-    .filter(({ ordinal, pod }) => pod && ordinal >= end)
-    .map(({ ordinal }) => ordinal)
-    .sort((a, b) => b - a);
-  if (removed.length === 0) return;
+  const beyond = [...simulation.subject.identities.values()]
+    .filter(({ ordinal }) => ordinal >= end)
+    .sort((a, b) => b.ordinal - a.ordinal);
+  dropMissingReplicas(
+    simulation,
+    beyond.flatMap(({ ordinal, pod }) => (pod ? [] : [ordinal])),
+  );
+  const removed = beyond.flatMap(({ ordinal, pod }) => (pod ? [ordinal] : []));
+  if (removed.length === 0) {
+    if (beyond.length > 0) settle(simulation);
+    return;
+  }
   const blocker = blockedByUnreadyPod(simulation, replicas);
   if (blocker) {
     simulation.marks.add('held');

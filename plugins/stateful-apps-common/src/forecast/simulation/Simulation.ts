@@ -12,7 +12,7 @@ import {
   RaftState,
 } from '../consul/raftState';
 import { ForecastCase } from '../ForecastCase';
-import { Tristate } from '../replicaFacts';
+import { describeLostEdits, Tristate } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 
@@ -81,6 +81,13 @@ export class Simulation {
 
   identity(ordinal: number): IdentityView | undefined {
     return this.subject.identities.get(ordinal);
+  }
+
+  /** The edits that are lost with these replicas' pods. At most one sentence. */
+  lostEdits(ordinals: readonly number[]): string[] {
+    const views = ordinals.flatMap(ordinal => this.identity(ordinal) ?? []);
+    const sentence = describeLostEdits(this.subject.context, views);
+    return sentence ? [sentence] : [];
   }
 
   /**

@@ -83,6 +83,9 @@ function describeStart(
     'come',
   )} back`;
   const their = pluralizeVerb(names, 'its', 'their');
+  if (keep && simulation.lostEdits(ordinals).length > 0) {
+    return `${come} with ${their} original pages.`;
+  }
   if (keep) return `${come} with ${their} data.`;
   if (!isConsul) return `${come} without ${their} data.`;
   if (!raft) return `${come} empty.`;
@@ -202,7 +205,10 @@ function startTogether(
       {
         sentence: describeStart(simulation, started, keep),
         seconds: [...TYPICAL_DURATIONS.start],
-        lost: lostWithOldPods(simulation, names, keep),
+        lost: [
+          ...lostWithOldPods(simulation, names, keep),
+          ...simulation.lostEdits(started),
+        ],
       },
       started,
     );

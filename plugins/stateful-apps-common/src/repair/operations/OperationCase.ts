@@ -27,10 +27,11 @@ export interface OperationCase extends ForecastCase {
 
 /** The plan of a maintenance operation. @internal */
 export interface OperationPlan extends Pick<RepairPlan, 'loss' | 'untouched'> {
+  /** Only its own prechecks. `judgePlan` derives the others from the steps. */
   guards: GuardResult[];
   /** The purpose of the operation. */
   why: string;
-  /** Called only if all prechecks pass. */
+  /** Called even if a precheck other than `Applies` fails. */
   steps(): RepairStep[];
 }
 

@@ -6,6 +6,7 @@ import { OperationRequest } from './planOperation';
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 
 const SET = /^kubectl -n common-fixtures get statefulset \S+ -o yaml$/;
+const PODS = /^kubectl -n common-fixtures get pods,pvc -o wide$/;
 const LEADER = / exec ghost-0 .* consul operator raft list-peers -stale$/;
 
 describe('each precheck of a maintenance operation', () => {
@@ -27,6 +28,7 @@ describe('each precheck of a maintenance operation', () => {
         NobodyElseActs: SET,
         HasLeader: / exec consul-0 .* consul operator raft list-peers -stale$/,
         QuorumKept: / exec consul-0 .* consul operator raft list-peers$/,
+        CanStart: PODS,
       },
     ],
     [
@@ -34,8 +36,10 @@ describe('each precheck of a maintenance operation', () => {
       { repair: 'refresh-volume', ordinal: 2 },
       {
         HasLeader: / consul operator raft list-peers -stale$/,
-        OthersHaveData: / consul operator autopilot state$/,
         NobodyElseActs: SET,
+        OthersHaveData: / consul operator autopilot state$/,
+        QuorumKept: / consul operator raft list-peers$/,
+        CanStart: PODS,
       },
     ],
     [
@@ -43,7 +47,8 @@ describe('each precheck of a maintenance operation', () => {
       { repair: 'restart' },
       {
         NobodyElseActs: SET,
-        QuorumKept: /^kubectl -n common-fixtures get pods,pvc -o wide$/,
+        QuorumKept: PODS,
+        CanStart: PODS,
       },
     ],
     [

@@ -150,9 +150,9 @@ describe('maintenance operations', () => {
       ],
     ],
     [
-      'single',
-      { repair: 'scale', replicas: 3 },
-      ['change {"replicas":3}', 'await voters'],
+      'consul-no-volume',
+      { repair: 'scale', replicas: 5 },
+      ['change {"replicas":5}', 'await voters'],
     ],
     [
       'consul-no-volume',
@@ -326,6 +326,13 @@ describe('maintenance operations', () => {
       { repair: 'scale', replicas: 0 },
       'QuorumKept',
       /Scaling to 0 loses quorum/,
+    ],
+    [
+      'more servers that would each elect themselves',
+      loadFixture('single'),
+      { repair: 'scale', replicas: 3 },
+      'CanStart',
+      /bootstrap-expect is 1/,
     ],
     [
       'more servers than schedulable nodes',

@@ -1,6 +1,7 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
-import { AppInputs, RepairPlan, RepairRequest } from '../../model';
+import { AppInputs, GuardResult, RepairPlan, RepairRequest } from '../../model';
 import { showPodsCommand } from '../commands';
+import { judgePlan, SHARED_CHECKS } from '../judge/judgePlan';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { planForceLeave } from './forceLeave';
 import {
@@ -27,12 +28,21 @@ export type OperationRequest = Exclude<
   { repair: 'quorum' | 'restore' }
 >;
 
-/** Operations that rely on Consul's membership or replication. */
-const CONSUL_ONLY: ReadonlySet<OperationRequest['repair']> = new Set([
-  'remove-peer',
-  'force-leave',
-  'refresh-volume',
-]);
+/** Every maintenance operation. Some rely on Consul's membership or replication. @internal */
+export const OPERATIONS: Readonly<
+  Record<OperationRequest['repair'], { isConsulOnly?: true }>
+> = {
+  'remove-peer': { isConsulOnly: true },
+  'force-leave': { isConsulOnly: true },
+  'refresh-volume': { isConsulOnly: true },
+  'restart-pod': {},
+  'release-pod': {},
+  'recreate-claim': {},
+  'free-rollout': {},
+  restart: {},
+  'roll-back': {},
+  scale: {},
+};
 
 function dispatch(
   subject: OperationCase,
@@ -87,30 +97,43 @@ function dispatch(
 export function planOperation(
   inputs: AppInputs,
   request: OperationRequest,
+  checks = SHARED_CHECKS,
 ): RepairPlan | undefined {
   const { status } = inputs.statefulSet;
   const subject = createOperationCase(inputs);
   const isConsul = subject.view.kind === 'consul';
-  if (CONSUL_ONLY.has(request.repair) && !isConsul) return undefined;
-  const found = dispatch(subject, request);
-  const guards = ('guard' in found ? [found] : found.guards).map(guard => ({
-    // The default for a precheck without a more specific command.
-    command: showPodsCommand(inputs.statefulSet),
-    ...guard,
-  }));
-  const plan: RepairPlan = {
-    ...planWithoutSteps(inputs, guards),
+  if (OPERATIONS[request.repair]?.isConsulOnly && !isConsul) return undefined;
+  const planWith = (guards: GuardResult[]): RepairPlan => ({
+    ...planWithoutSteps(
+      inputs,
+      guards.map(guard => ({
+        // The default for a precheck without a more specific command.
+        command: showPodsCommand(inputs.statefulSet),
+        ...guard,
+      })),
+    ),
     ...(status.updateRevision && { revision: status.updateRevision }),
-  };
-  if (plan.refusedBy || 'guard' in found) {
-    return { refusedBy: 'Applies', ...plan };
-  }
-  const { why, loss, untouched } = found;
+  });
+  const found = dispatch(subject, request);
+  if ('guard' in found) return { refusedBy: 'Applies', ...planWith([found]) };
+  const isInapplicable = found.guards.some(
+    ({ guard, outcome }) => guard === 'Applies' && outcome !== 'pass',
+  );
+  if (isInapplicable) return planWith(found.guards);
+  const { guards, notChecked, loss, steps } = judgePlan(
+    subject,
+    found.steps(),
+    found.loss,
+    checks,
+  );
+  const plan = planWith([...found.guards, ...guards]);
+  if (plan.refusedBy) return plan;
   return {
     ...plan,
-    why,
+    why: found.why,
     ...(loss && { loss }),
-    steps: found.steps(),
-    untouched,
+    ...(notChecked.length > 0 && { notChecked }),
+    steps,
+    untouched: found.untouched,
   };
 }

@@ -2,7 +2,6 @@ import { isLive, unknownReason } from '../../assess/contextQueries';
 import { isClaimRecreated } from '../consul/facts/serverState';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
-import { othersHaveDataGuard } from './othersHaveDataGuard';
 import {
   awaitHealthyStep,
   deleteClaimStep,
@@ -50,17 +49,11 @@ export function planRecreateClaim(
     );
   }
   const isConsul = view.kind === 'consul';
-  const { gossip = 'unknown' } = subject.identities.get(ordinal)?.member ?? {};
-  const isGone =
-    pod.phase !== 'Running' || gossip === 'failed' || gossip === 'left';
   return {
     guards: [
       // An empty server can get the data only from a leader.
       ...(isConsul ? [hasLeaderGuard(subject)] : []),
       volumeIsGoneGuard(subject, pod, claimName),
-      // A running server may still vote and have its volume's data, even if it
-      // does not respond.
-      ...(isConsul && !isGone ? [othersHaveDataGuard(subject, ordinal)] : []),
       noOtherActorGuard(subject),
       ...(claim || pod.nodeName
         ? []

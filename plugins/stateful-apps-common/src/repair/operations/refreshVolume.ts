@@ -1,7 +1,6 @@
 import { isClaimRecreated } from '../consul/facts/serverState';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
-import { othersHaveDataGuard } from './othersHaveDataGuard';
 import {
   awaitHealthyStep,
   deleteClaimStep,
@@ -43,11 +42,7 @@ export function planRefreshVolume(
   const server = pickServer(subject);
   if ('guard' in server) return server;
   return {
-    guards: [
-      hasLeaderGuard(subject),
-      othersHaveDataGuard(subject, ordinal),
-      noOtherActorGuard(subject),
-    ],
+    guards: [hasLeaderGuard(subject), noOtherActorGuard(subject)],
     why: `${pod.name} restarts on an empty volume and resyncs from the other servers.`,
     loss: {
       sentence: `All data on PVC ${claim.name} is deleted. The other servers have a full copy.`,

@@ -1,10 +1,6 @@
 import { shellCommand } from '../../lib/shell';
-import { GuardResult, RepairStep } from '../../model';
-import {
-  forecastAllowsGuard,
-  hasLeaderGuard,
-  noOtherActorGuard,
-} from './guards';
+import { RepairStep } from '../../model';
+import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
@@ -26,10 +22,6 @@ export function planRestartPod(
     guards: [
       noOtherActorGuard(subject),
       ...(subject.consul ? [hasLeaderGuard(subject)] : []),
-      forecastAllowsGuard(subject, {
-        type: 'delete-pods',
-        ordinals: [ordinal],
-      }),
     ],
     why: warnOfElection(
       subject,
@@ -70,18 +62,8 @@ function restartOrder({ context, servers }: OperationCase) {
  */
 function restartServers(subject: OperationCase): OperationResult {
   const order = restartOrder(subject);
-  const results = order.map(({ ordinal }) =>
-    forecastAllowsGuard(subject, { type: 'delete-pods', ordinals: [ordinal] }),
-  );
-  const worst = results.find(({ outcome }) => outcome !== 'pass') as
-    | GuardResult
-    | undefined;
   return {
-    guards: [
-      noOtherActorGuard(subject),
-      hasLeaderGuard(subject),
-      worst ?? results[0],
-    ],
+    guards: [noOtherActorGuard(subject), hasLeaderGuard(subject)],
     why: warnOfElection(
       subject,
       order.map(({ ordinal }) => ordinal),
@@ -112,7 +94,6 @@ export function planRestart(subject: OperationCase): OperationResult {
     guards: [
       // GitOps tools ignore the restart annotation; an operator may remove it.
       noOtherActorGuard(subject, context.set.owner ? 'set' : 'pods'),
-      forecastAllowsGuard(subject, { type: 'roll-out' }),
     ],
     why: 'Each pod is deleted and recreated with the same name and PVCs.',
     untouched: ['the PVCs, and the StatefulSet except for one annotation'],

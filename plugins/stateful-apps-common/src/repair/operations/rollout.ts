@@ -2,8 +2,7 @@ import { evidence } from '../../assess/checks/check';
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { GuardResult } from '../../model';
-import { forecastAllowsGuard, noOtherActorGuard } from './guards';
+import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
@@ -29,7 +28,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
           `${broken[0].name} has the newest revision and does not become ready. Fix the template, or roll back to the previous revision.`,
           {
             evidence: found,
-            command: shellCommand`kubectl -n ${namespace} rollout undo statefulset/${name}`,
+            command: shellCommand`kubectl -n ${namespace} rollout history statefulset/${name}`,
           },
         )
       : failedGuard('Applies', 'No broken pod is blocking a rollout.');
@@ -37,10 +36,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
   const names = listNames(old.map(pod => pod.name));
   const ordinals = old.flatMap(({ ordinal }) => ordinal ?? []);
   return {
-    guards: [
-      noOtherActorGuard(subject, 'rollout'),
-      forecastAllowsGuard(subject, { type: 'delete-pods', ordinals }),
-    ],
+    guards: [noOtherActorGuard(subject, 'rollout')],
     why: warnOfElection(
       subject,
       ordinals,
@@ -54,20 +50,6 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
       awaitHealthyStep(subject),
     ],
   };
-}
-
-/**
- * Forecasts the loss of only the affected pods, all at once. If that fails, a
- * rolling update may still pass.
- */
-function allows(subject: OperationCase, ordinals: number[]): GuardResult {
-  const atOnce = forecastAllowsGuard(subject, {
-    type: 'delete-pods',
-    ordinals,
-  });
-  return atOnce.outcome === 'pass'
-    ? atOnce
-    : forecastAllowsGuard(subject, { type: 'roll-out' });
 }
 
 /**
@@ -102,7 +84,7 @@ export function planRollBack(subject: OperationCase): OperationResult {
     pod => pod.revision !== before.name,
   );
   return {
-    guards: [noOtherActorGuard(subject, 'rollout'), allows(subject, leaving)],
+    guards: [noOtherActorGuard(subject, 'rollout')],
     why: warnOfElection(
       subject,
       leaving,

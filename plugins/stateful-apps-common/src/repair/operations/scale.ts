@@ -1,10 +1,7 @@
-import { locateData } from '../../assess/volumes/dataLocation';
 import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
-import { runQuestion } from '../../forecast/forecast';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { shellCommand } from '../../lib/shell';
-import { LossStatement } from '../../model';
-import { forecastAllowsGuard, noOtherActorGuard } from './guards';
+import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { awaitHealthyStep, changeSetStep } from './steps';
@@ -38,48 +35,19 @@ export function planScale(
       `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
     );
   }
-  const question = { type: 'scale', replicas } as const;
   const isScaleDown = replicas < before;
   const leaving = context.slots.flatMap(({ ordinal }) =>
     ordinal >= startOrdinal + replicas ? [ordinal] : [],
   );
-  const lost = runQuestion(subject, question, false).steps.flatMap(
-    step => step.lost,
-  );
   const deleted = claimsDeletedByScaling(context.set, leaving);
   const deletesClaims = deleted.length > 0;
-  // Raft replicates only the data directory, not the server's other PVCs.
-  const replicated = context.slots.flatMap(slot => {
-    const { isCertain, volume } = locateData(context, slot);
-    return isCertain ? volume?.claimName ?? [] : [];
-  });
-  const hasOtherCopy =
-    deletesClaims &&
-    view.quorum?.leader !== undefined &&
-    deleted.every(claim => replicated.includes(claim));
-  const loss: LossStatement | undefined =
-    lost.length > 0
-      ? {
-          sentence: [
-            ...lost,
-            ...(hasOtherCopy ? ['The remaining servers have a copy.'] : []),
-          ].join(' '),
-          ...(hasOtherCopy && { hasOtherCopy }),
-          atLeast: 0,
-          replicas: leaving.map(ordinal => `${name}-${ordinal}`),
-        }
-      : undefined;
   return {
-    guards: [
-      noOtherActorGuard(subject, 'set'),
-      forecastAllowsGuard(subject, question, isScaleDown),
-    ],
+    guards: [noOtherActorGuard(subject, 'set')],
     why: warnOfElection(
       subject,
       leaving,
       `${name} is scaled from ${before} to ${replicas}.`,
     ),
-    ...(loss && { loss }),
     untouched: [
       (deletesClaims && 'the remaining pods and their PVCs') ||
         (isScaleDown

@@ -85,6 +85,7 @@ const usePlanDetailsStyles = makeStyles(
     steps: { gridRow: 'span 2' },
     heading: { marginBottom: theme.spacing(0.5), fontWeight: 600 },
     guards: { listStyle: 'none', margin: 0, padding: 0 },
+    notChecked: { margin: 0, paddingLeft: theme.spacing(2.5) },
     list: { margin: 0, paddingLeft: theme.spacing(2.5) },
     known: { fontWeight: 600 },
     quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
@@ -150,6 +151,20 @@ export function PlanDetails(props: {
               <GuardEntry key={key} guard={guard} />
             ))}
           </ul>
+          {model.notChecked.length > 0 && (
+            <>
+              <Typography variant="subtitle2" component="p">
+                {t('repair.notChecked')}
+              </Typography>
+              <ul className={classes.notChecked}>
+                {model.notChecked.map(sentence => (
+                  <Typography key={sentence} variant="body2" component="li">
+                    {sentence}
+                  </Typography>
+                ))}
+              </ul>
+            </>
+          )}
         </Part>
         {!model.isRefused && (
           <Part title={t('repair.loss')}>

@@ -4,22 +4,13 @@ import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
 import { execCommand, shellCommand } from '../../../lib/shell';
-import { Evidence, StatefulSetFacts } from '../../../model';
+import { Evidence } from '../../../model';
 import { showStatefulSetCommand } from '../../commands';
+import { nextRevision } from '../../judge/startBlockers';
 import { usesAcls } from '../aclPermissions';
 import { RepairFacts } from '../facts/RepairFacts';
 import { RECOVERY_GUIDE_URL } from '../recoveryGuide';
 import { Guard } from './Guard';
-
-/** The revision that the next pod with this ordinal will have. */
-function nextRevision(
-  { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
-  ordinal: number,
-): string | undefined {
-  const isHeld =
-    updateStrategy === 'RollingUpdate' && ordinal < startOrdinal + partition;
-  return isHeld ? status.currentRevision : status.updateRevision;
-}
 
 /**
  * With `OnDelete`, a template change takes effect only when pods are deleted. A

@@ -19,6 +19,7 @@ export interface RepairModel {
     command?: string;
     evidence: ReturnType<typeof evidenceRows>;
   }>;
+  notChecked: string[];
   /** Omitted if no data can be lost. */
   loss?: { known?: string; sentence: string };
   steps: Array<{
@@ -56,6 +57,7 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
         })
       : t('repair.ready', { why: visibleSentence(plan.why ?? '') }),
     guards,
+    notChecked: (plan.notChecked ?? []).map(it => visibleSentence(it)),
     ...(loss && {
       loss: {
         sentence: visibleSentence(loss.sentence),

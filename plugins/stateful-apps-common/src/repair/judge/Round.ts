@@ -1,0 +1,130 @@
+import { ConsulFinding } from '../../assess/consul/assessConsul';
+import { isReadReplica } from '../../assess/consul/outsideServers';
+import { AssessContext, IdentitySlot } from '../../assess/context';
+import { identityAt } from '../../assess/contextQueries';
+import { isReady } from '../../assess/identityState';
+import { claimsDeletedByScaling } from '../../forecast/questions/scale';
+import { GuardResult, RepairAction } from '../../model';
+import { effectsOf } from './effects';
+
+/** The effects of a plan between two waits for a healthy app. They count as simultaneous. @internal */
+export interface Round {
+  /** The replicas whose pods stop. */
+  stopped: IdentitySlot[];
+  /** The replicas that get a new pod or container. */
+  started: IdentitySlot[];
+  /** Whether the pods are force-deleted from a host that is off. */
+  isForced: boolean;
+  /** Whether the StatefulSet controller replaces the pods in a rolling update. */
+  isRolling: boolean;
+  /** Whether only containers restart. */
+  isInPlace: boolean;
+  /** The new replica count. */
+  replicas?: number;
+  /** The revision that the pod template is set to. */
+  revision?: string;
+  /** The PVCs that a step deletes with their data. */
+  deletedClaims: string[];
+  /** The PVCs that Kubernetes deletes because of the retention policy. */
+  releasedClaims: string[];
+  /** The PVCs whose volumes outlive them, and are bound again. */
+  keptClaims: string[];
+}
+
+/** What most shared checks need to know about the app. @internal */
+export interface JudgedApp {
+  context: AssessContext;
+  consul?: ConsulFinding;
+}
+
+/** The result of one shared check. Empty if the plan has no effect that concerns it. @internal */
+export interface Finding {
+  guard?: GuardResult;
+  /** What could not be checked, one sentence each. */
+  notChecked?: string[];
+}
+
+function withSlots(
+  context: AssessContext,
+  slots: IdentitySlot[],
+  ordinals: readonly number[],
+): IdentitySlot[] {
+  const known = new Set(slots.map(({ ordinal }) => ordinal));
+  const added = ordinals.filter(ordinal => !known.has(ordinal));
+  return [...slots, ...added.map(ordinal => identityAt(context, ordinal))];
+}
+
+function emptyRound(keptClaims: readonly string[]): Round {
+  return {
+    stopped: [],
+    started: [],
+    isForced: false,
+    isRolling: false,
+    isInPlace: false,
+    deletedClaims: [],
+    releasedClaims: [],
+    keptClaims: [...keptClaims],
+  };
+}
+
+/** Groups the effects of actions, in order. @internal */
+export function roundsOf(
+  context: AssessContext,
+  actions: ReadonlyArray<RepairAction | undefined>,
+): Round[] {
+  let round = emptyRound([]);
+  const rounds = [round];
+  for (const effect of actions.flatMap(it =>
+    it ? effectsOf(it, context) : [],
+  )) {
+    switch (effect.type) {
+      case 'stops-pods':
+        round.stopped = withSlots(context, round.stopped, effect.ordinals);
+        round.isForced ||= effect.isForced ?? false;
+        round.isRolling ||= effect.isRolling ?? false;
+        break;
+      case 'starts-pods':
+        round.started = withSlots(context, round.started, effect.ordinals);
+        round.isInPlace ||= effect.isInPlace ?? false;
+        round.revision ??= effect.revision;
+        break;
+      case 'scales':
+        round.replicas = effect.replicas;
+        break;
+      case 'keeps-volume':
+        round.keptClaims.push(effect.claim);
+        break;
+      case 'deletes-claim':
+        if (round.keptClaims.includes(effect.claim)) break;
+        round.deletedClaims.push(effect.claim);
+        break;
+      default:
+        round = emptyRound(round.keptClaims);
+        rounds.push(round);
+    }
+  }
+  for (const each of rounds.filter(it => it.replicas !== undefined)) {
+    const removed = each.stopped.map(({ ordinal }) => ordinal);
+    each.releasedClaims = claimsDeletedByScaling(context.set, removed);
+  }
+  return rounds;
+}
+
+/**
+ * Whether stopping a replica's pod costs anything. A Consul server counts while
+ * it may vote, whatever its readiness probe reports.
+ *
+ * @internal
+ */
+export function isUp(
+  { context, consul }: JudgedApp,
+  { pod, ordinal }: IdentitySlot,
+): boolean {
+  if (!pod || pod.deletionTimestamp) return false;
+  if (!consul || consul.voters.size === 0 || isReadReplica(context, ordinal)) {
+    return isReady(pod);
+  }
+  return [...consul.voters].some(
+    ([{ slot }, isAlive]) => slot?.ordinal === ordinal && isAlive !== false,
+  );
+}

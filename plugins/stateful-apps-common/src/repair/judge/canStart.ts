@@ -1,0 +1,145 @@
+import { AssessContext } from '../../assess/context';
+import { listNames } from '../../lib/format';
+import { asSentence } from '../../lib/json';
+import { GuardResult } from '../../model';
+import { findJoinBlocker, findSplit } from './joinBlockers';
+import { Finding, isUp, JudgedApp, Round } from './Round';
+import {
+  Blocker,
+  findStartBlocker,
+  revisionsOf,
+  startFactsOf,
+  templatesOfNewClaims,
+} from './startBlockers';
+
+function unreadFacts(context: AssessContext, round: Round): string[] {
+  const facts = startFactsOf(context, round);
+  if (!facts) {
+    return [
+      "Whether the API server admits a new pod, and whether the pod's ConfigMaps and Secrets exist: the repair credential could not check that.",
+    ];
+  }
+  const { admission, objects } = facts;
+  const unread = objects
+    .filter(({ state }) => state === 'unknown')
+    .map(({ kind, name }) => `${kind} ${name}`);
+  return [
+    admission.outcome === 'unknown' &&
+      `Whether the API server admits a new pod: ${asSentence(
+        admission.message ?? 'the dry run failed',
+      )}`,
+    unread.length > 0 &&
+      `${listNames(
+        unread,
+      )}, which a new pod requires: the repair credential cannot read ${
+        unread.length > 1 ? 'them' : 'it'
+      }. Apply the current docs/rbac/repair.yaml.`,
+  ].flatMap(sentence => sentence || []);
+}
+
+/** What a new pod reads that no running pod has started with. */
+function untriedChanges(context: AssessContext, round: Round): string[] {
+  const { pods } = context.inputs;
+  if (pods.length === 0) return [];
+  const lastStart = Math.max(
+    ...pods.map(({ creationTimestamp = '' }) => Date.parse(creationTimestamp)),
+  );
+  const changed = (startFactsOf(context, round)?.objects ?? [])
+    .filter(({ changedAt = '' }) => Date.parse(changedAt) > lastStart)
+    .map(({ kind, name }) => `${kind} ${name}`);
+  const isNewTemplate = revisionsOf(context, round).some(
+    revision => revision && pods.every(pod => pod.revision !== revision),
+  );
+  const all = [...(isNewTemplate ? ['the pod template'] : []), ...changed];
+  return all.length > 0
+    ? [
+        `Whether the app works with ${listNames(
+          all,
+        )}, which changed after its pods started. The plan stops if a new pod fails.`,
+      ]
+    : [];
+}
+
+function notCheckedIn(context: AssessContext, round: Round): string[] {
+  const createsClaims = templatesOfNewClaims(context, round).length > 0;
+  return [
+    ...unreadFacts(context, round),
+    ...untriedChanges(context, round),
+    ...(createsClaims
+      ? [
+          'Whether quotas and the storage provider allow the new PVCs. The plan stops if they do not.',
+        ]
+      : []),
+  ];
+}
+
+/** Replacing only pods that are down cannot make anything worse, and may be the fix. */
+function hasNothingToLose(app: JudgedApp, round: Round): boolean {
+  return (
+    round.replicas === undefined &&
+    (round.isForced || round.stopped.every(slot => !isUp(app, slot)))
+  );
+}
+
+function guardOf(outcome: 'pass' | 'fail', blocker: Blocker): GuardResult {
+  return { guard: 'CanStart', outcome, ...blocker };
+}
+
+/**
+ * Checks that each new pod can start now, and that a Consul server joins this
+ * cluster. Running pods prove little: they keep files and connections from an
+ * earlier start.
+ *
+ * @internal
+ */
+export function checkStart(
+  app: JudgedApp,
+  allRounds: readonly Round[],
+): Finding {
+  const { context } = app;
+  const rounds = allRounds.filter(({ started }) => started.length > 0);
+  if (rounds.length === 0) return {};
+  const notChecked = rounds.flatMap(round => notCheckedIn(context, round));
+  let result: Blocker = {
+    sentence:
+      context.set.app.kind === 'consul'
+        ? 'Nothing was found that keeps a new server from starting or joining.'
+        : 'Nothing was found that keeps a new pod from starting.',
+    evidence: [],
+  };
+  for (const round of rounds) {
+    const split = findSplit(app, round);
+    if (split) return { guard: guardOf('fail', split), notChecked };
+    const blocker =
+      findStartBlocker(context, round) ?? findJoinBlocker(app, round);
+    if (!blocker) continue;
+    if (!hasNothingToLose(app, round)) {
+      return { guard: guardOf('fail', blocker), notChecked };
+    }
+    result = {
+      ...blocker,
+      sentence: `No working pod is stopped, but the new pod may fail. ${blocker.sentence}`,
+    };
+  }
+  return { guard: guardOf('pass', result), notChecked };
+}
+
+/**
+ * The same check for a recovery from quorum loss. It restarts the last copies
+ * of the data, so a start that is known to fail always refuses it.
+ *
+ * @internal
+ */
+export function checkRecoveryStart(
+  app: JudgedApp,
+  rounds: readonly Round[],
+): GuardResult | undefined {
+  const blocker = rounds
+    .filter(({ started }) => started.length > 0)
+    .map(
+      round =>
+        findStartBlocker(app.context, round) ?? findJoinBlocker(app, round),
+    )
+    .find(Boolean);
+  return blocker && guardOf('fail', blocker);
+}

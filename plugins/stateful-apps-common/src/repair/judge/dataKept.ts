@@ -1,0 +1,102 @@
+import { evidence } from '../../assess/checks/check';
+import { AssessContext } from '../../assess/context';
+import { isLive, unknownReason } from '../../assess/contextQueries';
+import { terminatingClaimsOf } from '../../assess/deletionCost';
+import { identityVolumes } from '../../assess/volumes/dataLocation';
+import { listNames } from '../../lib/format';
+import { shellCommand } from '../../lib/shell';
+import { ClaimFacts, GuardResult } from '../../model';
+import { Finding, JudgedApp, Round } from './Round';
+
+function refuse(
+  { name, namespace, phase, deletionTimestamp }: ClaimFacts,
+  sentence: string,
+): GuardResult {
+  const object = `PersistentVolumeClaim/${name}`;
+  return {
+    guard: 'DataKept',
+    outcome: 'fail',
+    sentence,
+    evidence: [
+      deletionTimestamp
+        ? evidence(object, 'metadata.deletionTimestamp', deletionTimestamp)
+        : evidence(object, 'status.phase', phase),
+    ],
+    command: shellCommand`kubectl -n ${namespace} get pvc ${name}`,
+  };
+}
+
+/** A Terminating PVC is deleted with its last pod, although no step names it. */
+function terminatingClaim(
+  context: AssessContext,
+  round: Round,
+): GuardResult | undefined {
+  // The host is off, so the pod no longer keeps anything usable.
+  if (round.isForced) return undefined;
+  const intended = [
+    ...round.deletedClaims,
+    ...round.releasedClaims,
+    ...round.keptClaims,
+  ];
+  const found = round.stopped.flatMap(slot =>
+    terminatingClaimsOf(context, slot)
+      .filter(({ name }) => slot.pod && !intended.includes(name))
+      .map(claim => ({ claim, pod: slot.name })),
+  );
+  if (found.length === 0) return undefined;
+  const claims = listNames([...new Set(found.map(({ claim }) => claim.name))]);
+  const pods = listNames([...new Set(found.map(({ pod }) => pod))]);
+  const resync =
+    context.set.app.kind === 'consul'
+      ? ', or resync the server with refresh-volume'
+      : '';
+  return refuse(
+    found[0].claim,
+    `Stopping ${pods} would lose the data on PVC ${claims}, which is Terminating and exists only as long as its pod. Keep the data with rescue-claim first${resync}.`,
+  );
+}
+
+/** Only Consul is known to replicate its data, which `OthersHaveData` checks. */
+function onlyCopy(
+  context: AssessContext,
+  { deletedClaims }: Round,
+): GuardResult | undefined {
+  if (context.set.app.kind === 'consul') return undefined;
+  for (const slot of context.slots) {
+    for (const { claimName = '' } of identityVolumes(context, slot).volumes) {
+      const claim = context.claims.get(claimName);
+      if (claim?.phase !== 'Bound' || !deletedClaims.includes(claimName)) {
+        continue;
+      }
+      return refuse(
+        claim,
+        `PVC ${claimName} may have the only copy of the data of ${slot.name}. If you no longer need the replica, scale down first.`,
+      );
+    }
+  }
+  return undefined;
+}
+
+/** Checks that no PVC is lost that a replica depends on. @internal */
+export function checkDataKept(
+  { context }: JudgedApp,
+  rounds: readonly Round[],
+): Finding {
+  const guard = rounds
+    .map(round => terminatingClaim(context, round) ?? onlyCopy(context, round))
+    .find(Boolean);
+  if (guard) return { guard };
+  const usesClaims = rounds.some(({ stopped }) =>
+    stopped.some(({ pod }) => pod?.volumes.some(it => it.claimName)),
+  );
+  return usesClaims && !isLive(context, 'persistentvolumeclaims')
+    ? {
+        notChecked: [
+          `Whether a PVC is Terminating, and would be deleted with its pod: ${unknownReason(
+            context,
+            'persistentvolumeclaims',
+          )}.`,
+        ],
+      }
+    : {};
+}

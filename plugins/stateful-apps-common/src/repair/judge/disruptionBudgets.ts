@@ -1,0 +1,143 @@
+import { evidence } from '../../assess/checks/check';
+import { IdentitySlot } from '../../assess/context';
+import { isLive, unknownReason } from '../../assess/contextQueries';
+import { isReady } from '../../assess/identityState';
+import { updatesAtOnce } from '../../assess/rollout';
+import { listFirst, listNames } from '../../lib/format';
+import { matchesLabels } from '../../lib/labels';
+import { shellCommand } from '../../lib/shell';
+import { DisruptionBudgetFacts, GuardResult, RepairStep } from '../../model';
+import { Finding, isUp, JudgedApp, Round } from './Round';
+
+/** A PDB counts only ready pods, and a server that is down has nothing left to protect. */
+function isProtected(app: JudgedApp, slot: IdentitySlot): boolean {
+  return slot.pod !== undefined && isReady(slot.pod) && isUp(app, slot);
+}
+
+function budgetsOf({ context }: JudgedApp, { pod }: IdentitySlot) {
+  return context.inputs.disruptionBudgets.filter(budget =>
+    matchesLabels(budget, pod?.labels ?? {}),
+  );
+}
+
+/** How many disruptions a round needs from a PDB that covers these pods. */
+function neededFrom(
+  { context }: JudgedApp,
+  { replicas, isRolling }: Round,
+  { minAvailable }: DisruptionBudgetFacts,
+  covered: number,
+): number {
+  if (isRolling) return Math.min(covered, updatesAtOnce(context.set));
+  // Any other limit is relative to the replica count, and shrinks with it.
+  const isAbsolute = minAvailable !== undefined && !minAvailable.endsWith('%');
+  return replicas === undefined || isAbsolute ? covered : 0;
+}
+
+function whyRefused(app: JudgedApp, round: Round): string | undefined {
+  const slots = round.stopped.filter(slot => isProtected(app, slot));
+  for (const budget of app.context.inputs.disruptionBudgets) {
+    const covered = slots.filter(slot => budgetsOf(app, slot).includes(budget));
+    const needed = neededFrom(app, round, budget, covered.length);
+    const allowed = budget.disruptionsAllowed;
+    if (needed <= allowed) continue;
+    return `PodDisruptionBudget ${budget.name} allows ${allowed} ${
+      allowed === 1 ? 'disruption' : 'disruptions'
+    }, but stopping ${listFirst(
+      covered.map(({ name }) => name),
+    )} requires ${needed}. Get all of its pods ready, or change the PDB.`;
+  }
+  if (round.isRolling || round.replicas !== undefined) return undefined;
+  const shared = slots.find(slot => budgetsOf(app, slot).length > 1);
+  return (
+    shared &&
+    `Kubernetes cannot evict ${
+      shared.name
+    }, because several PodDisruptionBudgets cover it: ${listNames(
+      budgetsOf(app, shared).map(({ name }) => name),
+    )}. Keep only one.`
+  );
+}
+
+/**
+ * Checks every PDB that covers a stopped pod. The StatefulSet controller and a
+ * pod deletion both ignore PDBs.
+ *
+ * @internal
+ */
+export function checkDisruptionBudgets(
+  app: JudgedApp,
+  allRounds: readonly Round[],
+): Finding {
+  const { context } = app;
+  const rounds = allRounds.filter(({ isForced }) => !isForced);
+  const slots = rounds.flatMap(({ stopped }) =>
+    stopped.filter(slot => isProtected(app, slot)),
+  );
+  if (slots.length === 0) return {};
+  const notChecked = isLive(context, 'poddisruptionbudgets')
+    ? []
+    : [
+        `PodDisruptionBudgets: ${unknownReason(
+          context,
+          'poddisruptionbudgets',
+        )}.`,
+      ];
+  const budgets = [...new Set(slots.flatMap(slot => budgetsOf(app, slot)))];
+  if (budgets.length === 0) return { notChecked };
+  const names = budgets.map(({ name }) => name);
+  const refusal = rounds.map(round => whyRefused(app, round)).find(Boolean);
+  const guard: GuardResult = {
+    guard: 'DisruptionAllowed',
+    outcome: refusal ? 'fail' : 'pass',
+    sentence: refusal ?? `PodDisruptionBudget ${listNames(names)} stays met.`,
+    evidence: budgets.map(({ name, disruptionsAllowed }) =>
+      evidence(
+        `PodDisruptionBudget/${name}`,
+        'status.disruptionsAllowed',
+        disruptionsAllowed,
+      ),
+    ),
+    command: shellCommand`kubectl -n ${context.set.namespace} get pdb ${names}`,
+  };
+  return { guard, notChecked };
+}
+
+/** `kubectl delete pod` ignores PDBs, so a dry run of the eviction comes first. */
+function evictionCheck(namespace: string | undefined, name: string): string {
+  const eviction = JSON.stringify({
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name },
+    deleteOptions: { dryRun: ['All'] },
+  });
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
+  return shellCommand`echo ${eviction} | kubectl create --raw ${path} -f -`;
+}
+
+/**
+ * Makes a step evict its pods if any of them is up. A pod that is down is
+ * deleted, because an unmet PDB would refuse its eviction indefinitely.
+ *
+ * @internal
+ */
+export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
+  const { action, commands } = step;
+  if (action?.type !== 'delete-pods') return step;
+  if (action.gracePeriodSeconds !== undefined) return step;
+  const { set, slots } = app.context;
+  const evicted = slots.filter(
+    slot =>
+      action.pods.some(({ pod }) => pod === slot.name) &&
+      isProtected(app, slot),
+  );
+  if (evicted.length === 0) return step;
+  const checks = evicted
+    .filter(slot => budgetsOf(app, slot).length > 0)
+    .map(({ name }) => evictionCheck(set.namespace, name));
+  const [deletion, ...others] = commands;
+  return {
+    ...step,
+    commands: [[...checks, deletion].join(' && '), ...others],
+    action: { ...action, evict: true },
+  };
+}

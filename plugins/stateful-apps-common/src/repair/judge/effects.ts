@@ -1,0 +1,133 @@
+import { AssessContext } from '../../assess/context';
+import { PodPin, RepairAction } from '../../model';
+
+/**
+ * What an action does to an app's pods and data.
+ *
+ * - `stops-pods`: running pods terminate. With `isRolling`, the StatefulSet
+ * controller stops them.
+ * - `starts-pods`: new pods start, from `revision` if the action changes the
+ * pod template. With `isInPlace`, only containers restart.
+ * - `scales`: the replica count changes.
+ * - `deletes-claim`: a PVC is deleted with its data.
+ * - `keeps-volume`: the PVC's volume will be bound again, so a later deletion
+ * of the PVC loses nothing.
+ * - `recovers`: the plan waits until the app is healthy again.
+ *
+ * @internal
+ */
+export type Effect =
+  | {
+      type: 'stops-pods';
+      ordinals: number[];
+      isForced?: boolean;
+      isRolling?: boolean;
+    }
+  | {
+      type: 'starts-pods';
+      ordinals: number[];
+      revision?: string;
+      isInPlace?: boolean;
+    }
+  | { type: 'scales'; replicas: number }
+  | { type: 'deletes-claim' | 'keeps-volume'; claim: string }
+  | { type: 'recovers' };
+
+type EffectsOf<T extends RepairAction['type']> = (
+  action: RepairAction & { type: T },
+  context: AssessContext,
+) => Effect[];
+
+const none = (): Effect[] => [];
+
+function ordinalsOf({ slots }: AssessContext, pins: readonly PodPin[]) {
+  return slots.flatMap(({ name, ordinal }) =>
+    pins.some(({ pod }) => pod === name) ? [ordinal] : [],
+  );
+}
+
+const deletePods: EffectsOf<'delete-pods'> = (action, context) => {
+  const ordinals = ordinalsOf(context, action.pods);
+  const recreated = context.slots.flatMap(({ ordinal, role }) =>
+    role === 'replica' && ordinals.includes(ordinal) ? [ordinal] : [],
+  );
+  return [
+    { type: 'stops-pods', ordinals, isForced: action.gracePeriodSeconds === 0 },
+    { type: 'starts-pods', ordinals: recreated },
+  ];
+};
+
+function scale({ set, slots }: AssessContext, replicas: number): Effect[] {
+  const end = set.startOrdinal + replicas;
+  const added = Math.max(replicas - set.replicas, 0);
+  return [
+    { type: 'scales', replicas },
+    {
+      type: 'stops-pods',
+      ordinals: slots.flatMap(it => (it.ordinal >= end ? [it.ordinal] : [])),
+    },
+    {
+      type: 'starts-pods',
+      ordinals: Array.from({ length: added }, (_, i) => end - added + i),
+    },
+  ];
+}
+
+const changeSet: EffectsOf<'change-set'> = ({ change }, context) => {
+  if ('replicas' in change) return scale(context, change.replicas);
+  const revision = 'revision' in change ? change.revision : undefined;
+  const ordinals = context.slots.flatMap(({ role, pod, ordinal }) =>
+    role === 'replica' && pod && (!revision || pod.revision !== revision)
+      ? [ordinal]
+      : [],
+  );
+  return [
+    { type: 'stops-pods', ordinals, isRolling: true },
+    { type: 'starts-pods', ordinals, revision },
+  ];
+};
+
+/** Exhaustive, so that a new action does not compile until its effects are stated. */
+const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
+  'delete-pods': deletePods,
+  'change-set': changeSet,
+  'delete-claim': ({ claim }) => [{ type: 'deletes-claim', claim }],
+  'recover-peers': ({ servers }, context) => [
+    {
+      type: 'starts-pods',
+      ordinals: ordinalsOf(context, servers),
+      isInPlace: true,
+    },
+  ],
+  // A leader is elected while the stopped pods are still down.
+  await: ({ until }) => (until === 'leader' ? [] : [{ type: 'recovers' }]),
+  'save-data': none,
+  'save-snapshot': none,
+  'prove-copy': none,
+  'hold-clients': none,
+  'release-clients': none,
+  'restore-snapshot': none,
+  'mend-catalog': none,
+  'reconnect-clients': none,
+  'remove-rescue': none,
+  'remove-peer': none,
+  'force-leave': none,
+  'transfer-leader': none,
+  'check-restore': none,
+  'restore-keys': none,
+  'verify-restore': none,
+  'safety-backup': none,
+  'restore-backup': none,
+  'reconcile-nodes': none,
+  'accept-loss': none,
+  verify: none,
+};
+
+/** @internal */
+export function effectsOf(
+  action: RepairAction,
+  context: AssessContext,
+): Effect[] {
+  const effects = EFFECTS[action.type] as EffectsOf<RepairAction['type']>;
+  return effects(action, context);
+}

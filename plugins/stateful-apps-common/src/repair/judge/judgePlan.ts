@@ -1,0 +1,83 @@
+import {
+  GuardResult,
+  LossStatement,
+  RepairGuard,
+  RepairStep,
+} from '../../model';
+import { showPodsCommand } from '../commands';
+import { OperationCase } from '../operations/OperationCase';
+import { checkRecoveryStart, checkStart } from './canStart';
+import { checkCopies } from './copies';
+import { checkDataKept } from './dataKept';
+import { checkDisruptionBudgets, withEviction } from './disruptionBudgets';
+import { lossOf } from './lossOf';
+import { checkMajority } from './majority';
+import { Finding, JudgedApp, Round, roundsOf } from './Round';
+
+/** One question that is asked of every plan. @internal */
+export interface SharedCheck {
+  guard: RepairGuard;
+  check(subject: OperationCase, rounds: readonly Round[]): Finding;
+}
+
+/** In order: the first that fails is the plan's `refusedBy`. @internal */
+export const SHARED_CHECKS: readonly SharedCheck[] = [
+  { guard: 'DataKept', check: checkDataKept },
+  { guard: 'OthersHaveData', check: checkCopies },
+  { guard: 'QuorumKept', check: checkMajority },
+  { guard: 'DisruptionAllowed', check: checkDisruptionBudgets },
+  { guard: 'CanStart', check: checkStart },
+];
+
+/** What follows from a plan's steps. @internal */
+export interface Judgement {
+  guards: GuardResult[];
+  notChecked: string[];
+  loss?: LossStatement;
+  /** The steps, with evictions in place of deletions wherever a PDB may apply. */
+  steps: RepairStep[];
+}
+
+/**
+ * Derives the prechecks and the loss of a maintenance operation from the
+ * effects of its steps.
+ *
+ * @param stated - The loss that the operation itself describes.
+ *
+ * @internal
+ */
+export function judgePlan(
+  subject: OperationCase,
+  steps: readonly RepairStep[],
+  stated?: LossStatement,
+  checks = SHARED_CHECKS,
+): Judgement {
+  const rounds = roundsOf(
+    subject.context,
+    steps.map(({ action }) => action),
+  );
+  const findings = checks.map(({ check }) => check(subject, rounds));
+  return {
+    guards: findings.flatMap(({ guard }) => guard ?? []),
+    notChecked: [...new Set(findings.flatMap(it => it.notChecked ?? []))],
+    loss: lossOf(subject, rounds, stated),
+    steps: steps.map(step => withEviction(subject, step)),
+  };
+}
+
+/**
+ * Judges a recovery from quorum loss. No majority or PDB is left to keep, and
+ * its own steps save the data first, so only the start of its pods is checked.
+ *
+ * @returns the precheck that refuses it, if there is one.
+ *
+ * @internal
+ */
+export function judgeRecovery(
+  app: JudgedApp,
+  steps: readonly RepairStep[],
+): GuardResult | undefined {
+  const actions = steps.map(({ action }) => action);
+  const refusal = checkRecoveryStart(app, roundsOf(app.context, actions));
+  return refusal && { command: showPodsCommand(app.context.set), ...refusal };
+}

@@ -1,0 +1,74 @@
+import { terminatingClaimsOf } from '../../assess/deletionCost';
+import { locateData } from '../../assess/volumes/dataLocation';
+import { describeLostEdits } from '../../forecast/replicaFacts';
+import { listNames } from '../../lib/format';
+import { LossStatement } from '../../model';
+import { OperationCase } from '../operations/OperationCase';
+import { Round } from './Round';
+
+/** The PVCs that the plan deletes, or lets Kubernetes delete. */
+function lostClaims({ context }: OperationCase, round: Round): string[] {
+  const terminating = round.stopped
+    .flatMap(slot => (slot.pod ? terminatingClaimsOf(context, slot) : []))
+    .map(({ name }) => name)
+    .filter(name => !round.keptClaims.includes(name));
+  return [
+    ...round.deletedClaims,
+    ...[...round.releasedClaims].reverse(),
+    ...terminating,
+  ];
+}
+
+/**
+ * Everything that a plan's steps lose.
+ *
+ * @param stated - The operation's own statement, which is kept and completed.
+ *
+ * @internal
+ */
+export function lossOf(
+  subject: OperationCase,
+  rounds: readonly Round[],
+  stated: LossStatement | undefined,
+): LossStatement | undefined {
+  const { context, identities, view } = subject;
+  const named = new Set(stated?.sentence.split(/[\s,]+|\.(?:\s|$)/));
+  const claims = [
+    ...new Set(rounds.flatMap(round => lostClaims(subject, round))),
+  ].filter(name => !named.has(name));
+  const stopped = rounds.flatMap(round => round.stopped);
+  const edits = describeLostEdits(
+    context,
+    stopped.flatMap(({ ordinal }) => identities.get(ordinal) ?? []),
+  );
+  if (claims.length === 0 && !edits) return stated;
+  // Raft replicates only the data directory, not the server's other PVCs.
+  const replicated = context.slots.flatMap(slot => {
+    const { isCertain, volume } = locateData(context, slot);
+    return isCertain ? volume?.claimName ?? [] : [];
+  });
+  const hasOtherCopy =
+    view.kind === 'consul' &&
+    view.quorum?.leader !== undefined &&
+    stated?.hasOtherCopy !== false &&
+    claims.every(claim => replicated.includes(claim));
+  const sentences = [
+    stated?.sentence,
+    claims.length > 0 &&
+      `The data on ${claims.length > 1 ? 'PVCs' : 'PVC'} ${listNames(
+        claims,
+      )} is deleted.`,
+    hasOtherCopy && !stated && 'The remaining servers have a copy.',
+    edits,
+  ];
+  const replicas = [
+    ...(stated?.replicas ?? []),
+    ...stopped.map(({ name }) => name),
+  ];
+  return {
+    sentence: sentences.filter(Boolean).join(' '),
+    ...(hasOtherCopy && { hasOtherCopy }),
+    atLeast: 0,
+    replicas: [...new Set(replicas)],
+  };
+}

@@ -1,0 +1,250 @@
+import { evidence } from '../../assess/checks/check';
+import { AssessContext } from '../../assess/context';
+import { isLive, timeSince } from '../../assess/contextQueries';
+import { isReady } from '../../assess/identityState';
+import { identityVolumes } from '../../assess/volumes/dataLocation';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
+import { listNames } from '../../lib/format';
+import { asSentence } from '../../lib/json';
+import { shellCommand } from '../../lib/shell';
+import { GuardResult, PodStartFacts, StatefulSetFacts } from '../../model';
+import { Round } from './Round';
+
+/** Why a new pod would not start or not join, and how to fix that. @internal */
+export type Blocker = Pick<GuardResult, 'sentence' | 'evidence' | 'command'>;
+
+/** The revision that the next pod with this ordinal will have. @internal */
+export function nextRevision(
+  { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
+  ordinal: number,
+): string | undefined {
+  const isHeld =
+    updateStrategy === 'RollingUpdate' && ordinal < startOrdinal + partition;
+  return isHeld ? status.currentRevision : status.updateRevision;
+}
+
+/** The revisions of a round's new pods. @internal */
+export function revisionsOf(
+  { set }: AssessContext,
+  { started, revision }: Round,
+): Array<string | undefined> {
+  return started.map(({ ordinal }) => revision ?? nextRevision(set, ordinal));
+}
+
+/** The result of the start check, if it was made for the template of a round's new pods. @internal */
+export function startFactsOf(
+  context: AssessContext,
+  round: Round,
+): PodStartFacts | undefined {
+  const { podStart } = context.inputs;
+  const isForRound = revisionsOf(context, round).includes(podStart?.revision);
+  return isForRound ? podStart : undefined;
+}
+
+function missingObject(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const found = startFactsOf(context, round)?.objects.find(
+    ({ state, missingKeys = [], isInEnvironment }) =>
+      (state === 'missing' || missingKeys.length > 0) &&
+      // A restarted container keeps the volumes that its pod has mounted.
+      (isInEnvironment || !round.isInPlace),
+  );
+  if (!found) return undefined;
+  const { kind, name, missingKeys = [] } = found;
+  const problem =
+    found.state === 'missing'
+      ? 'does not exist'
+      : `has no key ${listNames(missingKeys)}`;
+  return {
+    sentence: `${kind} ${name} ${problem}, and the pod template requires it. Restore it first.`,
+    evidence: [evidence(`${kind}/${name}`, 'get', problem)],
+    command: shellCommand`kubectl -n ${
+      context.set.namespace
+    } describe ${kind.toLowerCase()} ${name}`,
+  };
+}
+
+/** The kubelet retries the mounts of a running pod about every 90 s, but reports a repeated event less often. */
+const MOUNT_EVENT_MS = 6 * 60_000;
+const NOT_FOUND = /\b(configmap|secret) "([^"]+)" not found/;
+
+/** Without permission to read an object, the kubelet's events still show that a mounted one is gone. */
+function failedMount(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const { pods, events } = context.inputs;
+  const revisions = revisionsOf(context, round);
+  const objects = startFactsOf(context, round)?.objects ?? [];
+  for (const event of events.filter(it => it.reason === 'FailedMount')) {
+    const [problem, kind, name] = NOT_FOUND.exec(event.message) ?? [];
+    const pod = pods.find(({ uid }) => uid === event.involved.uid);
+    const age = timeSince(context, event.lastTimestamp) ?? Infinity;
+    if (!problem || !pod || !revisions.includes(pod.revision)) continue;
+    const isBack = objects.some(
+      it =>
+        it.kind.toLowerCase() === kind &&
+        it.name === name &&
+        it.state === 'present',
+    );
+    const hasStartedSince = pods.some(
+      ({ containers, revision }) =>
+        revision === pod.revision &&
+        containers.some(
+          ({ startedAt = '', restartCount }) =>
+            restartCount === 0 &&
+            Date.parse(startedAt) >= Date.parse(event.lastTimestamp ?? ''),
+        ),
+    );
+    if (isBack || hasStartedSince || age > MOUNT_EVENT_MS) continue;
+    return {
+      sentence: `The kubelet of ${
+        pod.name
+      } reports: ${problem}. Restore it first. This report counts for ${
+        MOUNT_EVENT_MS / 60_000
+      } minutes.`,
+      evidence: [
+        evidence(
+          `Event/${event.name}`,
+          'message',
+          event.message,
+          event.lastTimestamp,
+        ),
+      ],
+      command: shellCommand`kubectl -n ${context.set.namespace} describe ${kind} ${name}`,
+    };
+  }
+  return undefined;
+}
+
+const QUOTA = /exceeded quota: .*, used: (\S+), limited: (\S+)/;
+
+function parseAmounts(list: string): Array<number | undefined> {
+  return list.split(',').map(entry => parseQuantity(entry.split('=')[1]));
+}
+
+/** The dry run adds a pod, but a replacement takes the share of its predecessor. */
+function fitsAsReplacement(message: string): boolean {
+  const [, used, limited] = QUOTA.exec(message) ?? [];
+  if (!used) return false;
+  const limits = parseAmounts(limited);
+  return parseAmounts(used).every(
+    (amount = Infinity, index) => amount <= (limits[index] ?? 0),
+  );
+}
+
+function rejectedPod(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const { outcome, message = '' } =
+    startFactsOf(context, round)?.admission ?? {};
+  if (outcome !== 'rejected') return undefined;
+  const isReplacement = round.started.every(({ pod }) => pod);
+  if (isReplacement && fitsAsReplacement(message)) return undefined;
+  return {
+    sentence: `The API server would reject a new pod: ${asSentence(
+      message,
+    )} Fix that first.`,
+    evidence: [
+      evidence(`StatefulSet/${context.set.name}`, 'dry run of a pod', message),
+    ],
+  };
+}
+
+/** Waiting reasons that the pod template causes, and not one replica's data. */
+const BY_TEMPLATE = new Set([
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'ErrImageNeverPull',
+  'InvalidImageName',
+  'CreateContainerConfigError',
+]);
+
+/** A pod with the same template has already tried to start. */
+function failingSibling(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const revisions = revisionsOf(context, round);
+  const siblings = context.inputs.pods.filter(
+    pod => revisions.includes(pod.revision) && !pod.deletionTimestamp,
+  );
+  const isProven = siblings.some(isReady);
+  for (const pod of siblings) {
+    const stuck = pod.containers.find(
+      ({ state, reason = '' }) =>
+        state === 'waiting' &&
+        (BY_TEMPLATE.has(reason) ||
+          (reason === 'CrashLoopBackOff' && !isProven)),
+    );
+    if (!stuck) continue;
+    return {
+      sentence: `${pod.name} has the pod template that a new pod would get, and does not start (${stuck.reason}). Fix that first, or roll back.`,
+      evidence: [
+        evidence(`Pod/${pod.name}`, stuck.reason ?? '', stuck.message ?? ''),
+      ],
+      command: shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
+    };
+  }
+  return undefined;
+}
+
+/** The PVC templates from which a round creates PVCs. @internal */
+export function templatesOfNewClaims(context: AssessContext, round: Round) {
+  if (!isLive(context, 'persistentvolumeclaims')) return [];
+  const used = round.started.flatMap(
+    ({ name, ordinal }) =>
+      identityVolumes(context, { name, ordinal, role: 'replica' }).volumes,
+  );
+  return context.set.claimTemplates.filter(template =>
+    used.some(
+      ({ name, claimName = '' }) =>
+        name === template.name &&
+        (!context.claims.has(claimName) ||
+          round.deletedClaims.includes(claimName)),
+    ),
+  );
+}
+
+function missingStorageClass(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const { storageClasses, claims } = context.inputs;
+  if (!isLive(context, 'storageclasses')) return undefined;
+  const name = templatesOfNewClaims(context, round)
+    .flatMap(({ storageClassName }) => storageClassName ?? [])
+    .find(
+      wanted =>
+        !storageClasses.some(it => it.name === wanted) &&
+        // Static volumes bind by the name alone, and need no StorageClass object.
+        !claims.some(({ storageClassName, volumeName, uid }) => {
+          const isStatic = volumeName && volumeName !== `pvc-${uid}`;
+          return storageClassName === wanted && isStatic;
+        }),
+    );
+  if (!name) return undefined;
+  return {
+    sentence: `A new PVC would get no volume, because StorageClass ${name} does not exist. Create it first.`,
+    evidence: [evidence(`StorageClass/${name}`, 'metadata.name', 'not found')],
+    command: 'kubectl get storageclass',
+  };
+}
+
+/** The first reason why Kubernetes would not start a round's new pods. @internal */
+export function findStartBlocker(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  if (round.isInPlace) return missingObject(context, round);
+  return (
+    missingObject(context, round) ??
+    failedMount(context, round) ??
+    rejectedPod(context, round) ??
+    failingSibling(context, round) ??
+    missingStorageClass(context, round)
+  );
+}
