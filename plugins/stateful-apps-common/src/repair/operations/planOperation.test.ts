@@ -151,11 +151,6 @@ describe('maintenance operations', () => {
     ],
     [
       'consul-no-volume',
-      { repair: 'scale', replicas: 5 },
-      ['change {"replicas":5}', 'await voters'],
-    ],
-    [
-      'consul-no-volume',
       { repair: 'scale', replicas: 2 },
       ['change {"replicas":2}', 'await voters'],
     ],
@@ -346,6 +341,15 @@ describe('maintenance operations', () => {
     expect(plan.guards.find(it => it.guard === guard)?.sentence).toMatch(words);
     expect(plan.refusedBy).toBe(guard);
     expect(plan.steps).toEqual([]);
+  });
+
+  it('add servers to a single one once they would wait for it', () => {
+    const inputs = loadFixture('single');
+    inputs.statefulSet.app.bootstrapExpect = 3;
+    expect(actions(inputs, { repair: 'scale', replicas: 3 })).toEqual([
+      'change {"replicas":3}',
+      'await voters',
+    ]);
   });
 
   it('pick the same new leader regardless of probe order and log length', () => {

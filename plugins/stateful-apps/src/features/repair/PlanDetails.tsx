@@ -85,7 +85,6 @@ const usePlanDetailsStyles = makeStyles(
     steps: { gridRow: 'span 2' },
     heading: { marginBottom: theme.spacing(0.5), fontWeight: 600 },
     guards: { listStyle: 'none', margin: 0, padding: 0 },
-    notChecked: { margin: 0, paddingLeft: theme.spacing(2.5) },
     list: { margin: 0, paddingLeft: theme.spacing(2.5) },
     known: { fontWeight: 600 },
     quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
@@ -156,7 +155,7 @@ export function PlanDetails(props: {
               <Typography variant="subtitle2" component="p">
                 {t('repair.notChecked')}
               </Typography>
-              <ul className={classes.notChecked}>
+              <ul className={classes.list}>
                 {model.notChecked.map(sentence => (
                   <Typography key={sentence} variant="body2" component="li">
                     {sentence}
