@@ -29,7 +29,8 @@ test('three Consul servers without volumes: pods, data lost with the container, 
     /^All 3 replicas\s*\/consul\/data: lost if the container restarts$/,
   );
   await expect(board.row('Member').getByText('leader, voter')).toHaveCount(1);
-  await expect(board.reason('Healthy')).toBeVisible();
+  await expect(board.state('Healthy')).toBeVisible();
+  await expect(board.reason('Healthy')).toHaveCount(0);
   await expect(board.root.getByRole('link', { name: /^Quorum/ })).toContainText(
     '3 of 3 voters',
   );

@@ -34,7 +34,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         await board.tab(name).click();
         await expect(page).toHaveURL(`${TAB}?tab=${value}`);
         await expect(panel).toContainText(text);
-        await expect(board.reason('Healthy')).toBeInViewport();
+        await expect(board.state('Healthy')).toBeInViewport();
         await expect(panel.getByRole('progressbar')).toHaveCount(0);
         await expectAccessible('article');
       }
@@ -76,15 +76,14 @@ test('a link to a plan opens it over any sub-tab, and closing it stays there', a
   await expect(page.getByRole('table', { name: 'Volumes' })).toBeVisible();
 });
 
-test('the reason code opens its section of the manual @main', async ({
+test('a link opens a section of the manual @main', async ({
   open,
   page,
   expectAccessible,
 }) => {
   const manual = page.getByRole('dialog', { name: 'Manual' });
   const section = manual.getByRole('heading', { level: 3 });
-  await open(TAB);
-  await new AppBoard(page, 'consul-persistent').reason('Healthy').click();
+  await open(`${TAB}?manual=failure-modes#healthy`);
   await expect(section).toHaveText('Healthy');
   await page.keyboard.press('Escape');
   await expect(page).toHaveURL(TAB);

@@ -40,10 +40,17 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     );
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
     await expect(board.table).toBeInViewport({ ratio: 1 });
+    await board.reason('QuorumLost').click();
+    await expect(dialog.getByRole('heading', { level: 3 })).toHaveText(
+      'QuorumLost',
+    );
+    await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Repair: / }).click();
     await expect(dialog.getByRole('alert')).toContainText(
-      'Blocked by a precheck.',
+      'You can approve in',
+      NOTICED,
     );
+    await expect(dialog).toContainText('Expected steps');
     await expectAccessible('[role=dialog]');
   });
 

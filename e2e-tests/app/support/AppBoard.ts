@@ -16,7 +16,15 @@ export class AppBoard {
     return this.root.getByRole('tab', { name: new RegExp(`^${name}`) });
   }
 
-  /** The link from the status to the manual. It exists while the status has this reason code. */
+  /** The state at the start of the status, such as "Healthy". */
+  state(word: string): Locator {
+    return this.root
+      .locator('[aria-live=polite]')
+      .getByText(word, { exact: true })
+      .first();
+  }
+
+  /** The link from the status to the manual. A reason code that repeats the state has none. */
   reason(code: string): Locator {
     return this.root.getByRole('link', { name: new RegExp(`^${code}:`) });
   }

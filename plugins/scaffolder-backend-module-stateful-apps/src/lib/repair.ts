@@ -103,8 +103,12 @@ export async function plannedRepair(
       last = { plan, ...(refusal && { refusal }) };
       if (refusal?.outcome !== 'unknown') return last;
       const guard = refusal.guard;
-      if (guard !== loggedGuard)
-        logger.info(`Waiting for a precheck: ${refusal.sentence}`);
+      if (guard !== loggedGuard) {
+        const { wait } = plan;
+        const until = wait ? ` until about ${wait.until}` : '';
+        const { sentence } = wait ?? refusal;
+        logger.info(`Waiting for a precheck${until}: ${sentence}`);
+      }
       loggedGuard = guard;
       return undefined;
     },

@@ -2010,11 +2010,39 @@ components:
                 type: array
                 items: { $ref: '#/components/schemas/Evidence' }
               command: { type: string }
+              passesAt:
+                description: When it is expected to pass. Set if only time is missing.
+                type: string
+                format: date-time
         refusedBy: { $ref: '#/components/schemas/RepairGuard' }
         notChecked:
           description: What the prechecks could not verify. It does not refuse the plan.
           type: array
           items: { type: string }
+        wait:
+          description: >-
+            Set if the plan is refused only because time is missing. It has the
+            expected steps and loss, which cannot be approved.
+          type: object
+          additionalProperties: false
+          required: [until, sentence, steps]
+          properties:
+            until: { $ref: '#/components/schemas/Instant' }
+            sentence: { type: string }
+            strategy: { enum: [restart-in-place, save-and-rebuild] }
+            loss:
+              description: As the plan's `loss`.
+              type: object
+              required: [sentence, atLeast]
+            steps:
+              type: array
+              items:
+                type: object
+                additionalProperties: false
+                required: [sentence]
+                properties:
+                  sentence: { type: string }
+                  isPointOfNoReturn: { type: boolean }
         strategy: { enum: [restart-in-place, save-and-rebuild] }
         why: { type: string }
         survivors:

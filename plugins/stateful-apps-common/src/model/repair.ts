@@ -49,6 +49,8 @@ export interface GuardResult {
   evidence: Evidence[];
   /** A shell command that checks or resolves it. */
   command?: string;
+  /** When it is expected to pass, ISO 8601. Set if only time is missing. */
+  passesAt?: string;
 }
 
 /**
@@ -115,6 +117,23 @@ export interface LossStatement {
 }
 
 /**
+ * What a refused plan is expected to become once its prechecks have had the
+ * time that they need. It cannot be approved, and the final plan can differ.
+ *
+ * @public
+ */
+export interface RepairWait {
+  /** When the last precheck is expected to pass, ISO 8601. */
+  until: string;
+  /** The reason for the wait. */
+  sentence: string;
+  strategy?: RepairStrategy;
+  loss?: LossStatement;
+  /** They have no commands, which are not safe to run during the wait. */
+  steps: Pick<RepairStep, 'sentence' | 'isPointOfNoReturn'>[];
+}
+
+/**
  * The prechecks and steps of a repair. Creating a plan changes nothing.
  *
  * @public
@@ -126,6 +145,8 @@ export interface RepairPlan {
   refusedBy?: RepairGuard;
   /** What the prechecks could not verify, one sentence each. It does not refuse the plan. */
   notChecked?: string[];
+  /** Set if the plan is refused only because time is missing. */
+  wait?: RepairWait;
   strategy?: RepairStrategy;
   /** Why this strategy or operation applies. */
   why?: string;

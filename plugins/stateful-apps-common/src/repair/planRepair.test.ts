@@ -190,7 +190,7 @@ describe('planRepair', () => {
       'a node that has only just returned',
       withNode('node-2', { readySince: '2026-11-22T14:37:50Z' }),
       'LostServersFenced',
-      /counts as stopped in 70 s/,
+      /counts as stopped once the node has renewed its Lease for 70 s/,
     ],
     [
       'a lost server with an unknown location',

@@ -1,4 +1,10 @@
-import { AppInputs, RepairPlan, RepairRequest, RepairStrategy } from '../model';
+import {
+  AppInputs,
+  GuardResult,
+  RepairPlan,
+  RepairRequest,
+  RepairStrategy,
+} from '../model';
 import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
 import { checkGuards } from './consul/guards/checkGuards';
 import {
@@ -25,6 +31,13 @@ const UNTOUCHED: Record<RepairStrategy, string[]> = {
   'save-and-rebuild': ['the StatefulSet and its PVCs'],
 };
 
+/** The precheck that passes last, if all that did not pass only need time. */
+function lastToPass(guards: readonly GuardResult[]): GuardResult | undefined {
+  const pending = guards.filter(({ outcome }) => outcome !== 'pass');
+  if (!pending.every(({ passesAt }) => passesAt)) return undefined;
+  return pending.sort((a, b) => a.passesAt!.localeCompare(b.passesAt!)).at(-1);
+}
+
 /**
  * Plans the recovery of a Consul cluster from quorum loss. If a precheck does
  * not pass, the plan names it and has no steps.
@@ -46,7 +59,8 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
       lastIndex,
     })),
   };
-  if (plan.refusedBy) return plan;
+  const awaited = lastToPass(plan.guards);
+  if (plan.refusedBy && !awaited) return plan;
   const { updateRevision } = inputs.statefulSet.status;
   const strategy: RepairStrategy = survivors.every(({ keepsData }) => keepsData)
     ? 'restart-in-place'
@@ -58,13 +72,27 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const refusal = judgeRecovery(facts, steps);
   if (refusal) {
     const guards = [...plan.guards, refusal];
-    return { ...plan, guards, refusedBy: refusal.guard };
+    return { refusedBy: refusal.guard, ...plan, guards };
+  }
+  const loss = estimateDataLoss(facts, steps);
+  if (awaited?.passesAt) {
+    const wait = {
+      until: awaited.passesAt,
+      sentence: awaited.sentence,
+      strategy,
+      loss,
+      steps: steps.map(({ sentence, isPointOfNoReturn }) => ({
+        sentence,
+        ...(isPointOfNoReturn && { isPointOfNoReturn }),
+      })),
+    };
+    return { ...plan, wait };
   }
   return {
     ...plan,
     strategy,
     why: WHY[strategy],
-    loss: estimateDataLoss(facts, steps),
+    loss,
     steps,
     untouched: UNTOUCHED[strategy],
     leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),

@@ -31,6 +31,12 @@ export const repairMessages = {
     'The plan could not be refreshed: {{message}}. Showing the plan from {{time}}.',
   refused:
     'Blocked by a precheck. {{guard}}: {{outcome}}. {{sentence}} Prechecks rerun every 10 s.',
+  wait: {
+    left: 'You can approve in about {{seconds}} s.',
+    soon: 'You can approve in a moment.',
+    steps: 'Expected steps',
+    loss: 'Expected data loss',
+  },
   ready: 'All prechecks passed. {{why}}',
   another:
     'The plan has changed since you opened it. Review the new plan below.',
@@ -53,8 +59,13 @@ export const repairMessages = {
     CanStart: 'New pods can start',
     BackupCompatible: 'This Consul version can read the backup',
   },
-  outcome: { pass: 'passed', fail: 'failed', unknown: 'unknown' },
   notChecked: 'Not checked',
+  outcome: {
+    pass: 'passed',
+    fail: 'failed',
+    unknown: 'unknown',
+    waiting: 'waiting',
+  },
   see: 'Check it yourself',
   loss: 'Possible data loss',
   noLoss: 'None: no step can lose data.',

@@ -713,9 +713,20 @@ export interface components {
                 sentence: string;
                 evidence: components["schemas"]["Evidence"][];
                 command?: string;
+                passesAt?: string;
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             notChecked?: string[];
+            wait?: {
+                until: components["schemas"]["Instant"];
+                sentence: string;
+                strategy?: "restart-in-place" | "save-and-rebuild";
+                loss?: Record<string, unknown>;
+                steps: {
+                    sentence: string;
+                    isPointOfNoReturn?: boolean;
+                }[];
+            };
             strategy?: "restart-in-place" | "save-and-rebuild";
             why?: string;
             survivors: {

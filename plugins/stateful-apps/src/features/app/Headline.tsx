@@ -119,7 +119,7 @@ const useHeadlineStyles = makeStyles(
 /** An app's status message, with expandable evidence. */
 export function Headline(props: {
   headline: HeadlineModel;
-  /** The reason code of the status. */
+  /** The reason code of the status. It is hidden if it only repeats the state. */
   reason: string;
   /** Actions for this status. */
   children?: ReactNode;
@@ -145,7 +145,7 @@ export function Headline(props: {
               <span className={classNames(classes.word, tones[tone])}>
                 {word}
               </span>{' '}
-              <ReasonLink reason={props.reason} />
+              {props.reason !== word && <ReasonLink reason={props.reason} />}
             </div>
             <p className={classes.sentence}>
               <GuideLinks text={sentence} />

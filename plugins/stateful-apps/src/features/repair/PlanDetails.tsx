@@ -3,11 +3,12 @@ import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { ReactNode, useId, useState } from 'react';
+import { ReactNode, useContext, useId, useState } from 'react';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { GuideLinks } from '../manual/GuideLinks';
@@ -35,7 +36,7 @@ function StepEntry(props: {
   /** Whether the user must run the step manually. */
   isByHand: boolean;
 }) {
-  const { number, sentence, commands, expects, isPointOfNoReturn } = props.step;
+  const { number, sentence, manual, isPointOfNoReturn } = props.step;
   const classes = useStepEntryStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -49,21 +50,38 @@ function StepEntry(props: {
           {t('repair.noReturn')}
         </div>
       )}
-      <Collapsible
-        show={t('repair.commands', { step: number })}
-        hide={t('repair.hideCommands', { step: number })}
-        isOpen={isOpen}
-        onToggle={setOpen}
-      >
-        <CopyBlock
-          title={t('repair.commands', { step: number })}
-          text={commands}
-          copyLabel={t('repair.copy', { step: number })}
-        />
-        <Typography className={classes.expects}>{expects}</Typography>
-      </Collapsible>
+      {manual && (
+        <Collapsible
+          show={t('repair.commands', { step: number })}
+          hide={t('repair.hideCommands', { step: number })}
+          isOpen={isOpen}
+          onToggle={setOpen}
+        >
+          <CopyBlock
+            title={t('repair.commands', { step: number })}
+            text={manual.commands}
+            copyLabel={t('repair.copy', { step: number })}
+          />
+          <Typography className={classes.expects}>{manual.expects}</Typography>
+        </Collapsible>
+      )}
     </li>
   );
+}
+
+/** The time until a waiting plan can be approved. */
+function Countdown(props: { until: string; madeAt: string }) {
+  const t = useText();
+  const ahead = useContext(ServerClock);
+  const text = useNow(now => {
+    const backendNow = Math.max(now + ahead, Date.parse(props.madeAt));
+    const seconds = Math.ceil((Date.parse(props.until) - backendNow) / 1000);
+    return seconds > 0
+      ? t('repair.wait.left', { seconds: String(seconds) })
+      : t('repair.wait.soon');
+  });
+  // A timer is not announced, so a screen reader reads the alert only once.
+  return <strong role="timer">{text}</strong>;
 }
 
 const usePlanDetailsStyles = makeStyles(
@@ -105,7 +123,8 @@ export function PlanDetails(props: {
   const classes = usePlanDetailsStyles();
   const t = useText();
   const model = repairModel(plan, t);
-  const isByHand = off !== undefined;
+  const { waitsUntil } = model;
+  const isByHand = off !== undefined && !waitsUntil;
   return (
     <>
       {isAnother && (
@@ -117,9 +136,14 @@ export function PlanDetails(props: {
         className={classes.alert}
         severity={model.isRefused ? 'warning' : 'info'}
       >
+        {waitsUntil && (
+          <>
+            <Countdown until={waitsUntil} madeAt={plan.madeAt} />{' '}
+          </>
+        )}
         <GuideLinks text={model.headline} />
       </Alert>
-      {isByHand && !model.isRefused && (
+      {off !== undefined && !plan.refusedBy && (
         <Alert className={classes.alert} severity="info">
           {t('repair.off', { why: visibleText(off) })}
         </Alert>
@@ -131,7 +155,10 @@ export function PlanDetails(props: {
         })}
       >
         {model.steps.length > 0 && (
-          <Part title={t('repair.steps')} className={classes.steps}>
+          <Part
+            title={t(waitsUntil ? 'repair.wait.steps' : 'repair.steps')}
+            className={classes.steps}
+          >
             <ol className={classes.list}>
               {model.steps.map(step => (
                 <StepEntry key={step.number} step={step} isByHand={isByHand} />
@@ -166,7 +193,7 @@ export function PlanDetails(props: {
           )}
         </Part>
         {!model.isRefused && (
-          <Part title={t('repair.loss')}>
+          <Part title={t(waitsUntil ? 'repair.wait.loss' : 'repair.loss')}>
             {model.loss?.known && (
               <Typography variant="body2" className={classes.known}>
                 {model.loss.known}

@@ -242,12 +242,39 @@ describe('the plan of a repair', () => {
   });
 
   it('names the failed precheck, and shows no approval form', async () => {
+    // Without a history, it is unknown where the lost servers ran.
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { dialog } = await open({ repairPlan: planOf(inputs) });
     expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
       /^Blocked by a precheck\. Quorum is lost: .*Quorum has been lost for 0 s/,
     );
     expect(dialog).not.toHaveTextContent('Steps');
+    expect(within(dialog).queryByRole('textbox')).toBeNull();
+    await expectNoViolations(dialog);
+  });
+
+  it('counts down while only time is missing, and shows what to expect without commands', async () => {
+    const inputs = quorumLostInputs();
+    const nodeLeases = inputs.nodeLeases.map(it => ({
+      ...it,
+      renewedAt: '2026-11-22T14:36:20Z',
+    }));
+    const plan = planOf({ ...inputs, nodeLeases, now: '2026-11-22T14:36:20Z' });
+    const until = new Date(Date.now() + 3_600_000).toISOString();
+    const { dialog } = await open({
+      repairPlan: { ...plan, wait: { ...plan.wait, until } },
+    });
+    expect(within(dialog).getByRole('alert')).toHaveTextContent(
+      /^You can approve in about \d+ s\. consul-1 .* counts as stopped once/,
+    );
+    expect(dialog).not.toHaveTextContent('Blocked');
+    expect(
+      within(dialog).getByRole('region', { name: 'Expected steps' }),
+    ).toHaveTextContent('Point of no return');
+    expect(
+      within(dialog).getByRole('region', { name: 'Expected data loss' }),
+    ).toHaveTextContent('consul-0 has all Raft entries');
+    expect(dialog).not.toHaveTextContent('Commands of step');
     expect(within(dialog).queryByRole('textbox')).toBeNull();
     await expectNoViolations(dialog);
   });

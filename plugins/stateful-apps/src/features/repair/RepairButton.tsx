@@ -48,7 +48,7 @@ function NamedButton({ view }: { view: AppView }) {
       className={classes.root}
       onClick={() => show({ request: QUORUM })}
     >
-      {t(`repair.button.${plan?.strategy ?? 'refused'}`, {
+      {t(`repair.button.${(plan?.wait ?? plan)?.strategy ?? 'refused'}`, {
         server: visibleText(plan?.survivors[0]?.name ?? ''),
       })}
     </Button>

@@ -3,10 +3,10 @@ import {
   RepairPlanView,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { useCallback, useState } from 'react';
+import { useCallback, useContext, useState } from 'react';
 import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
-import { useNow } from '../../hooks/useNow';
+import { ServerClock, useNow } from '../../hooks/useNow';
 
 /**
  * The plan that the user is reading while it is refreshed in the background.
@@ -53,6 +53,8 @@ export function useDisplayedPlan(
 }
 
 const REFRESH_MS = 10_000;
+/** Once a plan's wait is over, the approval should not wait for the next refresh. */
+const DUE_REFRESH_MS = 2_000;
 
 /**
  * The plan for a repair. It is refreshed periodically, because some prechecks
@@ -62,7 +64,12 @@ export function useRepairPlan(
   { ref, revision }: AppView,
   request: RepairRequest,
 ): QueryResult<RepairPlanView> {
-  const turn = useNow(now => Math.floor(now / REFRESH_MS));
+  const ahead = useContext(ServerClock);
+  const [dueAt, setDueAt] = useState<string>();
+  const turn = useNow(now => {
+    const isDue = dueAt !== undefined && now + ahead >= Date.parse(dueAt);
+    return Math.floor(now / (isDue ? DUE_REFRESH_MS : REFRESH_MS));
+  });
   const load = useCallback(
     async (api: StatefulAppsApi, app: AppView['ref']) => ({
       request,
@@ -71,6 +78,7 @@ export function useRepairPlan(
     [request],
   );
   const { value, ...answer } = useAppQuery(ref, `${revision} ${turn}`, load);
+  if (value?.plan.wait?.until !== dueAt) setDueAt(value?.plan.wait?.until);
   // The plan of another request says nothing about this one.
   return value?.request === request ? { ...answer, value: value.plan } : answer;
 }

@@ -22,6 +22,8 @@ export interface Fence {
   command?: string;
   /** The node whose Lease proves that the server has stopped. */
   lease?: string;
+  /** When the server will count as fenced, if only time is missing. Unix milliseconds. */
+  fencedAt?: number;
 }
 
 /** A server that was, or may have been, a Raft peer. @internal */

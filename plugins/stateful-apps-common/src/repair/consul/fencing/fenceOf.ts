@@ -110,8 +110,11 @@ function fenceAfter(
   const slot = identityAt(context, ending.ordinal);
   const now = views.find(view => view.slot === slot);
   const ended = fenceOfNode(context, ending);
-  if (ended.state !== 'fenced') return ended;
   const left = fenceOfData(context, slot, nodeId, ending, now);
+  if (ended.state !== 'fenced') {
+    // If data remains, time alone does not fence the server.
+    return left ? { ...ended, fencedAt: undefined } : ended;
+  }
   const { from, at } = ending;
   return (
     left ?? {

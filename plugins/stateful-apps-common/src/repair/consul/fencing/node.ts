@@ -19,8 +19,9 @@ import { findLostHost } from './lostHosts';
  */
 const DELETION_SEEN_MS = 70_000;
 
-/** A kubelet renews every ten seconds. */
-const SILENT_MS = 60_000;
+/** How often a kubelet renews its Lease. */
+const RENEWAL_MS = 10_000;
+const SILENT_MS = 6 * RENEWAL_MS;
 
 /**
  * A node can stay Ready for minutes after a partition, so only a late enough
@@ -90,9 +91,11 @@ function fenceOfReady(
   return {
     ...found,
     state: 'waiting',
-    why: `ran on ${name} until recently, and counts as stopped in ${Math.ceil(
-      left / 1000,
-    )} s. The wait includes its pod's grace period of ${graceSeconds} s`,
+    // The proof is the first renewal after the wait.
+    fencedAt: Date.parse(renewedAt) + Math.ceil(left / RENEWAL_MS) * RENEWAL_MS,
+    why: `ran on ${name} until recently, and counts as stopped once the node has renewed its Lease for ${
+      DELETION_SEEN_MS / 1000
+    } s plus the pod's grace period of ${graceSeconds} s`,
   };
 }
 

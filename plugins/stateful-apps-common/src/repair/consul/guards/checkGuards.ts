@@ -69,6 +69,9 @@ export const quorumLostGuard: Guard = {
         sentence: `Quorum has been lost for ${Math.round(
           seen / 1000,
         )} s. The loss is confirmed after 30 s.`,
+        passesAt: new Date(
+          Date.parse(context.inputs.now) + SEEN_MS - seen,
+        ).toISOString(),
         ...found,
       };
     }
@@ -100,11 +103,17 @@ export const lostServersFencedGuard: Guard = {
       const { name, nodeId, fence } = first;
       const { command = peers } = fence;
       const id = nodeId ? ` (node ID ${nodeId})` : '';
+      const passesAt = Math.max(
+        ...[...open, ...waiting].map(it => it.fence.fencedAt ?? Infinity),
+      );
       return {
         outcome: open.length > 0 ? 'fail' : 'unknown',
         sentence: `${name}${id} ${fence.why}.`,
         evidence: fenceEvidence,
         ...(command && { command }),
+        ...(passesAt < Infinity && {
+          passesAt: new Date(passesAt).toISOString(),
+        }),
       };
     }
     return {

@@ -10,6 +10,8 @@ export interface RepairModel {
   /** Whether the plan can run, and why. */
   headline: string;
   isRefused: boolean;
+  /** Set if only time is missing. The loss and the steps are then the expected ones. */
+  waitsUntil?: string;
   guards: Array<{
     key: string;
     tone: Tone;
@@ -25,8 +27,8 @@ export interface RepairModel {
   steps: Array<{
     number: string;
     sentence: string;
-    commands: string;
-    expects: string;
+    /** Omitted while the commands are not safe to run. */
+    manual?: { commands: string; expects: string };
     isPointOfNoReturn: boolean;
   }>;
   untouched?: string;
@@ -35,27 +37,31 @@ export interface RepairModel {
 /** Prepares a plan for display. */
 export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
   const guards = plan.guards.map(
-    ({ guard, outcome, sentence, evidence, command }) => ({
+    ({ guard, outcome, sentence, evidence, command, passesAt }) => ({
       key: guard,
       tone: TONES[outcome],
       title: t(`repair.guard.${guard}`),
-      word: t(`repair.outcome.${outcome}`),
+      word: t(`repair.outcome.${passesAt ? 'waiting' : outcome}`),
       sentence: visibleSentence(sentence),
       ...(command && { command }),
       evidence: evidenceRows(evidence, plan.asOf),
     }),
   );
   const refused = guards.find(({ key }) => key === plan.refusedBy);
-  const { loss } = plan;
+  const { wait, loss = wait?.loss } = plan;
+  const refusal =
+    refused &&
+    t('repair.refused', {
+      guard: refused.title,
+      outcome: refused.word,
+      sentence: refused.sentence,
+    });
   return {
-    isRefused: refused !== undefined,
-    headline: refused
-      ? t('repair.refused', {
-          guard: refused.title,
-          outcome: refused.word,
-          sentence: refused.sentence,
-        })
-      : t('repair.ready', { why: visibleSentence(plan.why ?? '') }),
+    isRefused: refused !== undefined && !wait,
+    waitsUntil: wait?.until,
+    headline: wait
+      ? visibleSentence(wait.sentence)
+      : refusal ?? t('repair.ready', { why: visibleSentence(plan.why ?? '') }),
     guards,
     notChecked: (plan.notChecked ?? []).map(it => visibleSentence(it)),
     ...(loss && {
@@ -66,11 +72,15 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
         }),
       },
     }),
-    steps: plan.steps.map((step, index) => ({
+    steps: (wait ?? plan).steps.map((step, index) => ({
       number: String(index + 1),
       sentence: visibleSentence(step.sentence),
-      commands: commandBlock(step.commands),
-      expects: t('repair.expects', { expects: visibleSentence(step.expects) }),
+      manual: plan.steps[index] && {
+        commands: commandBlock(plan.steps[index].commands),
+        expects: t('repair.expects', {
+          expects: visibleSentence(plan.steps[index].expects),
+        }),
+      },
       isPointOfNoReturn: step.isPointOfNoReturn ?? false,
     })),
     ...(plan.untouched.length > 0 && {
