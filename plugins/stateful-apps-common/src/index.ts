@@ -192,6 +192,15 @@ export {
 /** @internal */
 export { barePodQueries, type PodQuery } from './entities/podQueries';
 /** @internal */
+export {
+  causesInLog,
+  causesInProbes,
+  type SuspectLog,
+  suspectLogs,
+} from './assess/causes/sightings';
+/** @internal */
+export { RENEWAL_MS } from './assess/consul/certificates';
+/** @internal */
 export { needsNormalEvents } from './assess/needsNormalEvents';
 export { explainApp, type ExplainedApp } from './explainApp';
 export {

@@ -43,6 +43,8 @@ export const memberPaths: Readonly<
   'consul-autopilot-configuration': {
     segments: ['v1', 'operator', 'autopilot', 'configuration'],
   },
+  // Only a TLS handshake, so it has no path.
+  'tls-certificate': { segments: [] },
   'web-page': { segments: [''], isPublic: true },
 };
 

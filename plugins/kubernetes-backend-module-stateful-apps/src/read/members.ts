@@ -134,6 +134,9 @@ async function runOperation(
   question: MemberProxyRequest,
 ): Promise<MemberOutcome> {
   const { operation } = question;
+  if (operation === 'tls-certificate') {
+    return tunnels.readCertificate(question).catch(toGatewayError);
+  }
   const { settings, problem } =
     operation === 'web-page'
       ? { settings: question.settings, problem: undefined }

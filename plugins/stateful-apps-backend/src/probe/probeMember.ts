@@ -13,6 +13,7 @@ import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'crypto';
 import { Clock, isoTime } from '../lib/clock';
 import { impliedFacts } from './impliedFacts';
+import { probeCertificate } from './probeCertificate';
 import { ProbeTarget } from './probeTargets';
 import { requestOperations, toProbeError } from './requestOperations';
 
@@ -74,8 +75,8 @@ const SETTLING_MS = 60_000;
  * Queries one Consul server's own view in one request. The leader is also
  * queried for Autopilot's health.
  *
- * `previous` only predicts which operations will be redundant. Every fact comes
- * from this probe's own responses.
+ * `previous` only predicts which operations will be redundant. Every fact but
+ * the certificate comes from this probe's own responses.
  */
 async function probeConsul(
   gateway: Gateway,
@@ -136,6 +137,11 @@ async function probeConsul(
   if (isSettling(probe, clock.now())) {
     await query(['consul-autopilot-configuration']);
   }
+  const known = previous?.kind === 'consul' ? previous.certificate : undefined;
+  const certificate = isSilent(probe)
+    ? known
+    : await probeCertificate(gateway, target, probe, known, signal);
+  if (certificate) probe.certificate = certificate;
   return probe;
 }
 

@@ -1536,6 +1536,7 @@ components:
         verdict: { $ref: '#/components/schemas/Verdict' }
         set: { $ref: '#/components/schemas/SetView' }
         quorum: { $ref: '#/components/schemas/QuorumView' }
+        certificateExpiresAt: { $ref: '#/components/schemas/Instant' }
         identities:
           type: array
           items: { $ref: '#/components/schemas/IdentityView' }
@@ -1596,6 +1597,7 @@ components:
       description: The code of a recommendation, stable across versions.
       enum:
         - ManagedBySource
+        - CertificateExpires
         - NoPersistence
         - SharedVolume
         - LeaderProbeKillsSurvivors

@@ -15,6 +15,7 @@ import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
+import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
@@ -56,6 +57,7 @@ export class ClusterController {
   readonly #timeline: TimelineRecorder;
   readonly #prober: MemberProber;
   readonly #usage: UsageReader;
+  readonly #causes?: CauseReader;
   readonly #repairs: RepairLookup;
   readonly #backups?: BackupLookup;
   readonly #clock: Clock;
@@ -76,6 +78,7 @@ export class ClusterController {
     timeline: TimelineRecorder;
     prober: (onProbe: (ref: AppRef) => void) => MemberProber;
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
+    causes?: (onCause: (ref: AppRef) => void) => CauseReader;
     repairs: RepairLookup;
     backups?: BackupLookup;
     clock: Clock;
@@ -91,6 +94,7 @@ export class ClusterController {
     this.#usage = options.usage(ref =>
       this.#trackedByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
     );
+    this.#causes = options.causes?.(ref => this.requeue(ref));
     this.#repairs = options.repairs;
     this.#backups = options.backups;
     this.#clock = options.clock;
@@ -175,6 +179,7 @@ export class ClusterController {
     for (const app of this.#tracked.values()) app.end();
     this.#prober.stop();
     this.#usage.stop();
+    this.#causes?.stop();
   }
 
   #track(
@@ -225,6 +230,7 @@ export class ClusterController {
     this.#trackedByName.delete(key);
     this.#prober.forget(ref);
     this.#usage.forget(ref);
+    this.#causes?.forget(ref);
     this.#timeline.close(ref);
     this.#apps.remove(ref, reason);
   }
@@ -292,6 +298,7 @@ export class ClusterController {
       clock: this.#clock,
       probes: this.#prober.probes(ref),
       probingOff: this.#prober.probingOff(ref),
+      causes: this.#causes?.of(ref),
       clientsAmong: pods => this.#prober.clientsAmong(pods),
       usageOf: podUids => this.#usage.usageOf(podUids),
       usageUnknown: this.#usage.unknown(ref),
@@ -317,6 +324,7 @@ export class ClusterController {
       { ...inputs, ...this.#history.observe({ ...inputs, freshness }) },
       this.#apps.revision,
     );
+    this.#causes?.observe(inputs, view);
     this.#timeline.observe(inputs, view);
     return {
       ...view,

@@ -11,6 +11,7 @@ import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';
 import { Clock, isoTime } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
+import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { probeMember } from '../probe/probeMember';
 import { UsageReader } from '../probe/UsageReader';
@@ -231,6 +232,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
         }),
       usage: onUsage =>
         new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
+      causes: onCause => new CauseReader({ gateway, clock, logger, onCause }),
       repairs: this.#repairs,
       backups: this.#backups,
       clock,

@@ -26,6 +26,7 @@ export interface AppSources {
   /** The newest probe of each pod, by pod uid. */
   probes: ReadonlyMap<string, MemberProbe>;
   probingOff?: string;
+  causes?: AppInputs['causes'];
   /** The UIDs of those pods that Consul servers list as client agents. */
   clientsAmong?: (pods: PodFacts[]) => string[];
   /** Volume usage of these pods. */
@@ -93,6 +94,7 @@ export function gatherInputs(
     probes: sources.probes,
     ...(clientPods.length > 0 && { clientPods }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
+    ...(sources.causes && { causes: sources.causes }),
     usage: sources.usageOf(new Set(pods.map(pod => pod.uid))),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
     ...sources.memory,

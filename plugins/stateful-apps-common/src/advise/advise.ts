@@ -25,6 +25,7 @@ import { managedBySource } from './checks/managedBySource';
 import { noPersistence } from './checks/noPersistence';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
 import { noIndexPage, samePage } from './checks/web';
+import { certificateExpires } from './consul/certificateExpires';
 import {
   cannotRejoin,
   leaderProbe,
@@ -85,6 +86,7 @@ function createAdviceCase(inputs: AppInputs): AdviceCase {
 /** All checks. Findings of equal severity keep this order. @internal */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
+  certificateExpires,
   noPersistence,
   sharedVolume,
   leaderProbe,

@@ -5,6 +5,7 @@ import { assessVerdict } from './checks/app/assessVerdict';
 import { assessIdentity } from './checks/identity/assessIdentity';
 import { IdentityCase } from './checks/identity/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
+import { knownCertificate } from './consul/certificates';
 import { AssessContext, createContext } from './context';
 import { hasData } from './contextQueries';
 import {
@@ -128,6 +129,8 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
     entityRefs: inputs.entityRefs,
   };
   if (consul) view.quorum = consul.quorum;
+  const certificate = consul && knownCertificate(context);
+  if (certificate) view.certificateExpiresAt = certificate.expiresAt;
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
   return view;

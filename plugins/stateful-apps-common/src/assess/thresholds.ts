@@ -62,6 +62,11 @@ export const THRESHOLDS = {
    * is gone.
    */
   silence: 45_000,
+  /**
+   * A symptom whose cause is in a log. A brief one may only coincide with the
+   * log line.
+   */
+  explained: 15_000,
   /** A server whose settings keep it from joining. By then `retry-join` has been tried twice. */
   misconfigured: 45_000,
   /**

@@ -18,6 +18,7 @@ export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
  */
 export const ADVICE_REASONS = [
   'ManagedBySource',
+  'CertificateExpires',
   'NoPersistence',
   'SharedVolume',
   'LeaderProbeKillsSurvivors',

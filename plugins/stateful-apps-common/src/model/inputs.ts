@@ -32,6 +32,21 @@ export interface VolumeUsageFacts {
   inodes?: number;
 }
 
+/** A known cause of failures that was seen in a log or a probe error. @public */
+export interface CauseSighting {
+  /** The name of the cause. The text that revealed it is not kept. */
+  code: string;
+  /** `exit-log` is the end of the log of a container that has exited. */
+  source: 'log' | 'exit-log' | 'probe';
+  podUid: string;
+  /** The container that logged it. */
+  container?: string;
+  /** The pod of this app at the other end of the connection, if one is named. */
+  peerUid?: string;
+  /** When it was last reported, ISO 8601. */
+  at: string;
+}
+
 /** The Lease that a node's kubelet renews as its heartbeat. @public */
 export interface NodeLeaseFacts {
   node: string;
@@ -196,6 +211,8 @@ export interface AppInputs {
   clientPods?: readonly string[];
   /** Why members are not probed, if probing is disabled. */
   probingOff?: string;
+  /** Causes that were seen since the app became unhealthy. */
+  causes?: readonly CauseSighting[];
   usage: VolumeUsageFacts[];
   /** Why disk usage is unknown, if it is. */
   usageUnknown?: string;

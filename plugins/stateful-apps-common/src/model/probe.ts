@@ -100,6 +100,10 @@ export interface ConsulConfigFacts {
   httpPort?: number;
   /** -1 if HTTPS is disabled. */
   httpsPort?: number;
+  /** The server RPC port, if it has a TLS certificate. */
+  rpcTlsPort?: number;
+  /** Set if the HTTPS API has another certificate than the server RPC port. */
+  hasOwnHttpsCertificate?: true;
   /** The file with the trusted CA certificates. */
   caFile?: string;
   /** Also absent if the server never bootstraps a cluster. */
@@ -179,6 +183,16 @@ export interface ConsulProbe {
    * become healthy.
    */
   stabilizationMs?: number;
+  /**
+   * The certificate that the server presents. It is read less often than the
+   * other facts, so it has its own time. Absent if no TLS port is known.
+   */
+  certificate?: {
+    at: string;
+    /** ISO 8601 in whole seconds. Absent if there is an `error`. */
+    expiresAt?: string;
+    error?: string;
+  };
   errors: ProbeError[];
 }
 

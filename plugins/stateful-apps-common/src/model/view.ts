@@ -286,6 +286,11 @@ export interface AppView {
   verdict: AppVerdict;
   set: SetView;
   quorum?: QuorumView;
+  /**
+   * When the first of the servers' TLS certificates expires. Absent without
+   * TLS, or if no certificate can be read.
+   */
+  certificateExpiresAt?: string;
   identities: IdentityView[];
   /** Members that are not replicas, as `consul members` lists them. */
   otherMembers: MemberView[];

@@ -75,6 +75,7 @@ export type MemberOperation =
   | 'consul-raft-configuration'
   | 'consul-autopilot-health'
   | 'consul-autopilot-configuration'
+  | 'tls-certificate'
   | 'web-page';
 
 /** @public */

@@ -198,6 +198,9 @@ export const boardMessages = {
     budget_one: '{{name}}: {{count}} disruption allowed',
     budget_other: '{{name}}: {{count}} disruptions allowed',
     noBudgets: 'none',
+    certificate: 'Server certificate',
+    certificateExpires: 'expires {{time}}',
+    certificateExpired: 'expired {{time}}',
   },
   owners: {
     notTold:

@@ -5,6 +5,7 @@ import {
 import { createHash } from 'node:crypto';
 import http, { IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
+import { TLSSocket } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { ApiServerClient } from '../../apiServer/ApiServerClient';
 import { readDecodedBody } from '../../apiServer/body';
@@ -172,6 +173,23 @@ export class MemberTunnels {
     } finally {
       if (!isRead) agent.destroy();
     }
+  }
+
+  /** Responds with `notAfter` of the port's certificate. Nothing is sent after the handshake. */
+  async readCertificate(end: TunnelTarget): Promise<MemberProxyResponse> {
+    // Consul's RPC port refuses a handshake that offers HTTP.
+    const identity = {
+      serverName: end.pod,
+      skipVerify: true,
+      ALPNProtocols: [],
+    };
+    const route = { ...anonymousRoute(end), identity };
+    const read = this.#open(end, route).then(socket => {
+      const { valid_to: notAfter } = (socket as TLSSocket).getPeerCertificate();
+      socket.destroy();
+      return { status: 200, body: Buffer.from(JSON.stringify({ notAfter })) };
+    });
+    return beforeAbort(end.signal, read);
   }
 
   async #exchange<T>(

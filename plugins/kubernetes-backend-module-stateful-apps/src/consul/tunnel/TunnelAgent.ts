@@ -29,6 +29,8 @@ export interface TlsIdentity {
   key?: string;
   /** Accepts any certificate, as `pods/proxy` does. Never set it if a token is sent. */
   skipVerify?: boolean;
+  /** Default: HTTP/1.1. */
+  ALPNProtocols?: string[];
 }
 
 /** Starts TLS over a stream. Resolves when the handshake has succeeded. */
@@ -40,10 +42,10 @@ export function secureStream(
     const socket = tls.connect({
       socket: stream,
       servername: serverName,
+      ALPNProtocols: ['http/1.1'],
       ...identity,
       // Set explicitly, so that NODE_TLS_REJECT_UNAUTHORIZED has no effect.
       rejectUnauthorized: !skipVerify,
-      ALPNProtocols: ['http/1.1'],
     });
     // Never removed, so that a later error is not uncaught. The socket's user
     // handles it.

@@ -561,6 +561,7 @@ export interface components {
             verdict: components["schemas"]["Verdict"];
             set: components["schemas"]["SetView"];
             quorum?: components["schemas"]["QuorumView"];
+            certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
             leftoverClaims?: components["schemas"]["ClaimView"][];
@@ -578,7 +579,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";

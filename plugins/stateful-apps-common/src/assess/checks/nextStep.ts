@@ -34,6 +34,27 @@ export function operatorStep(sentence: string, command?: string): NextStep {
   return command === undefined ? { sentence } : { sentence, command };
 }
 
+/**
+ * The command that prints a container's log. It names the container, because
+ * kubectl would pick the first one, which may be a sidecar.
+ *
+ * @param options - Default: the current run of the app's server.
+ *
+ * @internal
+ */
+export function logsCommand(
+  { set }: AssessContext,
+  pod: string,
+  options: { container?: string; previous?: boolean } = {},
+): string {
+  const { container = set.app.endpoint?.container, previous } = options;
+  return [
+    shellCommand`kubectl -n ${set.namespace} logs ${pod}`,
+    ...(container ? [shellCommand`-c ${container}`] : []),
+    ...(previous ? ['--previous'] : []),
+  ].join(' ');
+}
+
 /** The operator's step if RBAC, ACLs or TLS block the probes. @internal */
 export function accessStep(): NextStep {
   return operatorStep(
@@ -73,16 +94,17 @@ function whyRefused(
  * @internal
  */
 export function unreachableStep(
-  { set, inputs }: AssessContext,
+  context: AssessContext,
   { name, pod }: IdentitySlot,
 ): NextStep | undefined {
+  const { set, inputs } = context;
   const probe = pod && inputs.probes.get(pod.uid);
   const port = set.app.endpoint?.port;
   if (!probe || port === undefined) return undefined;
   if (probe.kind === 'consul' && (probe.peers || probe.nodeId))
     return undefined;
   const [error] = probe.errors;
-  const logs = shellCommand`kubectl -n ${set.namespace} logs ${name}`;
+  const logs = logsCommand(context, name);
   const isOtherProgram =
     error?.kind === 'malformed' ||
     (error?.kind === 'failed' && NOT_FOUND.test(error.message));

@@ -68,7 +68,7 @@ describe('servers that do not answer, and are alive in gossip', () => {
     expect(verdict.sentence).toMatch(/^Quorum unknown/);
     expect(verdict.next).toMatchObject({
       sentence: expect.stringContaining('consul-0 and consul-2'),
-      command: expect.stringMatching(/logs consul-0$/),
+      command: expect.stringMatching(/logs consul-0 -c consul$/),
     });
     expect(verdict.evidence.map(({ object }) => object)).toEqual([
       'Consul/consul-0',

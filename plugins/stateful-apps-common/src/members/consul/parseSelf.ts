@@ -43,6 +43,21 @@ function texts(value: unknown, length: number): string[] {
   return asList(value, ADDRESSES).flatMap(item => asText(item, length) ?? []);
 }
 
+/** Before Consul 1.12, one certificate applied to all ports. */
+function parseCertificates(
+  config: Record<string, unknown>,
+): Pick<ConsulConfigFacts, 'rpcTlsPort' | 'hasOwnHttpsCertificate'> {
+  const [rpc, https] = ['InternalRPC', 'HTTPS'].map(
+    port => asRecord(asRecord(config.TLS)?.[port])?.CertFile ?? config.CertFile,
+  );
+  const rpcTlsPort = within(config.ServerPort, [1, PORTS[1]]);
+  if (!rpc || !rpcTlsPort) return {};
+  return {
+    rpcTlsPort,
+    ...(https !== rpc && Boolean(https) && { hasOwnHttpsCertificate: true }),
+  };
+}
+
 /**
  * `DebugConfig` of `agent/self`: the server's effective configuration. Consul
  * redacts keys there, so gossip encryption is read from `Stats`.
@@ -63,6 +78,7 @@ function parseServerConfig(
     client: texts(config.ClientAddrs, ADDRESS_LENGTH).join(' ') || undefined,
     httpPort: within(config.HTTPPort, PORTS),
     httpsPort: within(config.HTTPSPort, PORTS),
+    ...parseCertificates(config),
     // Before Consul 1.12, one CA file applied to all ports.
     caFile: pathIn(
       asRecord(asRecord(config.TLS)?.HTTPS)?.CAFile ?? config.CAFile,

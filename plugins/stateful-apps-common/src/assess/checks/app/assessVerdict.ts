@@ -1,4 +1,5 @@
-import { AppVerdict, FailureMode } from '../../../model';
+import { AppVerdict } from '../../../model';
+import { withAppCause } from '../../causes/withAppCause';
 import { checkQuorum } from '../../consul/checks/checkQuorum';
 import {
   checkBootstrapExpect,
@@ -85,32 +86,6 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkFormerAddress,
 ];
 
-/** Reasons of a replica that explain why a quorum is missing. */
-const CAUSES = new Set(['KilledByProbe', 'RejoinAgeExceeded', 'SharedVolume']);
-
-const EFFECTS: readonly FailureMode[] = [
-  'AllLost',
-  'QuorumLost',
-  'QuorumAway',
-  'RecreatedEmpty',
-  'NoLeader',
-];
-
-/** A verdict on the quorum outranks those on replicas, and must not hide its own cause. @internal */
-function withCause({ identities }: AppCase, verdict: AppVerdict): AppVerdict {
-  const cause = identities.find(it => CAUSES.has(it.verdict.reason));
-  if (!cause || !EFFECTS.includes(verdict.reason)) return verdict;
-  // After a data loss, the steps that protect the remaining data come first.
-  const isEnough =
-    verdict.reason === 'QuorumAway' || verdict.reason === 'NoLeader';
-  return {
-    ...verdict,
-    state: 'needs-person',
-    sentence: `${verdict.sentence} ${cause.view.name}: ${cause.verdict.sentence}`,
-    ...(isEnough && { next: cause.verdict.next }),
-  };
-}
-
 function findVerdict(item: AppCase): AppVerdict {
   for (const { check } of APP_CHECKS) {
     const verdict = check(item);
@@ -128,7 +103,7 @@ function findVerdict(item: AppCase): AppVerdict {
  * @internal
  */
 export function assessVerdict(item: AppCase): AppVerdict {
-  const verdict = withCause(item, findVerdict(item));
+  const verdict = withAppCause(item, findVerdict(item));
   const errors = item.context.set.app.annotationErrors;
   if (!errors) return verdict;
   return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };

@@ -1,4 +1,5 @@
 import { FailureMode, IdentityView, Verdict } from '../../../model';
+import { FoundCause } from '../../causes/findCause';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext, IdentitySlot } from '../../context';
 import { Rollout } from '../../rollout';
@@ -18,6 +19,10 @@ export interface IdentityCase {
 export interface IdentityVerdict extends Verdict {
   /** The app's reason, unless an earlier check finds something. */
   mode: FailureMode;
+  /** The container that keeps exiting. */
+  crashed?: string;
+  /** The cause that a log, event or probe error revealed. */
+  cause?: FoundCause;
 }
 
 /** @internal */

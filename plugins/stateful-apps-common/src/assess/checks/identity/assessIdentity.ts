@@ -1,5 +1,6 @@
 import { ANNOTATION_WEB_PATH } from '../../../annotations';
 import { FailureMode, MemberView } from '../../../model';
+import { withCause } from '../../causes/withCause';
 import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
 import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
@@ -146,8 +147,6 @@ export function assessIdentity(item: IdentityCase): IdentityVerdict {
   if (!first) return checkHealthy(item);
   const found = withRejoinAge(item, first);
   const { context, slot } = item;
-  return {
-    since: seenSince(context, [found.reason], slot.ordinal),
-    ...withRollout(item, found),
-  };
+  const since = seenSince(context, [found.reason], slot.ordinal);
+  return withRollout(item, withCause(item, { since, ...found }));
 }

@@ -11,7 +11,7 @@ import { isStarting } from '../../consul/checks/memberState';
 import { seenSince } from '../../contextQueries';
 import { emptyVolumeReason, expectsIndex } from '../../web';
 import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
+import { logsCommand, operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** Status codes for a directory without an index and for a missing page. */
@@ -138,7 +138,7 @@ export const checkPage: IdentityCheck = item => {
     sentence: `GET ${path} returns status ${status}.`,
     next: operatorStep(
       "Check the pod's log.",
-      shellCommand`kubectl -n ${item.context.set.namespace} logs ${item.slot.name}`,
+      logsCommand(item.context, item.slot.name),
     ),
     evidence: [
       evidence(`Pod/${item.slot.name}`, `GET ${path}`, status, page.probedAt),

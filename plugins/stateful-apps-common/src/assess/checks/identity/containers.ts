@@ -1,14 +1,8 @@
-import { shellCommand } from '../../../lib/shell';
-import {
-  ContainerFacts,
-  FailureMode,
-  NextStep,
-  PodFacts,
-} from '../../../model';
+import { ContainerFacts, FailureMode, NextStep } from '../../../model';
 import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
+import { logsCommand, operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck } from './IdentityCheck';
 
 /** Container waiting reasons that do not clear with time. */
@@ -33,15 +27,15 @@ const FAILURES = new Map<string, [FailureMode, string]>([
 ]);
 
 function remedyOf(
+  { context, slot }: IdentityCase,
   mode: FailureMode,
   { name, image }: ContainerFacts,
-  pod: PodFacts,
 ): NextStep {
   switch (mode) {
     case 'CrashLoopBackOff':
       return operatorStep(
         "Check the previous container's log.",
-        shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${name} --previous`,
+        logsCommand(context, slot.name, { container: name, previous: true }),
       );
     case 'ImagePullBackOff':
       return operatorStep(
@@ -111,7 +105,8 @@ export const checkContainers: IdentityCheck = item => {
         mode,
         container,
       )}.`,
-      next: remedyOf(mode, container, slot.pod!),
+      next: remedyOf(item, mode, container),
+      ...(mode === LOOP && { crashed: container.name }),
       evidence: [
         evidence(
           `Pod/${slot.name}`,

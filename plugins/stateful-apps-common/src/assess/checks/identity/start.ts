@@ -2,10 +2,11 @@ import { asSentence } from '../../../lib/json';
 import { shellCommand } from '../../../lib/shell';
 import { EventFacts, PodFacts } from '../../../model';
 import { stalledProgress } from '../../consul/checks/memberState';
+import { AssessContext } from '../../context';
 import { podReason } from '../../identityState';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
+import { logsCommand, operatorStep } from '../nextStep';
 import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** The kubelet's event for a failed pod sandbox, usually a network problem. */
@@ -32,6 +33,7 @@ function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
 }
 
 function notStarted(
+  context: AssessContext,
   pod: PodFacts,
   forMs: number,
   last: EventFacts | undefined,
@@ -52,7 +54,7 @@ function notStarted(
     next: running
       ? operatorStep(
           "Check the init container's log.",
-          shellCommand`kubectl -n ${pod.namespace} logs ${pod.name} -c ${running.name}`,
+          logsCommand(context, pod.name, { container: running.name }),
         )
       : operatorStep(
           "Check the pod's events.",
@@ -82,6 +84,6 @@ export const checkStart: IdentityCheck = ({ context, slot }) => {
   // The kubelet aborts and reports a stalled image pull itself.
   const isPulling = events.at(-1)?.reason === 'Pulling';
   return forMs > THRESHOLDS.notReady && !isPulling
-    ? notStarted(pod, forMs, events.at(-1))
+    ? notStarted(context, pod, forMs, events.at(-1))
     : undefined;
 };

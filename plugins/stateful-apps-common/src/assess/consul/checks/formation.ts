@@ -1,7 +1,7 @@
 import { shellCommand } from '../../../lib/shell';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { nextStep, operatorStep } from '../../checks/nextStep';
+import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS } from '../../thresholds';
 import { hasHadTimeToJoin, selfFact } from '../joinFailures';
@@ -102,7 +102,7 @@ export const checkBootstrapExpect: AppCheck = {
         sentence: `No cluster has formed. Consul waits for ${expected} servers and has found ${found}; this StatefulSet runs ${replicas}.`,
         next: operatorStep(
           `Check that the servers outside this StatefulSet${hosts} run, are reachable and have the same bootstrap-expect. If there are none, scale to ${expected}.`,
-          shellCommand`kubectl -n ${namespace} logs ${view.slot.name}`,
+          logsCommand(context, view.slot.name),
         ),
         evidence: [selfFact(view, 'bootstrap-expect', expected)],
       };

@@ -1,7 +1,6 @@
-import { shellCommand } from '../../../lib/shell';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/nextStep';
+import { logsCommand, operatorStep } from '../../checks/nextStep';
 import { AssessContext } from '../../context';
 import { seenSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
@@ -171,7 +170,7 @@ export const checkFormed: AppCheck = {
         views.length > 1 && views.every(it => serversSeen(it) >= views.length)
           ? 'The servers see each other in gossip. Check their logs, and that they reach each other on the server RPC port (8300) with matching TLS settings.'
           : "Check retry-join and the servers' logs. The usual causes are a wrong name, different gossip keys or a NetworkPolicy.",
-        shellCommand`kubectl -n ${context.set.namespace} logs ${views[0].slot.name}`,
+        logsCommand(context, views[0].slot.name),
       ),
       evidence: views
         .slice(0, 3)

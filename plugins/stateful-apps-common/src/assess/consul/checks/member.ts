@@ -1,5 +1,4 @@
 import { asSentence } from '../../../lib/json';
-import { shellCommand } from '../../../lib/shell';
 import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
 import {
@@ -7,7 +6,7 @@ import {
   IdentityCheck,
   IdentityVerdict,
 } from '../../checks/identity/IdentityCheck';
-import { nextStep, operatorStep } from '../../checks/nextStep';
+import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { seenSince, serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import {
@@ -115,7 +114,7 @@ function notAlive(item: IdentityCase, member: MemberView): IdentityVerdict {
     next: isStuck
       ? operatorStep(
           'Check its log and the network between the servers.',
-          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          logsCommand(context, slot.name),
         )
       : nextStep(
           'It recovers automatically if the network interruption was brief.',
@@ -146,7 +145,7 @@ function notFound(item: IdentityCase): IdentityVerdict {
         )
       : operatorStep(
           'Check its log for why it cannot join.',
-          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          logsCommand(context, slot.name),
         ),
     evidence: [
       evidence(`Pod/${slot.name}`, 'status.podIP', slot.pod?.podIP),

@@ -1,8 +1,8 @@
-import { shellCommand } from '../../../lib/shell';
 import { FailureMode, NextStep, PodFacts } from '../../../model';
 import { IdentityCase } from '../../checks/identity/IdentityCheck';
 import {
   accessStep,
+  logsCommand,
   nextStep,
   operatorStep,
   unreachableStep,
@@ -113,7 +113,7 @@ export function silenceStep(
   mode: FailureMode,
   since: string,
 ): NextStep | undefined {
-  const { namespace, app } = context.set;
+  const { app } = context.set;
   switch (mode) {
     case 'AccessPrevented':
       return accessStep();
@@ -128,10 +128,7 @@ export function silenceStep(
     case 'MemberUnknown':
       return (
         unreachableStep(context, slot) ??
-        operatorStep(
-          "Check the pod's log.",
-          shellCommand`kubectl -n ${namespace} logs ${slot.name}`,
-        )
+        operatorStep("Check the pod's log.", logsCommand(context, slot.name))
       );
     default:
       return undefined;

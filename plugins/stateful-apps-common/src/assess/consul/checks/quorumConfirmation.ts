@@ -1,10 +1,10 @@
 import { listNames, wholeSeconds } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import { Evidence, FailureMode, NextStep } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import {
   accessStep,
+  logsCommand,
   operatorStep,
   unreachableStep,
 } from '../../checks/nextStep';
@@ -97,7 +97,6 @@ function retryStep(
   context: AssessContext,
   { unanswered, views }: ConsulFinding,
 ): NextStep {
-  const { set } = context;
   // If no server responds, the network path is the likely cause.
   const [silent] = views.length === 0 ? unanswered : [];
   const cause = silent && unreachableStep(context, silent.slot);
@@ -107,7 +106,7 @@ function retryStep(
   return names.length > 0
     ? operatorStep(
         `${again} If this persists, check the log of ${listNames(names)}.`,
-        shellCommand`kubectl -n ${set.namespace} logs ${names[0]}`,
+        logsCommand(context, names[0]),
       )
     : operatorStep(again);
 }

@@ -1,4 +1,3 @@
-import { shellCommand } from '../../../lib/shell';
 import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
 import {
@@ -6,7 +5,7 @@ import {
   IdentityCheck,
   IdentityVerdict,
 } from '../../checks/identity/IdentityCheck';
-import { nextStep, operatorStep } from '../../checks/nextStep';
+import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { seenSince, serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { matchesNodeName } from '../addresses';
@@ -111,7 +110,7 @@ function outsideRaft(item: IdentityCase): Conclusion {
       sentence: 'The server is running but has not joined Raft.',
       next: operatorStep(
         'Check its log for why it cannot join.',
-        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        logsCommand(context, slot.name),
       ),
     };
   }
@@ -144,7 +143,7 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
         'The server has joined but is not promoted to voter: the leader reports it as unhealthy.',
       next: operatorStep(
         'Check its log and the network between the servers: Raft traffic may be blocked while gossip works.',
-        shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+        logsCommand(context, slot.name),
       ),
     };
   }

@@ -1,11 +1,11 @@
-import { execCommand, quote, shellCommand } from '../../../lib/shell';
+import { execCommand, quote } from '../../../lib/shell';
 import { FailureMode } from '../../../model';
 import { evidence } from '../../checks/check';
 import {
   IdentityCase,
   IdentityVerdict,
 } from '../../checks/identity/IdentityCheck';
-import { operatorStep } from '../../checks/nextStep';
+import { logsCommand, operatorStep } from '../../checks/nextStep';
 import { serverContainer, timeSince } from '../../contextQueries';
 import { observeAgent } from '../../observeAgent';
 import { locateData } from '../../volumes/dataLocation';
@@ -94,7 +94,7 @@ export function withRejoinAge(
       hint,
       fix.includes(file)
         ? execCommand(set, slot.name, `rm ${quote(file)}`)
-        : shellCommand`kubectl -n ${set.namespace} logs ${slot.name}`,
+        : logsCommand(context, slot.name),
     ),
     evidence: [
       evidence(`Pod/${slot.name}`, 'last seen', seenAt),

@@ -1,7 +1,6 @@
-import { shellCommand } from '../../../lib/shell';
 import { evidence } from '../../checks/check';
 import { IdentityCheck } from '../../checks/identity/IdentityCheck';
-import { nextStep, operatorStep } from '../../checks/nextStep';
+import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { seenSince, timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { entriesBehind, trailingLogs } from '../replication';
@@ -37,7 +36,7 @@ export const checkLogBehind: IdentityCheck = item => {
     next: isStuck
       ? operatorStep(
           "Check the pod's log and its disk.",
-          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          logsCommand(context, slot.name),
         )
       : nextStep(
           'The server catches up with the leader.',
@@ -135,7 +134,7 @@ export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
     next: isLasting
       ? operatorStep(
           'Check its log and the network between the servers: Raft traffic may be blocked while gossip works. Do not repair until the servers agree.',
-          shellCommand`kubectl -n ${context.set.namespace} logs ${slot.name}`,
+          logsCommand(context, slot.name),
         )
       : nextStep(
           'After an election, it finds the leader within seconds.',

@@ -1,4 +1,4 @@
-import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { AppView, RENEWAL_MS } from '@stateful-apps/backstage-plugin-common';
 import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
@@ -63,7 +63,28 @@ export function setFacts(
     ];
     rows.push({ label: t('board.set.rollout'), facts });
   }
+  if (view.certificateExpiresAt) {
+    const facts = [certificateFact(view, view.certificateExpiresAt, t)];
+    rows.push({ label: t('board.set.certificate'), facts });
+  }
   return rows;
+}
+
+function certificateFact(
+  { ref, asOf }: AppView,
+  expiresAt: string,
+  t: Translate,
+): Fact {
+  const leftMs = Date.parse(expiresAt) - Date.parse(asOf);
+  const time = `${expiresAt.slice(0, 16).replace('T', ' ')} UTC`;
+  return createFact(
+    'certificate',
+    leftMs > 0
+      ? t('board.set.certificateExpires', { time })
+      : t('board.set.certificateExpired', { time }),
+    { object: `Consul/${ref.name}`, field: 'TLS certificate, notAfter' },
+    leftMs > RENEWAL_MS ? {} : { tone: 'warn' },
+  );
 }
 
 function revisionFact({ set }: AppView, object: string, t: Translate): Fact {

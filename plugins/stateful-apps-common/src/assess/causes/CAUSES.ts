@@ -1,0 +1,126 @@
+import { AppKindName, ConsulProbe, FailureMode } from '../../model';
+
+/** A cause of failures that logs, events or probe errors reveal. @internal */
+export interface Cause {
+  /** Matches one log line, event message or probe error. */
+  pattern: RegExp;
+  /** Shown instead of the matching text, which can contain secrets. */
+  cause: string;
+  remedy: string;
+  /** Default: every kind. */
+  kinds?: readonly AppKindName[];
+  /** The app's reason. Default: the reason that the symptom has. */
+  mode?: FailureMode;
+  /** The status also names the volume with the replica's data. */
+  namesVolume?: true;
+  /** Harmless in a running container, so it only explains an exit. */
+  isExitOnly?: true;
+  /**
+   * Both ends of a connection are suspects, and only the receiver logs it, once
+   * per attempt. The function selects the servers that it applies to.
+   */
+  isAtFault?(probe: ConsulProbe, replicas: number): boolean;
+  /** It obstructs the probes, not the app, so the status is unknown. */
+  blocksProbes?: true;
+}
+
+const TABLE = {
+  DiskFull: {
+    pattern: /no space left on device|disk quota exceeded/i,
+    cause: 'The disk is full.',
+    remedy: 'Expand the volume, or free space on it.',
+    namesVolume: true,
+  },
+  RaftDatabaseCorrupt: {
+    pattern:
+      /Failed to start Raft: .*(?:invalid database|checksum error|version mismatch|file size too small)|^panic: .*(?:freelist|invalid page type|page \d+ already freed)/,
+    cause: 'The file raft/raft.db in the data directory is corrupt.',
+    remedy:
+      'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything.',
+    kinds: ['consul'],
+    isExitOnly: true,
+  },
+  ReadOnlyFileSystem: {
+    // The nginx image logs the same words, as a question, at a normal start.
+    pattern: /read-only file system(?!\?)/i,
+    cause: 'A write failed because the file system is read-only.',
+    remedy:
+      "Check readOnly in the volume mounts, readOnlyRootFilesystem, and the node's kernel log for disk errors.",
+    isExitOnly: true,
+  },
+  DataDirectoryDenied: {
+    pattern: /(?:raft|serf|node-id|data_dir).{0,200}permission denied/i,
+    cause: 'Consul has no permission to write to its data directory.',
+    remedy: "Set securityContext.fsGroup, or correct the files' owner.",
+    kinds: ['consul'],
+    isExitOnly: true,
+  },
+  ConfigurationInvalid: {
+    pattern: /^==> failed to parse |invalid config key /,
+    cause: 'Consul rejects its configuration.',
+    remedy: 'Correct the setting that the end of the log names.',
+    kinds: ['consul'],
+    isExitOnly: true,
+  },
+  GossipKeyMismatch: {
+    pattern: /No installed keys could decrypt the message/,
+    cause:
+      'Its gossip encryption key (encrypt) differs from the key of other servers.',
+    remedy:
+      'Give all servers the same gossip key. The keyring in the data directory (serf/local.keyring) overrides the configured key, so correct it too.',
+    kinds: ['consul'],
+    isAtFault: ({ members }, replicas) =>
+      members !== undefined &&
+      members.filter(it => it.role === 'server' && it.status === 'alive')
+        .length <= Math.max(replicas / 2, 1),
+  },
+  CertificateExpired: {
+    pattern: /(?:raft|rpc).{0,400}x509: certificate has expired/i,
+    cause: 'A server certificate has expired or is not valid yet.',
+    remedy:
+      'Renew the certificate, then reload every server. Do not restart the servers before that.',
+    kinds: ['consul'],
+  },
+  CertificateUntrusted: {
+    pattern:
+      /(?:raft|rpc).{0,400}x509: certificate (?:signed by unknown|is valid for)/i,
+    cause: "The servers do not accept each other's certificates.",
+    remedy:
+      'Give all servers certificates from one CA, valid for server.<datacenter>.<domain>.',
+    kinds: ['consul'],
+  },
+  TooManyOpenFiles: {
+    pattern: /too many open files/i,
+    cause: 'The process has reached its limit of open files.',
+    remedy: "Raise the container runtime's limit, or reduce the connections.",
+  },
+  ConnectionLimit: {
+    pattern: /status 429 .*too many concurrent connections/,
+    cause:
+      'Consul rejects health queries with HTTP 429, because their address has reached limits.http_max_conns_per_client.',
+    remedy:
+      "Raise limits.http_max_conns_per_client (default: 200) and reload the servers. All requests through the Kubernetes API server count as one client's.",
+    kinds: ['consul'],
+    blocksProbes: true,
+  },
+} satisfies Record<string, Cause>;
+
+/** @internal */
+export type CauseCode = keyof typeof TABLE;
+
+/** The known causes. If several apply, the first one is shown. @internal */
+export const CAUSES: Readonly<Record<CauseCode, Cause>> = TABLE;
+
+/** @internal */
+export const CAUSE_CODES = Object.keys(CAUSES) as CauseCode[];
+
+/** The first cause that a text reveals. @internal */
+export function matchCause(
+  text: string,
+  kind: AppKindName,
+): CauseCode | undefined {
+  return CAUSE_CODES.find(code => {
+    const { kinds, pattern } = CAUSES[code];
+    return (kinds?.includes(kind) ?? true) && pattern.test(text);
+  });
+}

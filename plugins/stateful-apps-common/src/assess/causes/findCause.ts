@@ -1,0 +1,155 @@
+import { listFirst } from '../../lib/format';
+import { CauseSighting, Evidence, NextStep } from '../../model';
+import { evidence } from '../checks/check';
+import { logsCommand, operatorStep } from '../checks/nextStep';
+import { AssessContext, IdentitySlot } from '../context';
+import { serverContainer, timeSince } from '../contextQueries';
+import { identityVolumes, locateData } from '../volumes/dataLocation';
+import { CAUSE_CODES, CauseCode, CAUSES, matchCause } from './CAUSES';
+import { causesInProbes } from './sightings';
+
+/** The cause of a replica's failure. @internal */
+export interface FoundCause {
+  code: CauseCode;
+  slot: IdentitySlot;
+  evidence: Evidence;
+  /** Prints the log that revealed it. */
+  command?: string;
+}
+
+/** A lasting fault is reported again, and its log read again, within this time. */
+const CURRENT_MS = 75_000;
+
+function isCurrent(context: AssessContext, at: string | undefined): boolean {
+  return (timeSince(context, at) ?? Infinity) <= CURRENT_MS;
+}
+
+/** Whether a sighting describes the replica's running containers. */
+function appliesNow(
+  context: AssessContext,
+  slot: IdentitySlot,
+  { code, source, podUid, peerUid, container, at }: CauseSighting,
+): boolean {
+  const { uid, containers } = slot.pod!;
+  const { isExitOnly, isAtFault } = CAUSES[code as CauseCode];
+  if (source === 'exit-log' || isExitOnly) return false;
+  const isOwn = podUid === uid;
+  const { startedAt = '' } =
+    (isOwn && containers.find(({ name }) => name === container)) ||
+    (serverContainer(context, slot) ?? {});
+  if (Date.parse(at) < Date.parse(startedAt)) return false;
+  if (!isAtFault) return isOwn && isCurrent(context, at);
+  const probe = context.inputs.probes.get(uid);
+  return (
+    (isOwn || peerUid === uid) &&
+    probe?.kind === 'consul' &&
+    isAtFault(probe, context.set.replicas)
+  );
+}
+
+function fromSighting(
+  context: AssessContext,
+  slot: IdentitySlot,
+  { code, source, podUid, container, at }: CauseSighting,
+): FoundCause {
+  const { name } =
+    context.inputs.pods.find(({ uid }) => uid === podUid) ?? slot;
+  const field = source === 'probe' ? 'probe' : `log of container ${container}`;
+  const previous = source === 'exit-log';
+  return {
+    code: code as CauseCode,
+    slot,
+    evidence: evidence(`Pod/${name}`, field, `reports ${code}`, at),
+    ...(source !== 'probe' && {
+      command: logsCommand(context, name, { container, previous }),
+    }),
+  };
+}
+
+/** Events of probes and hooks quote what the app printed. */
+function fromEvents(context: AssessContext, slot: IdentitySlot): FoundCause[] {
+  return context.inputs.events.flatMap(event => {
+    const { involved, type, message, lastTimestamp: at } = event;
+    if (type !== 'Warning' || involved.uid !== slot.pod?.uid) return [];
+    const code = matchCause(message, context.set.app.kind);
+    if (!code || CAUSES[code].isExitOnly || !isCurrent(context, at)) return [];
+    const fact = `reports ${code}`;
+    return {
+      code,
+      slot,
+      evidence: evidence(`Event/${event.name}`, 'message', fact, at),
+    };
+  });
+}
+
+function firstOf(found: readonly FoundCause[]): FoundCause | undefined {
+  const rank = ({ code }: FoundCause) => CAUSE_CODES.indexOf(code);
+  return [...found].sort((a, b) => rank(a) - rank(b))[0];
+}
+
+/** What logs, events and probe errors reveal about a replica's running containers. @internal */
+export function findCause(
+  context: AssessContext,
+  slot: IdentitySlot,
+): FoundCause | undefined {
+  const { inputs } = context;
+  if (!slot.pod) return undefined;
+  const sightings = [...causesInProbes(inputs), ...(inputs.causes ?? [])];
+  return firstOf([
+    ...sightings
+      .filter(it => appliesNow(context, slot, it))
+      .map(it => fromSighting(context, slot, it)),
+    ...fromEvents(context, slot),
+  ]);
+}
+
+/** What a container of the replica logged before it last exited. @internal */
+export function findExitCause(
+  context: AssessContext,
+  slot: IdentitySlot,
+  container: string,
+): FoundCause | undefined {
+  return firstOf(
+    (context.inputs.causes ?? [])
+      .filter(
+        it =>
+          it.source === 'exit-log' &&
+          it.podUid === slot.pod?.uid &&
+          it.container === container,
+      )
+      .map(it => fromSighting(context, slot, it)),
+  );
+}
+
+/** The volume with the replica's data or, if that is unknown, all its PVCs. */
+function volumesOf(context: AssessContext, slot: IdentitySlot): string[] {
+  const { data, volume } = locateData(context, slot);
+  const volumes = data
+    ? [volume]
+    : identityVolumes(context, slot).volumes.filter(it => it.claimName);
+  return volumes.flatMap(it => {
+    if (!it) return [];
+    return it.claimName
+      ? `PVC ${it.claimName}`
+      : `the ${it.source} volume ${it.name}`;
+  });
+}
+
+/** The table's wording for one cause that several replicas may share. @internal */
+export function describeCause(
+  context: AssessContext,
+  found: readonly FoundCause[],
+): { sentence: string; next: NextStep } {
+  const [{ code, command }] = found;
+  const { cause, remedy, namesVolume } = CAUSES[code];
+  const volumes = new Set(
+    namesVolume ? found.flatMap(({ slot }) => volumesOf(context, slot)) : [],
+  );
+  return {
+    sentence:
+      volumes.size > 0
+        ? `${cause} The data is on ${listFirst([...volumes])}.`
+        : cause,
+    next: operatorStep(remedy, command),
+  };
+}
