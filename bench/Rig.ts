@@ -119,6 +119,10 @@ export class Rig {
     return this.apiServer.call('setReady', [app, ordinal, ready]);
   }
 
+  setDelay(ms: number): Promise<void> {
+    return this.apiServer.call('setDelay', ms);
+  }
+
   loseLeader(app: number): Promise<void> {
     return this.apiServer.call('loseLeader', app);
   }

@@ -11,6 +11,7 @@ import {
   coldStart,
   coldStartRows,
   heapWithOneApp,
+  informerRows,
   measureScale,
   parsingSeconds,
   settledHeap,
@@ -18,6 +19,7 @@ import {
 import { measureFailing } from './measures/failing';
 import { measureBaselineLoad, measureLoad } from './measures/load';
 import { measureOtherPods } from './measures/otherPods';
+import { measureSlowApiServer } from './measures/slowApiServer';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
 import { counted, judge, Result } from './results/Result';
@@ -80,6 +82,7 @@ async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
       const added = (await settledHeap(backend)) - oneAppHeap;
       await backend.snapshotHeap(`start-${apps}`);
       return [
+        ...(await informerRows(rig, start, added)),
         ...coldStartRows(apps, start, parsing),
         addedHeapRow('after the start', apps, added),
       ];
@@ -122,6 +125,7 @@ async function main(): Promise<number> {
       ),
     );
   }
+  await run.measure('slow', () => measureSlowApiServer(options));
   await run.measure('other-pods', () => measureOtherPods(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),

@@ -6,6 +6,7 @@ const MEASURES = [
   'load',
   'changes',
   'failing',
+  'slow',
   'other-pods',
   'scale',
   'bundle',

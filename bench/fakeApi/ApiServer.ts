@@ -35,9 +35,15 @@ const EMPTY = new ObjectTable('', 'v1');
 export class ApiServer {
   private readonly server = createServer(
     { keepAliveTimeout: IDLE_CONNECTION_MS },
-    (request, response) => this.handle(request, response),
+    (request, response) => {
+      const handle = () => this.handle(request, response);
+      if (this.delayMs > 0) setTimeout(handle, this.delayMs);
+      else handle();
+    },
   );
   readonly traffic = new Traffic(this.server);
+  /** How long every response is delayed. */
+  delayMs = 0;
 
   constructor(private readonly cluster: FakeCluster) {}
 
@@ -93,6 +99,7 @@ export class ApiServer {
       (group !== 'metrics.k8s.io' && this.cluster.tables.get(resource)) ||
       EMPTY;
     if (query.get('watch')) {
+      this.traffic.countWatch(url, resource);
       this.watch(response, table, matches, query);
       return;
     }

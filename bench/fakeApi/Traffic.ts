@@ -1,6 +1,14 @@
 import { ServerResponse } from 'node:http';
 import { Server, Socket } from 'node:net';
 
+/** A watch that a client opened. */
+export interface Watched {
+  path: string;
+  resource: string;
+  labelSelector?: string;
+  fieldSelector?: string;
+}
+
 /** Requests and bytes since the last reset. */
 export interface TrafficCounts {
   /** Lists, watches and unknown paths. */
@@ -13,6 +21,8 @@ export interface TrafficCounts {
   probeBytes: number;
   /** Bytes of JSON in lists before compression, by resource. */
   listedBytes: Record<string, number>;
+  connections: number;
+  watched: Watched[];
   openWatches: number;
   /** When the first request arrived, in milliseconds since the epoch. */
   firstAt?: number;
@@ -24,6 +34,8 @@ function noTraffic(): Omit<TrafficCounts, 'bytes' | 'openWatches'> {
     probeRequests: 0,
     probeBytes: 0,
     listedBytes: {},
+    connections: 0,
+    watched: [],
   };
 }
 
@@ -38,6 +50,7 @@ export class Traffic {
   constructor(server: Server) {
     server.on('connection', (socket: Socket) => {
       this.sockets.add(socket);
+      this.counted.connections += 1;
       socket.on('close', () => {
         this.sockets.delete(socket);
         this.closedBytes += socket.bytesWritten;
@@ -48,6 +61,15 @@ export class Traffic {
   countObjectRequest(): void {
     this.counted.objectRequests += 1;
     this.counted.firstAt ??= Date.now();
+  }
+
+  countWatch({ pathname, searchParams }: URL, resource: string): void {
+    this.counted.watched.push({
+      path: pathname,
+      resource,
+      labelSelector: searchParams.get('labelSelector') ?? undefined,
+      fieldSelector: searchParams.get('fieldSelector') ?? undefined,
+    });
   }
 
   countListed(resource: string, bytes: number): void {

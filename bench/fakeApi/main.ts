@@ -14,5 +14,8 @@ handleCalls({
   reset: () => server.traffic.reset(),
   counts: () => server.traffic.counts,
   setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
+  setDelay: (ms: number) => {
+    server.delayMs = ms;
+  },
   loseLeader: (app: number) => cluster.loseLeader(app),
 });

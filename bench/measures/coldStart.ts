@@ -1,8 +1,11 @@
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
 import { fetchText, listFleet } from '../backend/clients';
+import type { InformerSync } from '../informers/main';
 import { TrafficCounts } from '../fakeApi/Traffic';
 import { Options } from '../options';
+import { startChild } from '../processes/startChild';
 import { percentile } from '../results/percentile';
 import { counted, Result } from '../results/Result';
 import { Backend, Rig } from '../Rig';
@@ -103,6 +106,56 @@ export async function parsingSeconds(rig: Rig): Promise<number> {
   return percentile(seconds, 0.5);
 }
 
+/** Syncs informers of `@kubernetes/client-node` for the watches of a cold start. */
+async function syncInformers(
+  rig: Rig,
+  { traffic: { watched } }: ColdStart,
+): Promise<InformerSync> {
+  const file = join(__dirname, '..', 'informers', 'main.ts');
+  const child = startChild(file, 'informers');
+  try {
+    return await child.call('sync', { url: rig.apiServerUrl, watched });
+  } finally {
+    await child.stop();
+  }
+}
+
+/** Compares a cold start with informers, which a Backstage plugin would otherwise use. */
+export async function informerRows(
+  rig: Rig,
+  start: ColdStart,
+  addedHeapMegabytes: number,
+): Promise<Result[]> {
+  const peer = await syncInformers(rig, start);
+  const row = { id: 'B5', size: counted(rig.size.apps, 'StatefulSet') };
+  return [
+    {
+      ...row,
+      measure: 'first apps, against synced informers',
+      unit: 's',
+      baseline: peer.seconds,
+      plugin: start.firstAppsSeconds,
+      goal: { ratioAtLeast: 0.67 },
+    },
+    {
+      ...row,
+      measure: 'added heap, against informers',
+      unit: 'MB',
+      baseline: peer.addedHeapBytes / 1e6,
+      plugin: addedHeapMegabytes,
+      goal: { ratioAtLeast: 1 },
+    },
+    {
+      ...row,
+      measure: 'event loop delay, p99, against informers',
+      unit: 'ms',
+      baseline: peer.delayP99Ms,
+      plugin: start.delayP99Ms,
+      goal: { atMost: 50 },
+    },
+  ];
+}
+
 export function coldStartRows(
   apps: number,
   start: ColdStart,
@@ -119,12 +172,10 @@ export function coldStartRows(
     goal: atMost === undefined ? undefined : { atMost },
   });
   return [
-    row('cold start to first apps', 's', start.firstAppsSeconds, 2),
     row('cold start to all apps', 's', start.liveSeconds),
     row('CPU time of the cold start', 's', start.cpuSeconds),
     row('parsing the same lists alone', 's', parsing),
     row('cold start relative to parsing', '×', start.liveSeconds / parsing, 3),
-    row('event loop delay in cold start, p99', 'ms', start.delayP99Ms, 50),
   ];
 }
 

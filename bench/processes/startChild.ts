@@ -10,11 +10,14 @@ export interface Child {
   stop(): Promise<void>;
 }
 
+/** Keeps the log files of children with the same name apart. */
+let started = 0;
+
 /** Starts a TypeScript file with this process's loader, and logs its output to a file. */
 export function startChild(file: string, name: string): Child {
   const logFile = join(
     tmpdir(),
-    `stateful-apps-bench-${process.pid}-${name}.log`,
+    `stateful-apps-bench-${process.pid}-${(started += 1)}-${name}.log`,
   );
   const log = openSync(logFile, 'w');
   const child = fork(file, [], {

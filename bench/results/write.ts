@@ -48,6 +48,8 @@ function method({ apps, consulApps, windowSeconds }: Options): string {
 - **Baseline.** A full Backstage backend with only the Kubernetes plugin. Each viewer refreshes the entity tab every ten seconds. \`skipMetricsLookup\` is set unless the row says otherwise.
 - **This plugin.** The same backend with this plugin added, observed for ${windowSeconds} seconds per viewer count. Each viewer holds one app's event stream. Requests include one renewal per watch every five minutes. The baseline does not query Consul.
 - **Cold start.** Timed from the first API server request until every watch is live and every app is listed as healthy. The database is an empty SQLite file. Parsing is the median of five \`JSON.parse\` runs.
+- **Informers.** The baseline of these rows is one \`@kubernetes/client-node\` informer for each of this plugin's watches, with the same selectors, in a process of its own. They only cache the objects.
+- **Slow API server.** One viewed Consul app. Every response is delayed from the start of the ${windowSeconds}-second window.
 - **Added heap.** The heap after garbage collection, minus the heap with one StatefulSet.
 - **Failing apps.** All three servers of each app lose their leader and turn unready, but keep responding. Each app has one viewer. The steady state starts 50 seconds later.
 - **Other pods.** Deployments of ten pods in the StatefulSets' namespaces, each with a Service and an EndpointSlice. One in twenty has start events. The baseline lists one app, and repeats that for every refresh.

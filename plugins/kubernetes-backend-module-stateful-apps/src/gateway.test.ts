@@ -159,16 +159,22 @@ describe('the gateway in the Kubernetes plugin', () => {
     }
   });
 
-  it('passes Retry-After on', async () => {
+  it('passes Retry-After on, and sends that read no sooner', async () => {
+    const nodes = rig.pods.replace('pods', 'nodes');
     rig.upstream.answer = (_request, response) =>
-      response.writeHead(429, { 'Retry-After': '7' }).end('slow down');
-    const response = await rig.stack.get(rig.pods);
-    expect(response.headers.get('retry-after')).toBe('7');
+      response.writeHead(429, { 'Retry-After': '300' }).end('slow down');
+    const response = await rig.stack.get(nodes);
+    expect(response.headers.get('retry-after')).toBe('300');
     expect(await rig.failure(response)).toMatchObject({
       reason: 'throttled',
       message: 'slow down',
-      retryAfterMs: 7000,
+      retryAfterMs: 300_000,
     });
+    const sent = rig.upstream.seen.length;
+    expect((await rig.stack.get(nodes)).status).toBe(429);
+    expect(rig.upstream.seen).toHaveLength(sent);
+    rig.upstream.answer = (_request, other) => other.end('{}');
+    expect((await rig.stack.get(rig.pods)).status).toBe(200);
   });
 
   it('follows no redirect', async () => {

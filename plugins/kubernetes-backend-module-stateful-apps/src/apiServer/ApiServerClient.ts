@@ -9,11 +9,13 @@ import { Connection, connectionTo } from './connection';
 import { errorFromResponse } from './errors';
 import { exchange, RequestBody, unreachableError } from './exchange';
 import { buildUrl } from './paths';
+import { Throttle } from './Throttle';
 
 /**
- * Longer than the 10 s probe interval, so that probes reuse their connections.
+ * Longer than the longest probe interval of 60 s, so that probes reuse their
+ * connections, and shorter than the API server's own 90 s.
  */
-const IDLE_MS = 15_000;
+const IDLE_MS = 75_000;
 
 /**
  * One keep-alive agent per cluster and credential use, because each may have
@@ -73,6 +75,7 @@ export interface UpstreamRequest {
 /** Sends requests to API servers; follows no redirects. */
 export class ApiServerClient {
   readonly #agents = new AgentPool();
+  readonly #throttle = new Throttle();
 
   constructor(private readonly credentials: CredentialSource) {}
 
@@ -95,9 +98,14 @@ export class ApiServerClient {
     request: UpstreamRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
-    return this.connected(request, async connection =>
-      take(await this.#send(request, connection)),
-    );
+    const send = () =>
+      this.connected(request, async connection =>
+        take(await this.#send(request, connection)),
+      );
+    const { method = 'GET', cluster, use, segments } = request;
+    return method === 'GET'
+      ? this.#throttle.run(JSON.stringify([cluster.name, use, segments]), send)
+      : send();
   }
 
   /**

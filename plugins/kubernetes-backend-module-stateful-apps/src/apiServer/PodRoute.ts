@@ -22,6 +22,8 @@ export interface RouteRead<T> {
   signal: AbortSignal;
   /** Probes repeat, and must report a member that stopped answering at once. */
   isProbe?: boolean;
+  /** Extra time for a slow API server. Default: the route's last value. */
+  slackMs?: number;
   /**
    * Takes "connection refused" from the proxy as the pod's own response. A
    * server that listens only on loopback refuses its clients too, and
@@ -53,6 +55,8 @@ export class PodRoute {
   #recheckAt = Date.now() + RECHECK_MS;
   #check?: Promise<void>;
   #isForwardDenied = false;
+  /** Added to every wait, so that a slow API server is not taken for a blocked proxy. */
+  #slackMs = 0;
 
   constructor(
     initial: Transport,
@@ -69,6 +73,7 @@ export class PodRoute {
   /** Sends on the known transport, and again if a check finds that only the other works. */
   async read<T>(request: RouteRead<T>): Promise<T> {
     const { signal, isProbe } = request;
+    this.#slackMs = request.slackMs ?? this.#slackMs;
     const transport = this.#transport;
     const startedAt = Date.now();
     const attempt = new AbortController();
@@ -87,7 +92,7 @@ export class PodRoute {
       // If another request was answered, this one is slow and not blocked.
       if (this.#answeredAt < startedAt) await this.#startCheck(request);
       if (!hasResponse && this.#transport !== transport) attempt.abort();
-    }, SILENCE_MS);
+    }, SILENCE_MS + this.#slackMs);
     if (transport === 'port-forward' && startedAt >= this.#recheckAt) {
       void this.#startCheck(request);
     }
@@ -139,7 +144,10 @@ export class PodRoute {
     const { ping } = request;
     const done = new AbortController();
     const { signal } = done;
-    const timer = setTimeout(() => done.abort(), CHECK_TIMEOUT_MS).unref();
+    const timer = setTimeout(
+      () => done.abort(),
+      CHECK_TIMEOUT_MS + this.#slackMs,
+    ).unref();
     const proxy = async (): Promise<Transport> => {
       await ping('proxy', signal).catch(error => {
         if (!isFinal(error, request)) throw error;
@@ -147,7 +155,7 @@ export class PodRoute {
       return 'proxy';
     };
     const forward = async (first: Promise<unknown>): Promise<Transport> => {
-      const headStart = sleep(HEAD_START_MS, false, { signal });
+      const headStart = sleep(HEAD_START_MS + this.#slackMs, false, { signal });
       if (await Promise.race([first.catch(() => false), headStart])) {
         return 'proxy';
       }

@@ -8,7 +8,7 @@ import { ApiServerClient } from './ApiServerClient';
 import { readDecodedBody, tooLargeError } from './body';
 import { errorFromStatus } from './errors';
 import { podProxyPath } from './paths';
-import { isKubernetesStatus } from './status';
+import { isProxyFailure } from './status';
 
 /** The request that each operation sends to a member. */
 export const memberPaths: Readonly<
@@ -67,6 +67,8 @@ export interface MemberProxyRequest {
   path?: string;
   operation: MemberOperation;
   timeoutMs: number;
+  /** The part of `timeoutMs` that allows for a slow API server. */
+  slackMs?: number;
   maxBytes: number;
   signal: AbortSignal;
 }
@@ -175,7 +177,7 @@ async function requestOnce(
         response,
         status < 400 ? request.maxBytes : MAX_FAILURE + request.maxBytes,
       );
-      const isStatus = status >= 400 && isKubernetesStatus(body);
+      const isStatus = isProxyFailure(response, body);
       if (isStatus && status !== 401) {
         const failure = errorFromStatus(response, body, {
           cluster: request.cluster,

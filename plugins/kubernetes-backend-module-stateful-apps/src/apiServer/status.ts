@@ -1,3 +1,4 @@
+import { IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { truncateMessage } from './body';
 
@@ -20,6 +21,22 @@ function kubernetesStatus(body: Buffer): Record<string, unknown> {
 export function isKubernetesStatus(body: Buffer): boolean {
   const { kind, apiVersion } = kubernetesStatus(body);
   return kind === 'Status' && apiVersion === 'v1';
+}
+
+/**
+ * Whether a response through `pods/proxy` is an error of the API server or a
+ * proxy in front of it. Their 429 is plain text, but unlike Consul's it has a
+ * `Retry-After`.
+ */
+export function isProxyFailure(
+  { statusCode = 0, headers }: IncomingMessage,
+  body: Buffer,
+): boolean {
+  const isThrottled =
+    statusCode === 429 &&
+    headers['retry-after'] !== undefined &&
+    !headers['content-type']?.startsWith('text/html');
+  return isThrottled || (statusCode >= 400 && isKubernetesStatus(body));
 }
 
 const notFoundSchema = z.object({ name: z.string() });

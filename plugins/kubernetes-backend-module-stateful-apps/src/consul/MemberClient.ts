@@ -54,6 +54,7 @@ export class MemberClient {
           this.#ask(transport, { ...question, operation, signal }),
         signal: question.signal,
         isProbe: true,
+        slackMs: question.slackMs ?? 0,
         isRefusalFinal: operation === 'web-page',
       });
     } catch (error) {

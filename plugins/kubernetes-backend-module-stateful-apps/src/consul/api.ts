@@ -10,7 +10,7 @@ import { parseJson, readBody, truncateMessage } from '../apiServer/body';
 import { errorFromStatus } from '../apiServer/errors';
 import { RequestBody } from '../apiServer/exchange';
 import { podProxyPath } from '../apiServer/paths';
-import { isKubernetesStatus } from '../apiServer/status';
+import { isProxyFailure } from '../apiServer/status';
 
 /** A request to Consul's HTTP API. */
 export interface ConsulRequest {
@@ -95,7 +95,7 @@ export function proxiedConsul(
         const { statusCode = 0, headers } = response;
         if (statusCode < 400) return take(response);
         const text = await readBody(response, MAX_FAILURE);
-        if (isKubernetesStatus(text)) {
+        if (isProxyFailure(response, text)) {
           throw errorFromStatus(response, text, upstream);
         }
         return take(

@@ -112,6 +112,7 @@ const member = z.object({
   serverName: objectName.optional(),
   path: z.string().refine(isWebPath, 'is not a plain path').optional(),
   timeoutMs: whole(1, 30_000),
+  slackMs: whole(0, 30_000).optional(),
   maxBytes: whole(1, 8 * 1024 * 1024),
 });
 

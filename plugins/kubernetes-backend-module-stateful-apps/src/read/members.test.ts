@@ -26,6 +26,19 @@ describe('members', () => {
   const within = (timeoutMs: number) =>
     rig.member.replace(/timeoutMs=\d+/, `timeoutMs=${timeoutMs}`);
 
+  it("tell the API server's 429 from their own", async () => {
+    const other = rig.member.replace('consul-0', 'consul-9');
+    rig.upstream.answer = (_request, response) =>
+      response.writeHead(429).end('Your IP is issuing too many requests');
+    expect(await ask(other)).toMatchObject({ status: 429 });
+    rig.upstream.answer = (_request, response) =>
+      response.writeHead(429, { 'Retry-After': '2' }).end('Too many requests');
+    expect((await ask(other)).failure).toMatchObject({
+      reason: 'throttled',
+      retryAfterMs: 2000,
+    });
+  });
+
   it('are queried with the probe credential, and can return any response', async () => {
     rig.upstream.answer = (_request, response) =>
       response

@@ -140,6 +140,7 @@ function parametersOf(request: MemberRequest) {
     port: String(request.port),
     tlsPort: request.tlsPort?.toString(),
     timeoutMs: String(request.timeoutMs),
+    slackMs: request.slackMs?.toString(),
     maxBytes: String(request.maxBytes),
   };
 }

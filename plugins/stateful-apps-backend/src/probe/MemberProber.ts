@@ -1,4 +1,5 @@
 import {
+  ApiServerSpeed,
   AppRef,
   MemberProbe,
   PodFacts,
@@ -7,6 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../lib/clock';
+import { ApiServerLatency } from './ApiServerLatency';
 import { ProbeLimiter } from './ProbeLimiter';
 import { ProbeTarget } from './probeTargets';
 import { nextProbeTime, ServerProber } from './ServerProber';
@@ -20,6 +22,13 @@ const IDLE_PROBE_INTERVAL_MS = 60_000;
  */
 const FAST_PROBE_INTERVAL_MS = 1_000;
 const FAST_PROBE_DURATION_MS = 20_000;
+
+/**
+ * A slow API server gets a probe only after this many times its latency, up to
+ * a limit that keeps the probes from expiring.
+ */
+const LATENCIES_PER_PROBE = 5;
+const MAX_BACKOFF_MS = 30_000;
 
 /** A timer can fire slightly before it is due. */
 const TIMER_SLACK_MS = 10;
@@ -54,6 +63,7 @@ export class MemberProber {
   readonly #clock: Clock;
   readonly #viewers: ViewerTracker;
   readonly #probe: Ask;
+  readonly #latency?: ApiServerLatency;
   readonly #limiter = new ProbeLimiter();
   readonly #onProbe: (ref: AppRef) => void;
   readonly #onError: (error: Error) => void;
@@ -64,6 +74,8 @@ export class MemberProber {
     clock: Clock;
     viewers: ViewerTracker;
     ask: Ask;
+    /** The latency of the API server that carries the probes. */
+    latency?: ApiServerLatency;
     /** Called when a server of this app has a new probe. */
     onProbe: (ref: AppRef) => void;
     onError: (error: Error) => void;
@@ -71,6 +83,7 @@ export class MemberProber {
     this.#clock = options.clock;
     this.#viewers = options.viewers;
     this.#probe = options.ask;
+    this.#latency = options.latency;
     this.#onProbe = options.onProbe;
     this.#onError = options.onError;
     this.#unsubscribe = options.viewers.subscribe(ref => {
@@ -117,6 +130,15 @@ export class MemberProber {
   /** Why probing is disabled, if none of the app's servers can be probed. */
   probingOff(ref: AppRef): string | undefined {
     return this.#apps.get(stringifyAppRef(ref))?.off;
+  }
+
+  get apiServerSpeed(): ApiServerSpeed | undefined {
+    return this.#latency?.speed;
+  }
+
+  /** Reschedules all probes, because the API server's speed changed. */
+  reschedule(): void {
+    for (const app of this.#apps.values()) planAll(app);
   }
 
   /** Sets the app's current servers. */
@@ -178,6 +200,7 @@ export class MemberProber {
 
   stop(): void {
     this.#unsubscribe();
+    this.#latency?.stop();
     for (const { ref } of [...this.#apps.values()]) this.forget(ref);
   }
 
@@ -214,7 +237,12 @@ export class MemberProber {
    * server's turn.
    */
   #dueAfter(app: ProbedApp, { podUid }: ProbeTarget, last: number): number {
-    const interval = this.#intervalMs(app);
+    const backoff =
+      LATENCIES_PER_PROBE * Math.round((this.#latency?.ms ?? 0) / 1000) * 1000;
+    const interval = Math.max(
+      this.#intervalMs(app),
+      Math.min(backoff, MAX_BACKOFF_MS),
+    );
     const soonest = last + FAST_PROBE_INTERVAL_MS;
     if (last === -Infinity) return soonest;
     if (interval <= FAST_PROBE_INTERVAL_MS) {

@@ -58,7 +58,7 @@ function parseExpiry(body: Uint8Array): string | undefined {
  * enough. A failed read keeps the known date. Never rejects.
  */
 export async function probeCertificate(
-  gateway: Gateway,
+  gateway: Pick<Gateway, 'askMember'>,
   target: ProbeTarget,
   probe: ConsulProbe,
   known: Certificate,

@@ -19,7 +19,7 @@ import { requestOperations, toProbeError } from './requestOperations';
 
 /** Requests one web server's page. */
 async function probeWeb(
-  gateway: Gateway,
+  gateway: Pick<Gateway, 'askMember'>,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
   signal: AbortSignal,
@@ -79,7 +79,7 @@ const SETTLING_MS = 60_000;
  * the certificate comes from this probe's own responses.
  */
 async function probeConsul(
-  gateway: Gateway,
+  gateway: Pick<Gateway, 'askMember'>,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
   signal: AbortSignal,
@@ -212,7 +212,7 @@ function isSettling({ autopilot }: ConsulProbe, now: number): boolean {
  * the time when it was sent, so a delayed response never looks newer than it is.
  */
 export function probeMember(
-  gateway: Gateway,
+  gateway: Pick<Gateway, 'askMember'>,
   clock: Pick<Clock, 'now'>,
   target: ProbeTarget,
   signal: AbortSignal,

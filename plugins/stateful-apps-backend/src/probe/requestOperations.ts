@@ -72,6 +72,13 @@ export function toProbeError(
       message: `Cluster ${ref.cluster} rejects the credential (401). Renew the cluster's token in statefulApps.clusters[].probe or, if it has none, its credential in the Kubernetes plugin.`,
     };
   }
+  if (error instanceof GatewayError && error.reason === 'throttled') {
+    return {
+      kind,
+      endpoint,
+      message: `The API server of cluster ${ref.cluster} is throttling requests (429), so ${pod} was not queried.`,
+    };
+  }
   return { kind, endpoint, message: `Cannot reach ${pod}: ${message}` };
 }
 
@@ -90,7 +97,7 @@ const MAX_BYTES = 1024 * 1024;
  * outcome. Never rejects.
  */
 export async function requestOperations<T extends MemberOperation>(
-  gateway: Gateway,
+  gateway: Pick<Gateway, 'askMember'>,
   { ref, pod, podUid, endpoint }: ProbeTarget,
   operations: readonly T[],
   signal: AbortSignal,

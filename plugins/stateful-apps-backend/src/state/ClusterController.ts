@@ -17,7 +17,7 @@ import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
-import { probeTargets } from '../probe/probeTargets';
+import { podFingerprint, probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
@@ -116,8 +116,9 @@ export class ClusterController {
     }
   }
 
-  /** Reassesses every app, because the freshness of the data changed. */
+  /** Reassesses every app, because the freshness of the data or the API server's speed changed. */
   refresh(): void {
+    this.#prober.reschedule();
     for (const set of this.#watcher.store.all('statefulsets')) {
       this.#track(set, app => app.scheduleWithOthers());
     }
@@ -298,6 +299,7 @@ export class ClusterController {
       clock: this.#clock,
       probes: this.#prober.probes(ref),
       probingOff: this.#prober.probingOff(ref),
+      apiServerSpeed: this.#prober.apiServerSpeed,
       causes: this.#causes?.of(ref),
       clientsAmong: pods => this.#prober.clientsAmong(pods),
       usageOf: podUids => this.#usage.usageOf(podUids),
@@ -388,12 +390,4 @@ export class ClusterController {
 
 function nameOf({ cluster, namespace, name }: AppRef): string {
   return `StatefulSet ${cluster}/${namespace}/${name}`;
-}
-
-/** The pod fields that can change a probe's result. */
-function podFingerprint(pod: PodFacts): string {
-  const containers = pod.containers.map(
-    ({ containerId, ready }) => `${containerId} ${ready}`,
-  );
-  return [pod.uid, pod.phase, pod.deletionTimestamp, ...containers].join(' ');
 }

@@ -9,10 +9,12 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';
-import { Clock, isoTime } from '../lib/clock';
+import { Clock, isoTime, systemClock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
+import { ApiServerLatency } from '../probe/ApiServerLatency';
 import { MemberProber } from '../probe/MemberProber';
+import { PacedGateway } from '../probe/PacedGateway';
 import { probeMember } from '../probe/probeMember';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
@@ -206,6 +208,14 @@ export class FleetController implements ClusterDirectory, InputsSource {
     const clock = this.#clock;
     const viewers = this.#viewers;
     const logger = this.#logger.child({ cluster: cluster.name });
+    // The timeouts of requests run on real time, so latency is measured on it.
+    const latency = new ApiServerLatency({
+      gateway,
+      cluster: cluster.name,
+      clock: systemClock,
+      onChange: () => this.#controllers.get(cluster.name)?.refresh(),
+    });
+    const paced = new PacedGateway(gateway, latency, systemClock);
     return new ClusterController({
       cluster,
       watcher,
@@ -216,9 +226,10 @@ export class FleetController implements ClusterDirectory, InputsSource {
         new MemberProber({
           clock,
           viewers,
+          latency,
           ask: async (target, signal, previous) => {
             const probe = await probeMember(
-              gateway,
+              paced,
               clock,
               target,
               signal,

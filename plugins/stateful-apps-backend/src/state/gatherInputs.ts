@@ -1,4 +1,5 @@
 import {
+  ApiServerSpeed,
   AppInputs,
   AppRef,
   AppView,
@@ -26,6 +27,7 @@ export interface AppSources {
   /** The newest probe of each pod, by pod uid. */
   probes: ReadonlyMap<string, MemberProbe>;
   probingOff?: string;
+  apiServerSpeed?: ApiServerSpeed;
   causes?: AppInputs['causes'];
   /** The UIDs of those pods that Consul servers list as client agents. */
   clientsAmong?: (pods: PodFacts[]) => string[];
@@ -93,6 +95,7 @@ export function gatherInputs(
     }),
     probes: sources.probes,
     ...(clientPods.length > 0 && { clientPods }),
+    ...(sources.apiServerSpeed && { apiServerSpeed: sources.apiServerSpeed }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
     ...(sources.causes && { causes: sources.causes }),
     usage: sources.usageOf(new Set(pods.map(pod => pod.uid))),

@@ -69,24 +69,47 @@ export class ApiServerHealthCheck {
   }
 
   async #isAnswered(signal: AbortSignal): Promise<boolean> {
-    const limit = new AbortController();
-    const end = () => limit.abort();
-    signal.addEventListener('abort', end);
-    const cancel = this.#clock.after(TIMEOUT_MS, end);
     try {
-      await this.#gateway.list(this.#cluster, 'statefulsets', {
-        namespace: EMPTY_NAMESPACE,
-        limit: 1,
-        signal: limit.signal,
-      });
-      return !limit.signal.aborted;
-    } catch (error) {
-      // With namespace-scoped RBAC, a 403 proves that the server responds. The
-      // watches report other errors.
-      return error instanceof GatewayError && error.reason === 'forbidden';
-    } finally {
-      cancel();
-      signal.removeEventListener('abort', end);
+      await pingApiServer(
+        this.#gateway,
+        this.#cluster,
+        this.#clock,
+        TIMEOUT_MS,
+        signal,
+      );
+      return true;
+    } catch {
+      // The watches report the error.
+      return false;
     }
+  }
+}
+
+/** Sends a minimal request to an API server. Rejects unless it is answered in time. */
+export async function pingApiServer(
+  gateway: Pick<Gateway, 'list'>,
+  cluster: string,
+  clock: Clock,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const limit = new AbortController();
+  const end = () => limit.abort();
+  signal.addEventListener('abort', end);
+  const cancel = clock.after(timeoutMs, end);
+  try {
+    await gateway.list(cluster, 'statefulsets', {
+      namespace: EMPTY_NAMESPACE,
+      limit: 1,
+      signal: limit.signal,
+    });
+    limit.signal.throwIfAborted();
+  } catch (error) {
+    // With namespace-scoped RBAC, a 403 proves that the server responds.
+    if (error instanceof GatewayError && error.reason === 'forbidden') return;
+    throw error;
+  } finally {
+    cancel();
+    signal.removeEventListener('abort', end);
   }
 }

@@ -46,6 +46,7 @@ export const FIXTURE_NAMES: readonly FixtureName[] = [
   'pending-no-storage',
   'pod-not-created',
   'probing-off',
+  'slow-api-server',
   'rbac-no-claims',
   'rolling-update',
   'rollout-stuck',

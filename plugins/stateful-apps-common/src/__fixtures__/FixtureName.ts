@@ -44,6 +44,7 @@ export type FixtureName =
   | 'pending-no-storage'
   | 'pod-not-created'
   | 'probing-off'
+  | 'slow-api-server'
   | 'rbac-no-claims'
   | 'rolling-update'
   | 'rollout-stuck'

@@ -106,6 +106,10 @@ const DERIVED: Record<
   'not-ready-for-long': notReadyForLong,
   'probing-off': probingOff,
   'rbac-no-claims': rbacNoClaims,
+  'slow-api-server': () => ({
+    ...readInputs('consul-persistent-healthy'),
+    apiServerSpeed: 'too-slow',
+  }),
   'stale-watch': staleWatch,
   'still-loading': stillLoading,
   'twenty-identities': () => manyIdentities(20),

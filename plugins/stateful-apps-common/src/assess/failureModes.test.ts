@@ -63,6 +63,7 @@ const MODES: Record<FixtureName, FailureMode> = {
   'rollout-stuck-after-rollback': 'RolloutStuck',
   'scaled-to-zero': 'ScaledToZero',
   single: 'Healthy',
+  'slow-api-server': 'ApiServerSlow',
   'stale-watch': 'Unreadable',
   'still-loading': 'StillLoading',
   'terminating-stuck': 'TerminatingStuck',

@@ -9,6 +9,7 @@
 export const FAILURE_MODES = {
   AssessmentFailed:
     'An internal error prevented the assessment. See the backend log.',
+  ApiServerSlow: 'The API server responds too slowly to determine the status.',
   Unreadable: 'The StatefulSet or its pods cannot be read.',
   Deleting: 'The StatefulSet is being deleted.',
   ScaledToZero: '`spec.replicas` is 0 and no pods remain.',

@@ -211,6 +211,8 @@ export interface AppInputs {
   clientPods?: readonly string[];
   /** Why members are not probed, if probing is disabled. */
   probingOff?: string;
+  /** Absent while the API server responds at normal speed. */
+  apiServerSpeed?: ApiServerSpeed;
   /** Causes that were seen since the app became unhealthy. */
   causes?: readonly CauseSighting[];
   usage: VolumeUsageFacts[];
@@ -253,3 +255,13 @@ export interface AppInputs {
    */
   previous?: SeenBefore;
 }
+
+/**
+ * How an API server's latency affects statuses.
+ *
+ * - `slow`: probes take longer and are less frequent, but succeed.
+ * - `too-slow`: a response takes over 5 s, so probes and watches are unreliable.
+ *
+ * @public
+ */
+export type ApiServerSpeed = 'slow' | 'too-slow';

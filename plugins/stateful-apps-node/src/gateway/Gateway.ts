@@ -102,6 +102,8 @@ export interface MemberRequest {
   operations: readonly MemberOperation[];
   /** Requests that are still open after this time are aborted. */
   timeoutMs: number;
+  /** The part of `timeoutMs` that allows for a slow API server. Default: 0. */
+  slackMs?: number;
   /** Size limit of each response. */
   maxBytes: number;
   signal?: AbortSignal;

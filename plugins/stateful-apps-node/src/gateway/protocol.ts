@@ -14,8 +14,8 @@ import { GatewayErrorReason } from './GatewayError';
  *   events, passed through, never compressed, with bookmarks.
  * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/member` with
  *   `operations` (separated by commas), `app`, `uid`, `scheme`, `port`,
- *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `maxBytes`: the outcome of each
- *   operation, in the form of {@link packOutcomes}.
+ *   `tlsPort`, `serverName`, `path`, `timeoutMs`, `slackMs`, `maxBytes`: the
+ *   outcome of each operation, in the form of {@link packOutcomes}.
  * - `POST {base}/members` with `timeoutMs` and `{ members }` as JSON, at most 64
  *   sets of the previous route's parameters: one line of JSON per member, in
  *   order of completion. It has `index`, and either `packed` (base64) or the

@@ -55,9 +55,10 @@ export function secureStream(
 }
 
 /**
- * Longer than the 10 s probe interval, so that probes reuse their connections.
+ * Longer than the probe interval of a viewed app, also on a slow API server, so
+ * that probes reuse their connections.
  */
-const IDLE_MS = 15_000;
+const IDLE_MS = 35_000;
 /** The number of concurrent requests in one probe of a server. */
 const MAX_IDLE = 5;
 

@@ -22,6 +22,7 @@ import {
 import { checkQuorumKnown } from '../../consul/checks/quorumConfirmation';
 import { checkRecreated } from '../../consul/checks/recreated';
 import { seenSince } from '../../contextQueries';
+import { checkApiServer, checkSlowWatch, withSlowApiServer } from './apiServer';
 import { AppCase, AppCheck } from './AppCheck';
 import {
   checkDeleting,
@@ -39,6 +40,7 @@ import { checkChanging, checkRollout } from './rollout';
  * @internal
  */
 export const APP_CHECKS: readonly AppCheck[] = [
+  checkSlowWatch,
   checkReadable,
   checkDeleting,
   checkScaledToZero,
@@ -66,6 +68,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkStalePeers,
   checkIdentities('EmptyVolume', 'MissingIndex', 'PageFails', 'SamePage'),
 
+  checkApiServer,
   checkIdentities('NodeLost'),
   checkChanging,
   checkViews,
@@ -103,7 +106,10 @@ function findVerdict(item: AppCase): AppVerdict {
  * @internal
  */
 export function assessVerdict(item: AppCase): AppVerdict {
-  const verdict = withAppCause(item, findVerdict(item));
+  const verdict = withSlowApiServer(
+    item,
+    withAppCause(item, findVerdict(item)),
+  );
   const errors = item.context.set.app.annotationErrors;
   if (!errors) return verdict;
   return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };

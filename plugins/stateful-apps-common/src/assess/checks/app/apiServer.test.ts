@@ -1,0 +1,33 @@
+import { loadFixture } from '../../../__fixtures__';
+import { assessApp } from '../../assessApp';
+
+const verdictOf = (name, apiServerSpeed) =>
+  assessApp({ ...loadFixture(name), apiServerSpeed }, 1).verdict;
+
+describe('a slow API server', () => {
+  it('leaves a healthy app healthy, and is named in an unknown status', () => {
+    expect(verdictOf('consul-healthy', 'slow').reason).toBe('Healthy');
+    expect(verdictOf('consul-all-hang', 'slow')).toMatchObject({
+      reason: 'QuorumUnknown',
+      sentence: expect.stringContaining('The API server is slow.'),
+    });
+  });
+
+  it.each([
+    'consul-healthy',
+    'consul-all-hang',
+    'consul-changing',
+    'consul-one-silent',
+    'stale-watch',
+  ])('gives %s the one status once it is too slow', name => {
+    expect(verdictOf(name, 'too-slow')).toMatchObject({
+      state: 'unknown',
+      reason: 'ApiServerSlow',
+    });
+  });
+
+  it('does not hide a proven outage', () => {
+    const { reason } = verdictOf('consul-quorum-lost', 'too-slow');
+    expect(reason).toBe('QuorumLost');
+  });
+});
