@@ -83,3 +83,5 @@ export type {
   ListAppsQuery,
   StatefulAppsService,
 } from './service/StatefulAppsService';
+/** @internal */
+export { KEEP_ALIVE_HEADER } from './gateway/protocol';

@@ -9,6 +9,7 @@ import { streamSnapshot } from '../consul/streamSnapshot';
 import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parameterSchemas, parseRequest } from '../http/parameters';
 import { toGatewayError } from '../http/responses';
+import { KEEP_ALIVE_MS } from '../http/withKeepAlive';
 import { writeTarget } from '../http/writeTarget';
 
 /** Consul builds the whole snapshot before it sends the first byte. */
@@ -16,8 +17,6 @@ const HEAD_TIMEOUT_MS = 30 * 60_000;
 const TOTAL_TIMEOUT_MS = 6 * 3_600_000;
 /** A server that hangs must not hold a backup for the whole head timeout. */
 const QUERY_TIMEOUT_MS = 60_000;
-/** Below the idle timeout of common proxies. */
-const KEEP_ALIVE_MS = 15_000;
 
 const { cluster, namespace, objectName, uid, flag, whole } = parameterSchemas;
 

@@ -1,4 +1,5 @@
 import {
+  KEEP_ALIVE_HEADER,
   NO_TOKEN,
   sealed,
   unsealed,
@@ -12,6 +13,7 @@ import { outcomesOf } from '../__testUtils__/outcomesOf';
 import { REPAIRS_ON } from '../__testUtils__/RepairHarness';
 import { startStack } from '../__testUtils__/startStack';
 import { startUpstream } from '../__testUtils__/startUpstream';
+import { KEEP_ALIVE_MS } from '../http/withKeepAlive';
 
 jest.setTimeout(60_000);
 
@@ -122,6 +124,44 @@ describe('a server with ACLs and HTTPS only', () => {
     expect((await load(await seal(content))).status).toBe(200);
     expect(consul.seen.at(-1)).toMatchObject({ method: 'PUT' });
     expect(consul.bodies.at(-1) === content).toBe(true);
+  });
+
+  it('keeps a slow transfer alive, if the backend asks for that', async () => {
+    const { answer } = consul;
+    const timers = jest.spyOn(global, 'setInterval');
+    // Consul answers after the gateway's timer has fired twice.
+    consul.answer = (request, response) => {
+      request.on('end', () => {
+        const [tick] = timers.mock.calls.findLast(
+          ([, ms]) => ms === KEEP_ALIVE_MS,
+        );
+        tick();
+        tick();
+      });
+      answer(request, response);
+    };
+    const path = `${CONTAINER}/content/snapshot?${pins()}&keepAlive=true`;
+    const put = async () =>
+      stack.send('PUT', path, {
+        body: await seal('state'),
+        headers: { 'content-type': 'application/octet-stream' },
+      });
+    try {
+      const saved = await stack.get(path);
+      expect(saved.headers.has(KEEP_ALIVE_HEADER)).toBe(true);
+      expect(await buffer(saved.body!)).toEqual(
+        Buffer.concat([Buffer.from('  {}\n'), await seal('{}')]),
+      );
+      expect(await (await put()).text()).toBe('  {}\n{}');
+      answers['/v1/snapshot'] = new Error('no space');
+      expect(await (await put()).text()).toMatch(
+        /^ {2}\{"error".*no space.*\n$/,
+      );
+      expect((await load(await seal('state'))).status).toBe(422);
+    } finally {
+      consul.answer = answer;
+      timers.mockRestore();
+    }
   });
 
   it('does not complete the request for a snapshot that was cut', async () => {

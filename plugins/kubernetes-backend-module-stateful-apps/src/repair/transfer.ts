@@ -8,6 +8,7 @@ import { licensePathIn, readAgentConfig } from '../consul/agentConfig';
 import { toFailedResult } from '../consul/api';
 import { serverCommands } from '../consul/scripts';
 import { GatewayContext, withAudit } from '../http/context';
+import { withKeepAlive } from '../http/withKeepAlive';
 import { contentRequest, snapshotTunnel } from './consulRoute';
 
 /**
@@ -30,8 +31,8 @@ export async function serveLoad(
     severityLevel: 'medium' as const,
     meta,
   };
-  try {
-    await withAudit(context, request, event, () =>
+  const load = () =>
+    withAudit(context, request, event, () =>
       withUpstream(async route => {
         const { client, tunnels } = context;
         const body = unsealed(request.iterator({ destroyOnReturn: false }));
@@ -62,12 +63,17 @@ export async function serveLoad(
         );
       }),
     );
+  try {
+    await withKeepAlive(request, response.type('json'), async beginBody => {
+      await load();
+      beginBody();
+      response.write('{}');
+    });
   } finally {
     // Discard unread input: the caller gets no response until its whole body is
     // consumed.
     request.resume();
   }
-  response.json({});
 }
 
 /**
@@ -86,22 +92,20 @@ export async function serveSave(
       'stale-snapshot',
       'license',
     ]);
-  response.set({
-    'Content-Type': 'application/octet-stream',
-    'Cache-Control': 'no-store, no-transform',
-  });
+  response.type('application/octet-stream');
   const event = {
     eventId: 'stateful-apps-repair-save',
     severityLevel: 'medium' as const,
     meta,
   };
-  const send = async (bytes: AsyncIterable<Uint8Array>) => {
-    for await (const chunk of sealed(bytes)) {
-      if (!response.write(chunk)) await once(response, 'drain', { signal });
-    }
-  };
-  await withAudit(context, request, event, () =>
+  const transfer = (beginBody: () => void) =>
     withUpstream(async route => {
+      const send = async (bytes: AsyncIterable<Uint8Array>) => {
+        for await (const chunk of sealed(bytes)) {
+          beginBody();
+          if (!response.write(chunk)) await once(response, 'drain', { signal });
+        }
+      };
       const { client, tunnels } = context;
       const sendOutput = (command: readonly string[]) =>
         send(readFromContainer(client, route, { ...container, command }));
@@ -125,7 +129,8 @@ export async function serveSave(
           await send(answer);
         }),
       );
-    }),
+    });
+  await withKeepAlive(request, response, beginBody =>
+    withAudit(context, request, event, () => transfer(beginBody)),
   );
-  response.end();
 }

@@ -1,7 +1,13 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
-import { GATEWAY_HEADER } from '@stateful-apps/backstage-plugin-node';
-import { createServer, Server } from 'node:http';
+import {
+  GATEWAY_HEADER,
+  KEEP_ALIVE_HEADER,
+} from '@stateful-apps/backstage-plugin-node';
+import { once } from 'node:events';
+import { createServer, RequestListener, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { GatewayConnection } from './GatewayConnection';
 
 function connectTo(
@@ -76,5 +82,64 @@ describe('GatewayConnection', () => {
       }),
     ).rejects.toThrow(/backend\.server\.requestTimeout/);
     impatient.close();
+  });
+});
+
+describe('sending content', () => {
+  async function* little() {
+    yield Buffer.from('state');
+  }
+  async function send(answer: RequestListener, content = little()) {
+    const server = createServer(answer).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const { signal } = new AbortController();
+    return connectTo(server)
+      .requestObject({ method: 'PUT', path: ['content'], content, signal }, 100)
+      .finally(() => server.close().closeAllConnections());
+  }
+  const early =
+    (body: string): RequestListener =>
+    (request, response) =>
+      request.resume().on('end', () => {
+        response.setHeader(GATEWAY_HEADER, 'v1');
+        response.setHeader(KEEP_ALIVE_HEADER, 'true').end(`   ${body}`);
+      });
+
+  it('keeps no copy of what it has sent', async () => {
+    setFlagsFromString('--expose-gc');
+    const collectGarbage = runInNewContext('gc');
+    const sent: WeakRef<object>[] = [];
+    let retained = NaN;
+    async function* chunks() {
+      while (sent.length < 64) {
+        const chunk = Buffer.alloc(1 << 20);
+        sent.push(new WeakRef(chunk.buffer));
+        yield chunk;
+      }
+      collectGarbage();
+      retained = sent.filter(it => it.deref()).length;
+    }
+    await send(early('{}\n{}'), chunks());
+    expect(retained).toBeLessThan(16);
+  });
+
+  it('takes the outcome of an early response from its body', async () => {
+    expect(await send(early('{}\n{"ok":true}'))).toEqual({ ok: true });
+    const error = { reason: 'invalid', message: 'Consul refused it.' };
+    await expect(
+      send(early(`${JSON.stringify({ error })}\n`)),
+    ).rejects.toMatchObject(error);
+    await expect(send(early(''))).rejects.toThrow(
+      'may still have been applied',
+    );
+  });
+
+  it("names a proxy's body limit, which no retry overcomes", async () => {
+    const error = await send((request, response) => {
+      request.resume();
+      response.writeHead(413).end('<h1>Request Entity Too Large</h1>');
+    }).catch(e => e);
+    expect(error.message).toContain('proxy-body-size');
+    expect(error.reason).toBe('too-large');
   });
 });

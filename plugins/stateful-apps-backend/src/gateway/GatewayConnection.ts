@@ -4,6 +4,7 @@ import {
   GATEWAY_HEADER,
   GATEWAY_PATH,
   GatewayError,
+  KEEP_ALIVE_HEADER,
   outcomeUnknown,
 } from '@stateful-apps/backstage-plugin-node';
 import { ReadableStream } from 'node:stream/web';
@@ -13,6 +14,7 @@ import {
   toGatewayError,
   truncatedResponseError,
 } from './errors';
+import { readHead } from './readHead';
 import { readBytes } from './streams';
 
 /** A signal that aborts with `signal` or after the timeout. */
@@ -114,7 +116,10 @@ export class GatewayConnection {
         : body && JSON.stringify(body),
       // fetch requires this for a streamed body.
       duplex: 'half',
-      redirect: 'manual',
+      // In any other mode, fetch keeps a copy of the whole body for a redirect.
+      ...(content
+        ? { redirect: 'error', window: null }
+        : { redirect: 'manual' }),
       signal,
     };
     const send = () => fetch(url, init);
@@ -130,7 +135,11 @@ export class GatewayConnection {
         );
       });
     const isFromGateway = response.headers.has(GATEWAY_HEADER);
-    if (response.ok && isFromGateway) return response;
+    if (response.ok && isFromGateway) {
+      return response.headers.has(KEEP_ALIVE_HEADER)
+        ? awaitOutcome(call, response)
+        : response;
+    }
     const errorBody = await readBytes(response, MAX_ERROR_BYTES).catch(() =>
       Buffer.alloc(0),
     );
@@ -168,6 +177,21 @@ export class GatewayConnection {
     }
     const segments = path.map(encodeURIComponent).join('/');
     return `${base}${GATEWAY_PATH}/${segments}?${parameters}`;
+  }
+}
+
+/** Waits for the outcome of a response that began early, and returns its usual body. */
+async function awaitOutcome(
+  call: GatewayCall,
+  { body }: Response,
+): Promise<Response> {
+  try {
+    const { rest } = await readHead(body ?? []);
+    return new Response(ReadableStream.from(rest) as BodyInit);
+  } catch (error) {
+    const failure = truncatedResponseError(error);
+    // Only an interruption has a cause. What the gateway reports is complete.
+    throw failure.cause ? afterSending(call, failure) : failure;
   }
 }
 

@@ -79,7 +79,7 @@ export class RepairGatewayClient implements RepairGateway {
     options?: Options,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const { body } = await this.#connection.request({
-      ...containerCall(target, 'content', content),
+      ...contentCall(target, content),
       signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
     });
     try {
@@ -99,7 +99,7 @@ export class RepairGatewayClient implements RepairGateway {
     try {
       await this.#connection.requestObject(
         {
-          ...containerCall(target, 'content', content),
+          ...contentCall(target, content),
           method: 'PUT',
           content: sealed(source),
           signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
@@ -161,6 +161,14 @@ export class RepairGatewayClient implements RepairGateway {
 
 function repairPath(cluster: string, namespace: string): string[] {
   return ['clusters', cluster, 'repair', 'namespaces', namespace];
+}
+
+function contentCall(
+  target: RepairTarget,
+  content: string,
+): Pick<GatewayCall, 'path' | 'query'> {
+  const { path, query } = containerCall(target, 'content', content);
+  return { path, query: { ...query, keepAlive: true } };
 }
 
 function containerCall(

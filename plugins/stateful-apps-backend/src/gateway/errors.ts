@@ -39,7 +39,7 @@ export function gatewayUnreachableError(
   const detail = isError(cause) ? cause.message : message;
   // The server's 408 is often lost when it closes the connection.
   const limit = isLong
-    ? ', and that its backend.server.requestTimeout is long enough for the data'
+    ? ", and that its backend.server.requestTimeout and any proxy's body limit allow this much data"
     : '';
   return (
     asTimeoutError(error) ??
@@ -85,6 +85,12 @@ export function toGatewayError(response: Response, body: string): GatewayError {
       'throttled',
       'Backstage is rate-limiting requests to the Kubernetes plugin. Raise backend.rateLimit for that plugin.',
       { retryAfterMs: Number.isFinite(seconds) ? seconds * 1000 : undefined },
+    );
+  }
+  if (status === 413) {
+    return new GatewayError(
+      'too-large',
+      'A proxy in front of the Kubernetes plugin refused the request as too large (413). Raise its body limit, such as nginx.ingress.kubernetes.io/proxy-body-size, or set discovery.endpoints to an internal address.',
     );
   }
   if (status === 408) {

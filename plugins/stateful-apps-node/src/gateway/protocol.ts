@@ -70,6 +70,10 @@ import { GatewayErrorReason } from './GatewayError';
  * - `PUT    pods/:pod/containers/:container/content/:content`, where the body
  *   has the same form: `{}`.
  *
+ * With `keepAlive=true`, a content route that has to wait for Consul answers
+ * early, with the header `KEEP_ALIVE_HEADER`. It then sends spaces, one line
+ * with `{}` or a {@link GatewayErrorBody}, and the usual body.
+ *
  * Below `{base}/clusters/:cluster/backup/namespaces/:namespace`, requests use the
  * credential of `statefulApps.backups.clusters`, in its namespaces only:
  *
@@ -113,3 +117,6 @@ export interface SnapshotHead {
   datacenter?: string;
   acl?: boolean;
 }
+
+/** Marks a response that began before its outcome was known. @internal */
+export const KEEP_ALIVE_HEADER = 'x-stateful-apps-keep-alive';

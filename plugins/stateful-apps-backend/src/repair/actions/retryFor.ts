@@ -1,3 +1,4 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { sleep } from '../../lib/clock';
 import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
@@ -19,6 +20,9 @@ export async function retryFor<T>(
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof LockLostError) throw error;
+      // A size limit refuses every attempt.
+      if (error instanceof GatewayError && error.reason === 'too-large')
+        throw error;
       if (clock.elapsed() - since >= limitMs) throw error;
     }
     await sleep(clock, PAUSE_MS, signal);
