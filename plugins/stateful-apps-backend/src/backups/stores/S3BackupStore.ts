@@ -15,6 +15,9 @@ import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 /** S3 allows 10,000 parts, so this size limits a file to 78 GiB. */
 const PART_BYTES = 8 * 1024 * 1024;
 
+/** How long a cancelled write tries to delete its parts. `deleteIncomplete` gets what remains. */
+const CLEANUP_MS = 3_000;
+
 const SNAPSHOT_KEY = /\/(\d{8}T\d{6}Z)-[0-9a-f]+\.snap\.age$/;
 
 export interface S3StoreOptions {
@@ -64,7 +67,7 @@ export class S3BackupStore implements BackupStore {
       }
     }
     await new Upload({
-      client: this.#client,
+      client: signal ? this.#abortable(signal) : this.#client,
       params: {
         ...this.#object(path),
         Body: Readable.from(untilAborted(), { objectMode: false }),
@@ -102,7 +105,12 @@ export class S3BackupStore implements BackupStore {
   }
 
   async delete(path: string): Promise<void> {
-    await this.#client.send(new DeleteObjectCommand(this.#object(path)));
+    try {
+      await this.#client.send(new DeleteObjectCommand(this.#object(path)));
+    } catch (error) {
+      // Unlike S3, Google Cloud Storage reports that the object is missing.
+      if ((error as Error).name !== 'NoSuchKey') throw error;
+    }
   }
 
   /** Reads one page of up to 1,000 uploads. The next call continues with the rest. */
@@ -122,6 +130,21 @@ export class S3BackupStore implements BackupStore {
         );
       }
     }
+  }
+
+  /** A client whose requests end with `signal`. `Upload` passes no signal to its requests. */
+  #abortable(signal: AbortSignal): S3Client {
+    const client = this.#client;
+    const send = (command: Parameters<S3Client['send']>[0]) => {
+      const isCleanup = command instanceof AbortMultipartUploadCommand;
+      return client.send(command, {
+        abortSignal:
+          isCleanup && signal.aborted
+            ? AbortSignal.timeout(CLEANUP_MS)
+            : signal,
+      });
+    };
+    return Object.assign(Object.create(client), { send });
   }
 
   #object(path: string): { Bucket: string; Key: string } {
