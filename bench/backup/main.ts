@@ -6,10 +6,12 @@ import { whole } from '../options';
 import { startChild } from '../processes/startChild';
 import { percentile } from '../results/percentile';
 import { Consul, consulVersion } from './Consul';
+import { measureRestore } from './restore';
 import type { BackupFigures } from './start';
 
 const MAX_RATIO = 2;
 const MAX_BLOCKED_MS = 100;
+const MAX_RESTORE_MB = 100;
 
 interface Run {
   cli: { ms: number; peakBytes: number };
@@ -97,8 +99,37 @@ function report(runs: Run[], version: string): boolean {
       verdict(blockedMs <= MAX_BLOCKED_MS),
     ],
   ];
+  print(rows, runs[0].plugin.snapshotBytes, version);
+  return ratio <= MAX_RATIO && blockedMs <= MAX_BLOCKED_MS;
+}
+
+/** Prints the memory of a restore and of its backup, and returns whether the goal is reached. */
+async function reportRestore(
+  megabytes: number,
+  version: string,
+): Promise<boolean> {
+  const { backup, restore } = await measureRestore(megabytes);
+  const added = ({ peakBytes, idleBytes }: BackupFigures) =>
+    Math.round((peakBytes - idleBytes) / 1e6);
+  const isReached = added(restore) <= MAX_RESTORE_MB;
+  const rows = [
+    ['Measure', 'Peak memory added', 'Goal', 'Reached'],
+    ['---', '---:', '---', '---'],
+    ['Backup', `${added(backup)} MB`, '', ''],
+    [
+      'Restore',
+      `${added(restore)} MB`,
+      `≤ ${MAX_RESTORE_MB} MB`,
+      isReached ? 'yes' : 'no',
+    ],
+  ];
+  print(rows, restore.snapshotBytes, version);
+  return isReached;
+}
+
+function print(rows: string[][], snapshotBytes: number, version: string): void {
   const conditions = [
-    `Snapshot of ${Math.round(runs[0].plugin.snapshotBytes / 1e6)} MB`,
+    `Snapshot of ${Math.round(snapshotBytes / 1e6)} MB`,
     version,
     `Node.js ${process.versions.node}`,
     `${cpus().length} cores (${cpus()[0].model})`,
@@ -106,7 +137,6 @@ function report(runs: Run[], version: string): boolean {
   ];
   console.log(`\n${conditions.join(', ')}.\n`);
   for (const row of rows) console.log(`| ${row.join(' | ')} |`);
-  return ratio <= MAX_RATIO && blockedMs <= MAX_BLOCKED_MS;
 }
 
 async function main(): Promise<number> {
@@ -114,10 +144,20 @@ async function main(): Promise<number> {
     options: {
       megabytes: { type: 'string', default: '100' },
       runs: { type: 'string', default: '5' },
+      'restore-megabytes': { type: 'string', default: '300' },
+      only: { type: 'string' },
     },
   });
   const megabytes = whole(values.megabytes, '--megabytes');
   const runs = whole(values.runs, '--runs');
+  const restoreMegabytes = whole(
+    values['restore-megabytes'],
+    '--restore-megabytes',
+  );
+  const { only } = values;
+  if (only !== undefined && only !== 'save' && only !== 'restore') {
+    throw new Error('--only must be save or restore.');
+  }
   const version = consulVersion();
   if (!version) {
     console.error(
@@ -125,7 +165,11 @@ async function main(): Promise<number> {
     );
     return 1;
   }
-  return report(await measure(megabytes, runs), version) ? 0 : 1;
+  const reached = [
+    only === 'restore' || report(await measure(megabytes, runs), version),
+    only === 'save' || (await reportRestore(restoreMegabytes, version)),
+  ];
+  return reached.every(Boolean) ? 0 : 1;
 }
 
 main().then(

@@ -2,20 +2,25 @@ import { once } from 'node:events';
 import { get } from 'node:http';
 import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
 import { DatabaseManager } from '@backstage/backend-defaults/database';
 import { WinstonLogger } from '@backstage/backend-defaults/rootLogger';
 import { ConfigReader } from '@backstage/config';
 import { testKey } from '../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 import { createBackupStorage } from '../../plugins/stateful-apps-backend/src/backups/repository/createBackupStorage';
+import { digestSnapshot } from '../../plugins/stateful-apps-backend/src/backups/snapshot/contents';
+import { RepairGatewayClient } from '../../plugins/stateful-apps-backend/src/gateway/RepairGatewayClient';
 import { systemClock } from '../../plugins/stateful-apps-backend/src/lib/clock';
 import { openDatabase } from '../../plugins/stateful-apps-backend/src/lib/database/openDatabase';
 import { handleCalls } from '../processes/handleCalls';
+
+const APP = { cluster: 'bench', namespace: 'bench', name: 'consul' };
 
 export interface BackupFigures {
   ms: number;
   snapshotBytes: number;
   keys?: number;
-  /** Resident memory of the process before the backup, and its peak during it. */
+  /** Resident memory of the process before the work, and its peak during it. */
   idleBytes: number;
   peakBytes: number;
   /** The longest time between two runs of a 1 ms timer. */
@@ -28,6 +33,62 @@ async function backUp(options: {
   directory: string;
 }): Promise<BackupFigures> {
   const { url, directory } = options;
+  const repository = await openRepository(directory);
+  async function* snapshot() {
+    const [response] = await once(get(`${url}/v1/snapshot`), 'response');
+    yield* response;
+  }
+  return measure(async () => {
+    const manifest = await repository.save(
+      { app: APP, setUid: 'bench', owners: [], trigger: 'manual', consul: {} },
+      snapshot(),
+    );
+    return {
+      snapshotBytes: manifest.snapshot.bytes,
+      keys: manifest.counts?.keys,
+    };
+  });
+}
+
+/** Verifies and restores the backup in `directory`, then reads both sides of the comparison. */
+async function restore(options: {
+  gatewayUrl: string;
+  directory: string;
+}): Promise<BackupFigures> {
+  const repository = await openRepository(options.directory);
+  const [backup] = await repository.list(APP);
+  const gateway = RepairGatewayClient.create({
+    discovery: {
+      getBaseUrl: async () => options.gatewayUrl,
+    } as unknown as DiscoveryService,
+    auth: {
+      getOwnServiceCredentials: async () => ({}),
+      getPluginRequestToken: async () => ({ token: 'bench' }),
+    } as unknown as AuthService,
+  });
+  const server = {
+    cluster: 'bench',
+    namespace: 'bench',
+    pod: 'consul-0',
+    podUid: 'bench',
+    container: 'consul',
+    dataPath: '/consul/data',
+  };
+  // A running backend has loaded its HTTP client long before a restore.
+  await gateway.getObject({ ...APP, resource: 'statefulsets' });
+  return measure(async () => {
+    await repository.verify(backup);
+    await gateway.load(server, 'snapshot', repository.read(backup));
+    const saved = await digestSnapshot(repository.read(backup));
+    const live = await digestSnapshot(gateway.save(server, 'snapshot'));
+    const keys = [...saved.records.keys].filter(
+      ([key, { digest }]) => live.records.keys.get(key)?.digest === digest,
+    );
+    return { snapshotBytes: backup.snapshot.bytes, keys: keys.length };
+  });
+}
+
+async function openRepository(directory: string) {
   const config = new ConfigReader({
     backend: {
       database: { client: 'better-sqlite3', connection: { directory } },
@@ -53,11 +114,12 @@ async function backUp(options: {
     clock: systemClock,
     logger,
   });
-  async function* snapshot() {
-    const [response] = await once(get(`${url}/v1/snapshot`), 'response');
-    yield* response;
-  }
+  return repository;
+}
 
+async function measure(
+  work: () => Promise<Pick<BackupFigures, 'snapshotBytes' | 'keys'>>,
+): Promise<BackupFigures> {
   globalThis.gc?.();
   const idleBytes = process.memoryUsage.rss();
   let peakBytes = idleBytes;
@@ -67,27 +129,11 @@ async function backUp(options: {
   const delays = monitorEventLoopDelay({ resolution: 1 });
   delays.enable();
   const started = performance.now();
-  const manifest = await repository.save(
-    {
-      app: { cluster: 'bench', namespace: 'bench', name: 'consul' },
-      setUid: 'bench',
-      owners: [],
-      trigger: 'manual',
-      consul: {},
-    },
-    snapshot(),
-  );
+  const result = await work();
   const ms = performance.now() - started;
   delays.disable();
   clearInterval(sampler);
-  return {
-    ms,
-    snapshotBytes: manifest.snapshot.bytes,
-    keys: manifest.counts?.keys,
-    idleBytes,
-    peakBytes,
-    blockedMs: delays.max / 1e6,
-  };
+  return { ...result, ms, idleBytes, peakBytes, blockedMs: delays.max / 1e6 };
 }
 
-handleCalls({ backUp });
+handleCalls({ backUp, restore });

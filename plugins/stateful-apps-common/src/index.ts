@@ -73,6 +73,14 @@ export {
   survivingServers,
 } from './backups/loss';
 /** @internal */
+export { NO_SIDECARS } from './repair/noSidecars';
+/** @internal */
+export { isAgeUnknown } from './backups/backupTime';
+/** @internal */
+export { backupBeforeDrop } from './backups/keyDrops';
+/** @internal */
+export { findMissingData } from './backups/missingData';
+/** @internal */
 export { isForeignBackup } from './backups/ownership';
 export { expiredBackups, type RetentionPolicy } from './backups/retention';
 export { type BackupSchedule, parseBackupSchedule } from './backups/schedule';

@@ -107,7 +107,8 @@ describe('the backups API', () => {
     expectDescribed(`POST ${BACKUPS}/upload`, status, body);
     expect(body.trigger).toBe('upload');
     const before = await ids();
-    expect(before[0]).toBe(body.id);
+    expect(before).toContain(body.id);
+    expect(body.createdAt <= body.uploadedAt).toBe(true);
 
     for (const [bytes, code, message] of [
       [Buffer.alloc(0), 400, /empty/],

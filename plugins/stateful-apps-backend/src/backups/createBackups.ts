@@ -27,6 +27,7 @@ import {
   createBackupStorage,
 } from './repository/createBackupStorage';
 import { BackupMonitor } from './runs/BackupMonitor';
+import { BackupNotifier } from './runs/BackupNotifier';
 import { BackupRunner } from './runs/BackupRunner';
 import { BackupRuns } from './runs/BackupRuns';
 import { BackupScheduler } from './runs/BackupScheduler';
@@ -122,7 +123,8 @@ async function startBackups(
   };
   const { access, rehearsals } = parts;
   const delayMs = readNotificationDelay(config);
-  const monitor = new BackupMonitor({ ...parts, delayMs });
+  const notifier = new BackupNotifier({ ...parts, delayMs });
+  const monitor = new BackupMonitor({ ...parts, notifier });
   const runner = new BackupRunner({
     ...parts,
     ownersOf: record => access.ownersOf(record),

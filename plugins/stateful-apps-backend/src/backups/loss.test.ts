@@ -1,6 +1,7 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { expectDescribed } from '../__testUtils__/openApi';
+import { buildSnapshot, keyRecord } from '../__testUtils__/snapshots';
 
 jest.setTimeout(300_000);
 
@@ -100,6 +101,35 @@ describe('backups around a loss', () => {
     stage.onSnapshot = undefined;
     release!();
     expect((await restoring).state).toBe('done');
+  });
+
+  it('reports a drop in keys once, and keeps the backup from before it', async () => {
+    const retention = { last: 1, daily: 0, weekly: 0 };
+    stage = await BackupDriver.start({ backups: { retention } });
+    await stage.addBackend();
+    for (let i = 0; i < 12; i++) await stage.put(`key-${i}`, 'data');
+    const { backupId } = await stage.backUp();
+    const Index = (await find(backupId))?.consul.index;
+    const small = await buildSnapshot([keyRecord('left', '')], { Index });
+    stage.onSnapshot = answer => ({ ...answer, body: small });
+    const first = await stage.backUp();
+    await stage.backUp();
+    await stage.backUp();
+    await stage.pass(15_000, 500);
+
+    const view = await stage.list();
+    expectDescribed('/apps/{cluster}/{namespace}/{name}/backups', 200, view);
+    expect(view.items.map(it => it.counts?.keys)).toEqual([1, 1, 12]);
+    expect((await find(first.backupId))?.beforeDrop?.id).toBe(backupId);
+    expect((await stage.api('')).body.backup.missingData).toMatchObject({
+      reason: 'KeysDropped',
+      backupId,
+    });
+    expect(
+      stage.notifications
+        .map(it => it.payload)
+        .filter(it => it.topic === 'backup'),
+    ).toMatchObject([{ description: expect.stringContaining('from 12 to 1') }]);
   });
 
   it('stops marking backups once the loss is restored', async () => {

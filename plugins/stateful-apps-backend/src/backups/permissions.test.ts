@@ -175,6 +175,24 @@ describe('backup permissions', () => {
     ]);
     expect((await stage.api(`/backups/${id}/download`)).status).toBe(200);
   });
+
+  it('tells everyone of a recreated, empty app, but names the backup only to its users', async () => {
+    stage.policy = () => ALLOW;
+    await stage.put('precious', 'data');
+    const { backupId } = await stage.backUp();
+    await recreate('consul');
+    const shared = await stage.until(
+      async () => (await stage.api('')).body.backup?.missingData,
+    );
+    expect(shared.reason).toBe('Recreated');
+    expect(shared).not.toHaveProperty('backupId');
+    expect((await stage.list()).status.missingData).toEqual({
+      ...shared,
+      backupId,
+    });
+    stage.policy = it => (it === DOWNLOAD ? DENY : ALLOW);
+    expect((await stage.list()).status.missingData).toEqual(shared);
+  });
 });
 
 describe('disabled backups', () => {

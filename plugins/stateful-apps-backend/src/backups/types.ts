@@ -13,12 +13,16 @@ export type NewBackup = Pick<
   'app' | 'setUid' | 'owners' | 'trigger' | 'createdBy' | 'afterLossAt'
 > & {
   consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
+  /** When the latest full restore ended. Keys that it removed are no loss. */
+  restoredAt?: string;
 };
 
 /** What reading a whole snapshot shows. */
 export interface SnapshotSummary {
   index: number;
   term: number;
+  /** When Consul took the snapshot, by the server's clock, in milliseconds. Absent if the file does not say. */
+  takenAtMs?: number;
   bytes: number;
   sha256: string;
   /** The size of `state.bin`, which Consul unpacks into its temp directory. */
@@ -36,12 +40,13 @@ export interface SnapshotSummary {
 export interface BackupRepository {
   /**
    * Encrypts and stores a snapshot, reads it back and verifies it. Only then
-   * is it listed. After a failure nothing of it remains.
+   * is it listed. After a failure nothing of it remains. An upload is
+   * unwrapped first; its `length` helps to name a file of another kind.
    */
   save(
     backup: NewBackup,
     snapshot: AsyncIterable<Uint8Array>,
-    options?: { signal?: AbortSignal },
+    options?: { signal?: AbortSignal; length?: number },
   ): Promise<BackupManifest>;
 
   /** Backups of every StatefulSet that has had this name, newest first. */

@@ -18,33 +18,40 @@ const MAX_SCOPE = 255;
 /** Resolves an app to the recipients of its notifications. */
 export type Recipients = Pick<AppOwners, 'recipientsOf'>;
 
-/** Sends a notice to the same owners that permissions use. */
+/**
+ * Sends a notice to the same owners that permissions use.
+ *
+ * @param incident - Names the problem. Its later notices and its recovery replace this notification.
+ */
 export async function notifyOwners(
   to: { notifications: NotificationService; owners: Recipients },
   app: OwnedApp,
   notice: Notice,
   topic: 'verdict' | 'backup' = 'verdict',
+  incident?: string,
 ): Promise<void> {
   const entityRef = await to.owners.recipientsOf(app);
   if (entityRef.length === 0) return;
   await to.notifications.send({
     recipients: { type: 'entity', entityRef },
-    payload: toPayload(app.view, notice, topic),
+    payload: toPayload(app.view, notice, topic, incident),
   });
 }
 
 /**
  * Links to the app's tab. A notification replaces the previous one with the
- * same scope.
+ * same scope, and keeps its date.
  */
 function toPayload(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
   { title, description, severity }: Notice,
   topic: 'verdict' | 'backup',
+  incident: string | undefined,
 ): NotificationSendOptions['payload'] {
   const app = stringifyAppRef(ref);
   // A backup notification must not replace one about the app's status.
-  const scope = topic === 'verdict' ? app : `${app}:${topic}`;
+  const subject = topic === 'verdict' ? app : `${app}:${topic}`;
+  const scope = incident ? `${subject}:${incident}` : subject;
   return {
     title: title.slice(0, MAX_TITLE),
     description,

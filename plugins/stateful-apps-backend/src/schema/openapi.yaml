@@ -2189,6 +2189,18 @@ components:
         lastAt:
           description: When the newest backup of this StatefulSet was taken.
           allOf: [{ $ref: '#/components/schemas/Instant' }]
+        missingData:
+          description: Set while an earlier backup holds data that the cluster lacks.
+          type: object
+          additionalProperties: false
+          required: [reason, since, message]
+          properties:
+            reason: { enum: [KeysDropped, Recreated] }
+            since: { $ref: '#/components/schemas/Instant' }
+            message: { type: string }
+            backupId:
+              description: The backup that holds the data. For Recreated, only in the list of backups, if the caller may use that backup.
+              type: string
 
     Rehearsal:
       type: object
@@ -2263,6 +2275,18 @@ components:
         afterLossAt:
           description: Set if the backup was taken after a data loss and before a restore.
           allOf: [{ $ref: '#/components/schemas/Instant' }]
+        uploadedAt:
+          description: When an upload arrived. For an upload without it, createdAt is that time, and the age of the data is unknown.
+          allOf: [{ $ref: '#/components/schemas/Instant' }]
+        beforeDrop:
+          description: On the first backup after a sharp drop in keys, the last backup from before the drop.
+          type: object
+          additionalProperties: false
+          required: [id, createdAt, keys]
+          properties:
+            id: { type: string }
+            createdAt: { $ref: '#/components/schemas/Instant' }
+            keys: { $ref: '#/components/schemas/Count' }
         rehearsal: { $ref: '#/components/schemas/Rehearsal' }
         isForeign:
           description: The backup is of another app or owner.

@@ -65,7 +65,7 @@ export function lossBeforeBackup(facts: {
     : previous.afterLossAt;
 }
 
-function sharesServer(
+export function sharesServer(
   backup: BackupManifest,
   nodeIds: ReadonlyArray<string | undefined>,
 ): boolean {
@@ -135,7 +135,7 @@ export function recoveryOffer(
   const lostAt = loss?.at ?? verdict.since ?? inputs.now;
   const newServers = (loss && raft?.servers.map(it => it.nodeId)) ?? [];
 
-  // The age of an upload's contents is unknown.
+  // An upload can come from any cluster.
   const taken = backups.filter(({ trigger }) => trigger !== 'upload');
   const candidates = taken.filter(
     (backup, position) =>

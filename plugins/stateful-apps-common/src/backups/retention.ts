@@ -1,7 +1,11 @@
 import { BackupManifest } from '../model';
+import { findKeyDrops, KeyDrop, keysOf } from './keyDrops';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
+
+/** Limits the storage of an app whose keys come and go, such as a queue. */
+const MAX_KEPT_DROPS = 10;
 
 /** Which backups of an app are kept. A backup is kept if any rule keeps it. @public */
 export interface RetentionPolicy {
@@ -22,6 +26,7 @@ export interface RetentionPolicy {
  * backups of the same data. A series has one StatefulSet UID, one set of
  * owners and one `afterLossAt`. Uploads, safety backups, backups taken without
  * a quorum and backups without any key form series of their own.
+ * The backups on both sides of a sharp drop in keys are kept beyond the policy.
  *
  * @param backups - The verified backups of one app name.
  * @param now - Milliseconds since the epoch.
@@ -38,7 +43,7 @@ export function expiredBackups(
     .sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
   const losses = new Set(backups.flatMap(each => each.afterLossAt ?? []));
 
-  const kept = new Set<BackupManifest | undefined>();
+  const kept = new Set<BackupManifest | undefined>(keepDrops(newestFirst));
   for (const series of groupBy(newestFirst, seriesKey)) {
     const keptByPolicy =
       series[0].trigger === 'safety'
@@ -51,6 +56,17 @@ export function expiredBackups(
     }
   }
   return newestFirst.filter(backup => !kept.has(backup));
+}
+
+/** The backup after a drop stays too: without it, later writes could hide the drop. */
+function keepDrops(newestFirst: BackupManifest[]): BackupManifest[] {
+  const drops = findKeyDrops(newestFirst);
+  const lost = ({ before, after }: KeyDrop<BackupManifest>) =>
+    keysOf(before) - keysOf(after);
+  const largest = [...drops].sort((a, b) => lost(b) - lost(a)).slice(0, 1);
+  return [...drops.slice(0, MAX_KEPT_DROPS), ...largest].flatMap(
+    ({ before, after }) => [before, after],
+  );
 }
 
 function keepTiers(
@@ -103,8 +119,9 @@ function kindOf({ trigger, counts }: BackupManifest): string {
   return counts && !counts.keys ? 'empty' : 'regular';
 }
 
+/** An upload ages from its arrival, or an old snapshot would expire at once. */
 function timeOf(backup: BackupManifest): number {
-  return Date.parse(backup.createdAt);
+  return Date.parse(backup.uploadedAt ?? backup.createdAt);
 }
 
 function dayOf(backup: BackupManifest): number {

@@ -34,8 +34,14 @@ export interface BackupManifest {
   trigger: BackupTrigger;
   /** The user who requested it. Absent for automatic backups. */
   createdBy?: string;
-  /** When the snapshot was requested. Order backups by this, because a restore changes the Raft index. */
+  /** When the snapshot was taken. Order backups by this, because a restore changes the Raft index. */
   createdAt: string;
+  /**
+   * When an upload arrived, if its snapshot states its own time. For an upload
+   * without this field, `createdAt` is the time of the upload, and the age of
+   * the data is unknown.
+   */
+  uploadedAt?: string;
   /** When the stored file was read back and verified. */
   verifiedAt: string;
   consul: {
@@ -63,6 +69,8 @@ export interface BackupManifest {
    * recover from the loss, and never displaces a backup from before it.
    */
   afterLossAt?: string;
+  /** Set on the first backup after a sharp drop in keys: the last backup from before the drop. */
+  beforeDrop?: { id: string; createdAt: string; keys: number };
 }
 
 /** A trial restore of a backup into a scratch pod. @public */
@@ -113,6 +121,19 @@ export interface BackupStatus {
   state: 'ok' | 'failed' | 'overdue' | 'none';
   /** When the newest verified backup was taken. */
   lastAt?: string;
+  /** Set while an earlier backup holds data that the cluster lacks. */
+  missingData?: {
+    /**
+     * - `KeysDropped`: a backup has far fewer keys than the backup before it.
+     * - `Recreated`: the StatefulSet was recreated without its data.
+     */
+    reason: 'KeysDropped' | 'Recreated';
+    /** When the drop was found, or the StatefulSet was created. */
+    since: string;
+    message: string;
+    /** The backup that holds the data. For `Recreated`, only in the list of backups, if the caller may use that backup. */
+    backupId?: string;
+  };
 }
 
 /** What a user can do with backups. @public */

@@ -169,6 +169,7 @@ export interface RepairPlan {
     | 'id'
     | 'app'
     | 'createdAt'
+    | 'uploadedAt'
     | 'consul'
     | 'counts'
     | 'trigger'

@@ -16,6 +16,15 @@ export const backupsMessages = {
     failedNone: 'Backup failed; no backup yet',
     overdue: 'Backup overdue; last backup {{age}} ago',
     overdueNone: 'Backup overdue; no backup yet',
+    KeysDropped: '{{status}}; keys dropped sharply',
+    Recreated: '{{status}}; earlier backups hold missing data',
+  },
+  missing: {
+    compare: 'Compare the backup of {{time}}',
+    denied:
+      'Using them requires the permission stateful-apps.snapshot.download on their former owner’s app.',
+    intended: 'If this is intended, set the annotation {{annotation}}.',
+    copy: 'Copy the command that accepts the loss',
   },
   problem: {
     failed: 'The latest backup failed. {{error}}',
@@ -72,6 +81,10 @@ export const backupsMessages = {
     unknown: 'Unknown',
     foreign: 'From an app with another owner',
     afterLoss: 'Taken after the data was lost',
+    drop: 'Down from {{keys}}',
+    beforeDrop: 'Last backup before a drop',
+    uploadedAt: 'Uploaded {{time}}',
+    ageUnknown: 'Time of the upload; the data can be older',
     withoutLeader: 'Can lack the last writes',
     showAll: 'Show all {{total}} backups',
     showFewer: 'Show only the newest backups',
@@ -112,6 +125,8 @@ export const backupsMessages = {
   error: {
     create: 'The backup could not be started: {{message}}',
     upload: 'The snapshot could not be uploaded: {{message}}',
+    uploadTooLarge:
+      'A proxy in front of Backstage refused the file as too large (413). Raise its body limit, such as nginx.ingress.kubernetes.io/proxy-body-size.',
     download: 'The snapshot could not be downloaded: {{message}}',
     rehearse: 'The rehearsal failed: {{message}}',
   },
@@ -159,6 +174,7 @@ export const backupsMessages = {
     recoveryFailed:
       'The backups could not be loaded, so none can be offered: {{message}}',
     source: 'Backup of {{app}}, taken {{time}} ({{trigger}}).',
+    sourceUndated: 'Snapshot of unknown age, uploaded to {{app}} {{time}}.',
     foreign:
       'I confirm that this backup of an app with another owner belongs in this cluster',
     missingForeign: 'your confirmation of the backup’s origin',

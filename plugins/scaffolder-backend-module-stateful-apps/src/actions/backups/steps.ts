@@ -41,7 +41,7 @@ export function timeoutField(what: string, defaultSeconds: number) {
  */
 export async function loadBackups(
   ref: AppRef,
-  { apps, credentials, signal }: RepairContext,
+  { apps, credentials, logger, signal }: RepairContext,
   operation?: BackupOperation,
 ): Promise<{ view: AppView; service: BackupsService; backups: BackupsView }> {
   const appId = stringifyAppRef(ref);
@@ -65,6 +65,10 @@ export async function loadBackups(
   const denied = operation && backups.denied[operation];
   if (denied !== undefined) {
     throw new Error(`You cannot ${operation} a backup of ${appId}. ${denied}`);
+  }
+  const { message, backupId } = backups.status.missingData ?? {};
+  if (message) {
+    logger.warn(backupId ? `${message} That backup is ${backupId}.` : message);
   }
   return { view, service, backups };
 }

@@ -136,6 +136,20 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     expect(spec.containers[0].command.at(-1)).toBe('eu');
   });
 
+  it('copies the pull secrets that a server has from its ServiceAccount', async () => {
+    const { cluster, run } = await setUp();
+    const imagePullSecrets = [{ name: 'registry' }];
+    cluster.pods.set('consul-0', { spec: { imagePullSecrets } });
+    await run();
+    const [{ metadata, spec }] = cluster.created;
+    expect(spec.imagePullSecrets).toEqual(imagePullSecrets);
+    expect(spec.serviceAccountName).toBeUndefined();
+    expect(metadata.annotations).toHaveProperty(
+      ['consul.hashicorp.com/connect-inject'],
+      'false',
+    );
+  });
+
   it.each([
     ['Keys that are missing: 1 ("a")', [AUTH_METHOD]],
     ['Keys that differ', [keyRecord('a', '2'), AUTH_METHOD]],

@@ -40,6 +40,14 @@ export interface RehearsalContext {
   signal: AbortSignal;
 }
 
+interface StatefulSet {
+  spec: {
+    template: PodObject;
+    replicas?: number;
+    ordinals?: { start?: number };
+  };
+}
+
 interface ScratchPod {
   metadata: { uid: string };
   status?: {
@@ -78,7 +86,8 @@ export async function rehearse(
     const bytes = repository.read(backup, { signal });
     await gateway.load(target, 'snapshot', bytes, { signal });
   } catch (error) {
-    if (!(error instanceof GatewayError)) throw error;
+    if (!(error instanceof GatewayError) || error.reason === 'too-large')
+      throw error;
     // If Consul crashed, the pod's status shows the reason a moment later.
     await retry(context, EXIT_MS, () => Promise.reject(error)).catch(cause => {
       const reason = cause.message.trim().replace(/\.$/, '');
@@ -126,7 +135,7 @@ async function startPod(context: RehearsalContext): Promise<RepairTarget> {
   const set = (await gateway.getObject(
     { ...podRef(ref, ref.name), resource: 'statefulsets' },
     { signal },
-  )) as { spec: { template: PodObject } } | undefined;
+  )) as StatefulSet | undefined;
   if (!set) throw new Error(`The StatefulSet ${ref.name} does not exist.`);
   const { template } = set.spec;
   const { containers } = template.spec;
@@ -137,6 +146,7 @@ async function startPod(context: RehearsalContext): Promise<RepairTarget> {
   const manifest = scratchPod(ref, {
     rehearsalId: id,
     template,
+    imagePullSecrets: await readPullSecrets(context, set),
     container: { name: container, image },
     datacenter: context.backup.consul.datacenter ?? 'dc1',
   });
@@ -166,6 +176,24 @@ async function startPod(context: RehearsalContext): Promise<RepairTarget> {
   const { cluster, namespace } = ref;
   // Without `app`, the gateway uses the pod's CLI and sends none of the app's tokens.
   return { cluster, namespace, pod, podUid, container, dataPath: DATA_PATH };
+}
+
+/**
+ * Kubernetes gives a pod without pull secrets those of its ServiceAccount. The
+ * scratch pod must not use that ServiceAccount, so it copies them from a server.
+ */
+async function readPullSecrets(
+  { ref, gateway, signal }: RehearsalContext,
+  { spec: { template, replicas = 1, ordinals } }: StatefulSet,
+): Promise<object[] | undefined> {
+  const { imagePullSecrets } = template.spec;
+  if (imagePullSecrets?.length) return imagePullSecrets;
+  for (let position = 0; position < replicas; position++) {
+    const name = `${ref.name}-${(ordinals?.start ?? 0) + position}`;
+    const pod = await gateway.getObject(podRef(ref, name), { signal });
+    if (pod) return (pod as PodObject).spec.imagePullSecrets;
+  }
+  return undefined;
 }
 
 /** @throws PodEndedError with the cause, if the pod is gone or has ended. */

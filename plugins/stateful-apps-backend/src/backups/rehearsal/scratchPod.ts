@@ -22,13 +22,6 @@ const START = `peering='peering { enabled = false }'
 if consul version | grep -Eq '^Consul v1[.]([0-9]|1[0-2])[.]'; then peering='disable_update_check = true'; fi
 exec consul agent -server -bootstrap -data-dir="$1" -node="$2" -datacenter="$3" -bind=127.0.0.1 -client=127.0.0.1 -hcl="$peering" -hcl='connect { enabled = false }' -hcl='disable_update_check = true' -hcl='performance { raft_multiplier = 1 }'`;
 
-/** A mesh sidecar would listen on the pod's IP and register the pod. */
-const NO_SIDECARS = {
-  'consul.hashicorp.com/connect-inject': 'false',
-  'sidecar.istio.io/inject': 'false',
-  'linkerd.io/inject': 'disabled',
-};
-
 export function scratchPodName({ name }: AppRef, rehearsalId: string): string {
   const app = name.slice(0, 44).replace(/[^a-z0-9]+/g, '-');
   return `${app}-rehearsal-${rehearsalId.slice(0, 8)}`;
@@ -40,6 +33,7 @@ export function scratchPod(
   options: {
     rehearsalId: string;
     template: PodObject;
+    imagePullSecrets?: object[];
     container: { name: string; image: string };
     datacenter: string;
   },
@@ -58,9 +52,9 @@ export function scratchPod(
   }) as PodObject;
   return {
     ...pod,
-    metadata: { ...pod.metadata, annotations: NO_SIDECARS },
     spec: {
       ...pod.spec,
+      imagePullSecrets: options.imagePullSecrets,
       activeDeadlineSeconds: DEADLINE_MINUTES * 60,
       containers: pod.spec.containers.map(it => ({
         ...it,

@@ -57,7 +57,7 @@ export class BackupIndex {
         manifest: JSON.stringify(manifest),
       })
       .onConflict('id')
-      .merge(['state', 'state_since', 'manifest'])
+      .merge(['created_at', 'state', 'state_since', 'manifest'])
       .where('backups.state', 'saving');
   }
 

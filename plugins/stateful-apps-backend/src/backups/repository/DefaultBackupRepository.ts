@@ -2,17 +2,28 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, InputError } from '@backstage/errors';
 import {
   AppRef,
+  backupBeforeDrop,
   BackupManifest,
   expiredBackups,
   RetentionPolicy,
 } from '@stateful-apps/backstage-plugin-common';
+import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import { Clock, isoTime } from '../../lib/clock';
 import { appColumns } from '../../lib/database/queries';
+import { InvalidSnapshotError } from '../snapshot/archive';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository, NewBackup, SnapshotSummary } from '../types';
+import { explainRefusal, unwrapUpload } from '../upload/unwrapUpload';
 import { BackupFiles, BadBackupFileError } from './BackupFiles';
 import { BackupIndex, BackupState } from './BackupIndex';
 import { isBackupId, newBackupId } from './manifest';
+
+/** Consul has had snapshots since 2016. */
+const FIRST_SNAPSHOT_MS = Date.UTC(2016, 0);
+const MAX_SKEW_MS = 10 * 60_000;
+
+const DISCARD_MS = 3_000;
 
 interface Options {
   files: BackupFiles;
@@ -39,19 +50,24 @@ export class DefaultBackupRepository implements BackupRepository {
   async save(
     backup: NewBackup,
     snapshot: AsyncIterable<Uint8Array>,
-    { signal }: { signal?: AbortSignal } = {},
+    { signal, length }: { signal?: AbortSignal; length?: number } = {},
   ): Promise<BackupManifest> {
     const { files, index, clock, maxBytes } = this.#options;
     signal?.throwIfAborted();
     const createdAt = isoTime(clock);
     const id = newBackupId(createdAt);
     const app = appColumns(backup.app);
+    const isUpload = backup.trigger === 'upload';
     await index.begin({ id, app, createdAt });
     try {
-      const source = limit(snapshot, maxBytes, signal);
+      const received = limit(snapshot, maxBytes, signal);
+      const source = isUpload
+        ? limit(unwrapUpload(received, length), maxBytes, signal)
+        : received;
       const file = await files.writeSnapshot({ id, app }, source, signal);
       const summary = await inspectSnapshot(
         files.readSnapshot({ id, app, file }, signal),
+        { isUpload },
       );
       const manifest = withoutUndefined<BackupManifest>({
         format: 1,
@@ -62,6 +78,7 @@ export class DefaultBackupRepository implements BackupRepository {
         trigger: backup.trigger,
         createdBy: backup.createdBy,
         createdAt,
+        ...(isUpload && datesOfUpload(summary, createdAt)),
         verifiedAt: isoTime(clock),
         consul: {
           ...backup.consul,
@@ -76,15 +93,16 @@ export class DefaultBackupRepository implements BackupRepository {
         counts: summary.counts,
         afterLossAt: backup.afterLossAt,
       });
+      const earlier = await index.list(app, 'verified');
+      const beforeDrop = backupBeforeDrop(manifest, earlier, backup.restoredAt);
+      if (beforeDrop) manifest.beforeDrop = beforeDrop;
       await files.writeManifest(manifest, signal);
       await index.add(manifest);
       return manifest;
     } catch (error) {
-      await this.#delete({ id, app }).catch(cause =>
-        this.#options.logger.warn(
-          `The files of the failed backup ${id} will be deleted later: ${cause.message}`,
-        ),
-      );
+      await this.#discard({ id, app }, signal);
+      if (isUpload && error instanceof InvalidSnapshotError)
+        throw explainRefusal(error);
       throw error instanceof BadBackupFileError
         ? new ConflictError(
             `The snapshot was not saved: the file was ${error.problem} when it was read back. Check the backup store.`,
@@ -147,12 +165,47 @@ export class DefaultBackupRepository implements BackupRepository {
     }
   }
 
+  /** Deletes a failed backup. After a cancellation, a silent store must not hold up a shutdown. */
+  async #discard(
+    backup: { id: string; app: AppRef },
+    signal?: AbortSignal,
+  ): Promise<void> {
+    const deleted = this.#delete(backup).catch(cause =>
+      this.#options.logger.warn(
+        `The files of the failed backup ${backup.id} will be deleted later: ${cause.message}`,
+      ),
+    );
+    const done = new AbortController();
+    const givenUp = async () => {
+      const options = { signal: done.signal };
+      if (!signal) return deleted;
+      if (!signal.aborted) await once(signal, 'abort', options);
+      return setTimeout(DISCARD_MS, undefined, options);
+    };
+    await Promise.race([deleted, givenUp().catch(() => {})]);
+    done.abort();
+  }
+
   async #delete(backup: { id: string; app: AppRef }): Promise<void> {
     const { files, index } = this.#options;
     await index.move(backup.id, ['saving', 'verified'], 'deleting');
     await files.delete(backup);
     await index.remove(backup.id);
   }
+}
+
+/** The snapshot's own time, unless the server's clock was obviously wrong. */
+function datesOfUpload(
+  { takenAtMs = NaN }: SnapshotSummary,
+  uploadedAt: string,
+): Pick<BackupManifest, 'createdAt' | 'uploadedAt'> {
+  const now = Date.parse(uploadedAt);
+  return takenAtMs >= FIRST_SNAPSHOT_MS && takenAtMs <= now + MAX_SKEW_MS
+    ? {
+        createdAt: new Date(Math.min(takenAtMs, now)).toISOString(),
+        uploadedAt,
+      }
+    : { createdAt: uploadedAt };
 }
 
 /** Fails when the snapshot is too large, and when the signal aborts, also while the source is stalled. */

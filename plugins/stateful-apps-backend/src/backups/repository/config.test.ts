@@ -1,4 +1,6 @@
+import { resolve } from 'node:path';
 import { inspect } from 'node:util';
+import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import { identityToRecipient } from 'age-encryption';
 import { readBackupStore } from '../stores/readBackupStore';
@@ -9,7 +11,10 @@ import { Keyring } from './Keyring';
 const KEY = testKey(1);
 const configOf = backups => new ConfigReader({ statefulApps: { backups } });
 const create = settings =>
-  createBackupStorage({ config: configOf({ keys: [KEY], ...settings }) });
+  createBackupStorage({
+    config: configOf({ keys: [KEY], ...settings }),
+    logger: mockServices.logger.mock(),
+  });
 
 describe('statefulApps.backups.keys', () => {
   const file = `# created: 2026-03-01T12:00:00Z\n# public key: age1example\n${KEY}\n`;
@@ -69,7 +74,24 @@ describe('the other storage settings', () => {
     expect((await create({ maxSnapshotMiB: '2' })).maxBytes).toBe(2 ** 21);
   });
 
-  it('warns of the default directory only', () => {
+  it.each([
+    ['s3://bucket/consul', /is a URL.*type to awsS3/],
+    ['file:///backups', /is a URL.*absolute path/],
+    ['~/backups', /~, which is not expanded/],
+    ['$BACKUP_DIR', /variable that was not expanded/],
+    ['/data/$(POD_NAME)', /variable that was not expanded/],
+    ['%APPDATA%', /variable that was not expanded/],
+    ['./backups', /is a relative path/],
+  ])('keeps using the directory %s, and warns', (directory, text) => {
+    const { store, warning } = readBackupStore(
+      configOf({ store: { directory } }),
+    );
+    expect(store.location).toBe(resolve(directory));
+    expect(warning).toMatch(text);
+    expect(warning).toContain(store.location);
+  });
+
+  it('warns of the default directory, but not of an absolute one', () => {
     expect(readBackupStore(configOf({})).warning).toContain(
       'default directory',
     );

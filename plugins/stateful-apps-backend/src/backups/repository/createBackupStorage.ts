@@ -50,6 +50,7 @@ export async function createBackupStorage(options: {
   const { store, warning } = options.store
     ? { store: options.store, warning: undefined }
     : readBackupStore(config);
+  if (warning) logger.warn(warning);
 
   const files = new BackupFiles(store, keys);
   const index = new BackupIndex(knex, clock);

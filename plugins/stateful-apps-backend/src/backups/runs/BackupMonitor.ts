@@ -1,41 +1,29 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
-import { toError } from '@backstage/errors';
-import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   AppRef,
   BackupManifest,
   BackupStatus,
   backupStatusOf,
-  Notice,
+  findMissingData,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { Clock } from '../../lib/clock';
-import { notifyOwners, Recipients } from '../../notifications/notifyOwners';
+import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../state/AppStore';
+import { InputsSource } from '../../state/sources';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';
-import { BackupState, BackupStates, setKeyOf } from './BackupStates';
+import { BackupNotifier, NoticeTimers } from './BackupNotifier';
+import { BackupState } from './BackupStates';
 import { BackupStatuses } from './BackupStatuses';
 
 /** The list also changes without a run: a file is found damaged, or found again after a database loss. */
 const RELIST_MS = 60_000;
-const RESEND_MS = 10 * 60_000;
 
-interface Watched {
+interface Watched extends NoticeTimers {
   ref: AppRef;
-  listed?: { runId: string | null; at: number; times: BackupTimes };
-  /** Since when the status has been `failed` or `overdue`. */
-  problemSince?: number;
-  /** No notification is attempted before this time. */
-  quietUntil?: number;
+  listed?: { runId: string | null; at: number; backups: BackupManifest[] };
 }
 
-interface BackupTimes {
-  lastAt?: string;
-  oldestAt?: string;
-}
-
-/** Keeps each app's backup status current, and notifies owners of failed and overdue backups. */
+/** Keeps each app's backup status current, and passes it to the notifier. */
 export class BackupMonitor {
   /** By StatefulSet UID. */
   readonly #watched = new Map<string, Watched>();
@@ -44,28 +32,27 @@ export class BackupMonitor {
     private readonly options: {
       settings: BackupSettings;
       statuses: BackupStatuses;
-      states: BackupStates;
       repository: BackupRepository;
-      notifications: NotificationService;
-      owners: Recipients;
-      /** How long a problem must last. Absent if notifications are disabled. */
-      delayMs?: number;
+      inputs: InputsSource;
+      notifier: BackupNotifier;
       clock: Clock;
-      logger: LoggerService;
     },
   ) {}
 
-  /** The status for a state and the app's backups, newest first. */
-  statusOf(
+  /** The status for a caller who may use the `visible` backups. */
+  async statusOf(
     record: AppRecord,
     state: BackupState,
-    backups: readonly BackupManifest[],
-  ): BackupStatus {
-    return this.#statusOf(record, state, timesOf(record, backups));
+    visible: readonly BackupManifest[],
+  ): Promise<BackupStatus> {
+    const all = await this.options.repository.list(record.view.ref);
+    const status = this.#statusOf(record, state, all);
+    const id = status.missingData?.backupId;
+    return visible.some(it => it.id === id) ? status : forAnyViewer(status);
   }
 
   async observe(record: AppRecord, state: BackupState): Promise<void> {
-    const { repository, statuses, clock } = this.options;
+    const { repository, statuses, notifier, clock } = this.options;
     const { ref } = record.view;
     const { uid } = record.statefulSet;
     const watched = this.#watched.get(uid) ?? { ref };
@@ -75,13 +62,14 @@ export class BackupMonitor {
       watched.listed?.runId !== state.last_run_id ||
       now - watched.listed.at >= RELIST_MS
     ) {
-      const times = timesOf(record, await repository.list(ref));
-      watched.listed = { runId: state.last_run_id, at: now, times };
+      const backups = await repository.list(ref);
+      watched.listed = { runId: state.last_run_id, at: now, backups };
     }
-    const { times } = watched.listed;
-    const status = this.#statusOf(record, state, times);
-    statuses.set(ref, uid, { status, oldestAt: times.oldestAt }, now);
-    await this.#notify(record, state, status, watched);
+    const { backups } = watched.listed;
+    const status = forAnyViewer(this.#statusOf(record, state, backups));
+    const oldestAt = ownBackups(record, backups).at(-1)?.createdAt;
+    statuses.set(ref, uid, { status, oldestAt }, now);
+    await notifier.notify(record, state, status, watched);
   }
 
   /** Forgets every app but these. */
@@ -96,101 +84,40 @@ export class BackupMonitor {
   }
 
   #statusOf(
-    { statefulSet }: AppRecord,
+    record: AppRecord,
     state: BackupState,
-    { lastAt }: BackupTimes,
+    backups: readonly BackupManifest[],
   ): BackupStatus {
-    const { settings, clock } = this.options;
-    return backupStatusOf({
-      lastAt,
+    const { settings, inputs, clock } = this.options;
+    const { view, statefulSet } = record;
+    const status = backupStatusOf({
+      lastAt: ownBackups(record, backups)[0]?.createdAt,
       hasLastRunFailed: state.last_error !== null,
       dueAt: state.backup_due_at ?? undefined,
       isScheduleInvalid:
         scheduleOf(settings, statefulSet)?.parsed.type === 'invalid',
       now: clock.now(),
     });
-  }
-
-  /** Sends one notification when a problem begins and one when it ends, across all replicas. */
-  async #notify(
-    record: AppRecord,
-    state: BackupState,
-    status: BackupStatus,
-    watched: Watched,
-  ): Promise<void> {
-    const { states, delayMs, clock, logger } = this.options;
-    const now = clock.elapsed();
-    const isProblem = status.state === 'failed' || status.state === 'overdue';
-    watched.problemSince = isProblem ? watched.problemSince ?? now : undefined;
-    const { view } = record;
-    if (delayMs === undefined || view.entityRefs.length === 0) return;
-    if (isProblem === (state.notified !== null)) return;
-    if (now < (watched.problemSince ?? -Infinity) + delayMs) return;
-    if (now < (watched.quietUntil ?? -Infinity)) return;
-
-    const set = setKeyOf(record);
-    const from = { notified: state.notified };
-    const to = { notified: isProblem ? status.state : null };
-    if (!(await states.update(set, to, from))) return;
-    try {
-      const notice = this.#noticeOf(record, state, status);
-      await notifyOwners(this.options, record, notice, 'backup');
-    } catch (error) {
-      watched.quietUntil = now + RESEND_MS;
-      await states.update(set, from, to);
-      logger.warn(
-        `Could not notify the owners of ${stringifyAppRef(
-          view.ref,
-        )} about its backups. Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.`,
-        toError(error),
-      );
-    }
-  }
-
-  #noticeOf(
-    { view, statefulSet }: AppRecord,
-    state: BackupState,
-    { state: status, lastAt }: BackupStatus,
-  ): Pick<Notice, 'title' | 'description' | 'severity'> {
-    const name = stringifyAppRef(view.ref);
-    const newest = lastAt
-      ? `The newest backup was taken at ${lastAt}.`
-      : 'This StatefulSet has no backup.';
-    if (status === 'failed') {
-      const description = `${state.last_error} ${newest}`;
-      return {
-        title: `Backup of ${name} failed`,
-        description,
-        severity: 'high',
-      };
-    }
-    if (status === 'overdue') {
-      const { parsed } = scheduleOf(this.options.settings, statefulSet) ?? {};
-      const cause =
-        parsed?.type === 'invalid'
-          ? `The backup schedule is invalid. ${parsed.error}`
-          : `A backup was due at ${state.backup_due_at}.`;
-      return {
-        title: `Backup of ${name} is overdue`,
-        description: `${cause} ${newest}`,
-        severity: 'high',
-      };
-    }
-    return {
-      title: `Backup problem of ${name} is resolved`,
-      description: newest,
-      severity: 'low',
-    };
+    const raft = inputs.inputsOf(view.ref)?.raft;
+    const facts = { statefulSet, raft, now: isoTime(clock) };
+    const missingData = findMissingData(facts, backups);
+    return missingData ? { ...status, missingData } : status;
   }
 }
 
 /** Uploads and backups of earlier StatefulSets do not protect the present data. */
-function timesOf(
+function ownBackups(
   { statefulSet }: AppRecord,
   backups: readonly BackupManifest[],
-): BackupTimes {
-  const own = backups.filter(
+): BackupManifest[] {
+  return backups.filter(
     ({ setUid, trigger }) => setUid === statefulSet.uid && trigger !== 'upload',
   );
-  return { lastAt: own[0]?.createdAt, oldestAt: own.at(-1)?.createdAt };
+}
+
+/** Omits the ID of an earlier StatefulSet's backup, which can be another owner's. */
+function forAnyViewer(status: BackupStatus): BackupStatus {
+  if (status.missingData?.reason !== 'Recreated') return status;
+  const { backupId: _hidden, ...missingData } = status.missingData;
+  return { ...status, missingData };
 }

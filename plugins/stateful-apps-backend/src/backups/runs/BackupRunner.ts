@@ -250,7 +250,7 @@ export class BackupRunner implements BackupTaker {
     { ref, setUid }: Pick<StoredRun, 'ref' | 'setUid'>,
     head: SnapshotHead & { isStale: boolean },
     backups: BackupManifest[],
-  ): Promise<Pick<NewBackup, 'consul' | 'afterLossAt'>> {
+  ): Promise<Pick<NewBackup, 'consul' | 'afterLossAt' | 'restoredAt'>> {
     const { apps, repairs, repository } = this.options;
     const inputs = apps.inputsOf(ref);
     if (inputs.statefulSet.uid !== setUid) {
@@ -277,6 +277,7 @@ export class BackupRunner implements BackupTaker {
     return {
       consul: { version, edition, datacenter, acl, nodeIds },
       afterLossAt,
+      restoredAt: request?.repair === 'restore' ? endedAt : undefined,
     };
   }
 

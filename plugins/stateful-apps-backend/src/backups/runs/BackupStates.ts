@@ -26,6 +26,10 @@ export interface BackupState {
   last_error: string | null;
   /** The problem that the owners were notified of. */
   notified: string | null;
+  /** When they were notified. It names the incident. */
+  notified_at: string | null;
+  /** The `since` of the latest drop in keys that the owners were notified of. */
+  notified_drop: string | null;
 }
 
 const EMPTY: BackupState = {
@@ -36,6 +40,8 @@ const EMPTY: BackupState = {
   last_run_id: null,
   last_error: null,
   notified: null,
+  notified_at: null,
+  notified_drop: null,
 };
 
 type Row = BackupState & { cluster: string; set_uid: string };

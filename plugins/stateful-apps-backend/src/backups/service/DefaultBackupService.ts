@@ -92,7 +92,7 @@ export class DefaultBackupService implements BackupService {
     const own = backups.filter(({ isForeign }) => !isForeign);
     return {
       ...listed,
-      status: monitor.statusOf(record, state, backups),
+      status: await monitor.statusOf(record, state, backups),
       schedule: this.#scheduleView(record, state),
       recovery: inputs && recoveryOffer(inputs, record.view.verdict, own),
     };
@@ -161,7 +161,7 @@ export class DefaultBackupService implements BackupService {
         consul: {},
       },
       bytes,
-      { signal: call.signal },
+      { signal: call.signal, length },
     );
     await runner.prune(ref);
     return backup;

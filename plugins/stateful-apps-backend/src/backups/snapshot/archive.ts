@@ -7,7 +7,8 @@ import { SnapshotSummary } from '../types';
 
 /** The bytes are not a complete Consul snapshot. The message names the cause. */
 export class InvalidSnapshotError extends InputError {
-  constructor(cause: string) {
+  /** @param fix - What a user who has uploaded the file can do. */
+  constructor(cause: string, readonly fix?: string) {
     super(`The file is not a valid Consul snapshot: ${cause}.`);
   }
 }
@@ -30,6 +31,7 @@ interface ArchivedFile {
 class Source {
   size = 0;
   hasEnded = false;
+  isGzip = false;
   error?: unknown;
   readonly #hash = createHash('sha256');
 
@@ -39,6 +41,7 @@ class Source {
     for await (const chunk of this.#read()) {
       for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
         const part = chunk.subarray(at, at + CHUNK_BYTES);
+        if (this.size === 0) this.isGzip = part[0] === 0x1f;
         this.#hash.update(part);
         this.size += part.length;
         yield part;
@@ -65,9 +68,12 @@ class Source {
  * Yields the contents of `state.bin`, and returns once the whole archive has
  * passed the checks that Consul makes before a restore. An error of `bytes`
  * is rethrown unchanged.
+ *
+ * @param stateCheck - Sees `state.bin`, and can refuse the snapshot.
  */
 export async function* readState(
   bytes: AsyncIterable<Uint8Array>,
+  stateCheck?: { push(chunk: Buffer): void; end(): void },
 ): AsyncGenerator<Buffer, Omit<SnapshotSummary, 'counts'>> {
   const source = new Source(bytes);
   const gunzip = createGunzip({ chunkSize: CHUNK_BYTES });
@@ -83,7 +89,16 @@ export async function* readState(
     }
     // zlib stops silently at trailing bytes, which Consul refuses.
     if (!source.hasEnded || gunzip.bytesWritten < source.size) {
-      throw new InvalidSnapshotError('data follows the end of the gzip stream');
+      throw trailingData();
+    }
+  }
+  // Reported last, because damage to the archive also breaks the records and is the better explanation.
+  let stateError: unknown;
+  function checkState(chunk: Buffer): void {
+    try {
+      if (!stateError) stateCheck?.push(chunk);
+    } catch (error) {
+      stateError = error;
     }
   }
   let pipeError: unknown;
@@ -92,14 +107,20 @@ export async function* readState(
   });
 
   try {
-    const files = yield* readFiles(tar, size => (allowance += size));
+    const files = yield* readFiles(
+      tar,
+      size => (allowance += size),
+      checkState,
+    );
     await piped;
     if (pipeError) throw pipeError;
     checkSums(files);
+    if (stateError) throw stateError;
+    stateCheck?.end();
     return { ...readMeta(files), bytes: source.size, sha256: source.sha256() };
   } catch (error) {
     if (error instanceof InvalidSnapshotError) throw error;
-    throw source.error ?? explain(pipeError ?? error, source.size);
+    throw source.error ?? explain(pipeError ?? error, source);
   } finally {
     tar.destroy();
     gunzip.destroy();
@@ -109,15 +130,13 @@ export async function* readState(
 async function* readFiles(
   tar: Extract,
   onState: (size: number) => void,
+  onStateChunk: (chunk: Buffer) => void,
 ): AsyncGenerator<Buffer, Map<string, ArchivedFile>> {
   const files = new Map<string, ArchivedFile>();
   for await (const entry of tar) {
     const { name, size = 0, type } = entry.header;
     const isState = name === 'state.bin';
-    if (!FILES.includes(name) || type !== 'file') {
-      const shown = JSON.stringify(name.slice(0, 100));
-      throw new InvalidSnapshotError(`it has the unexpected entry ${shown}`);
-    }
+    if (!FILES.includes(name) || type !== 'file') throw unexpectedEntry(name);
     if (files.has(name)) {
       throw new InvalidSnapshotError(`it contains ${name} twice`);
     }
@@ -133,13 +152,38 @@ async function* readFiles(
     const kept: Buffer[] = [];
     for await (const chunk of entry as AsyncIterable<Buffer>) {
       hash.update(chunk);
-      if (isState) yield chunk;
-      else kept.push(chunk);
+      if (isState) {
+        onStateChunk(chunk);
+        yield chunk;
+      } else {
+        kept.push(chunk);
+      }
     }
     const text = Buffer.concat(kept).toString();
     files.set(name, { size, sha256: hash.digest('hex'), text });
   }
   return files;
+}
+
+function trailingData(): InvalidSnapshotError {
+  return new InvalidSnapshotError(
+    'data follows the end of the gzip stream',
+    'A command has probably printed a message into the file. Save the snapshot to a file instead of /dev/stdout, and copy that file with `kubectl cp`.',
+  );
+}
+
+function unexpectedEntry(name: string): InvalidSnapshotError {
+  if (name === 'SHA256SUMS.sealed') {
+    return new InvalidSnapshotError(
+      "it is a snapshot of Vault's integrated storage",
+      'Restore it with `vault operator raft snapshot restore`.',
+    );
+  }
+  const shown = JSON.stringify(name.slice(0, 100));
+  return new InvalidSnapshotError(
+    `it is a tar archive with the unexpected entry ${shown}`,
+    'If the archive contains a snapshot, extract it and upload that file. For a copy of a data directory, start a Consul server on it and upload the result of `consul snapshot save`.',
+  );
 }
 
 function checkSums(files: Map<string, ArchivedFile>): void {
@@ -160,7 +204,7 @@ function checkSums(files: Map<string, ArchivedFile>): void {
 
 function readMeta(
   files: Map<string, ArchivedFile>,
-): Pick<SnapshotSummary, 'index' | 'term' | 'stateBytes'> {
+): Pick<SnapshotSummary, 'index' | 'term' | 'stateBytes' | 'takenAtMs'> {
   let meta;
   try {
     meta = JSON.parse(files.get('meta.json')!.text);
@@ -172,25 +216,51 @@ function readMeta(
       throw new InvalidSnapshotError(`meta.json has no valid ${field}`);
     }
   }
+  if (![0, 1].includes(meta.Version ?? 0)) {
+    throw new InvalidSnapshotError('meta.json has an unsupported Version');
+  }
+  if (typeof (meta.ID ?? '') !== 'string') {
+    throw new InvalidSnapshotError('meta.json has no valid ID');
+  }
   const { size } = files.get('state.bin')!;
   if (meta.Size !== size) {
     throw new InvalidSnapshotError(
       `state.bin has ${size} bytes, but meta.json specifies ${meta.Size}`,
     );
   }
-  return { index: meta.Index, term: meta.Term, stateBytes: size };
+  // Raft names a snapshot <term>-<index>-<milliseconds since the epoch>.
+  const [, time] = /^\d+-\d+-(\d{13})$/.exec(meta.ID) ?? [];
+  return {
+    index: meta.Index,
+    term: meta.Term,
+    stateBytes: size,
+    ...(time && { takenAtMs: Number(time) }),
+  };
 }
 
-function explain(error: unknown, size: number): InvalidSnapshotError {
+/** Converts an error of zlib or tar-stream, after `size` bytes of input. */
+export function explain(
+  error: unknown,
+  { size, isGzip }: Pick<Source, 'size' | 'isGzip'>,
+): InvalidSnapshotError {
   if (error instanceof InvalidSnapshotError) return error;
   if (size === 0) return new InvalidSnapshotError('it is empty');
   const { code, message } = error as NodeJS.ErrnoException;
   if (code === 'Z_BUF_ERROR') {
-    return new InvalidSnapshotError(`it is truncated after ${size} bytes`);
+    return new InvalidSnapshotError(
+      `it is truncated after ${size} bytes`,
+      'Copy the file again, and compare its size with the original.',
+    );
   }
   if (message === 'incorrect header check') {
-    return new InvalidSnapshotError('it is not a gzip file');
+    // zlib reads trailing bytes as the header of another gzip stream.
+    return isGzip
+      ? trailingData()
+      : new InvalidSnapshotError('it is not a gzip file');
   }
   const layer = code?.startsWith('Z_') ? 'gzip stream' : 'tar archive';
-  return new InvalidSnapshotError(`its ${layer} is corrupt (${message})`);
+  return new InvalidSnapshotError(
+    `its ${layer} is corrupt (${message})`,
+    'A terminal or a transfer in text mode alters binary files. Copy the snapshot with `kubectl cp`, or use `kubectl exec` without -t.',
+  );
 }

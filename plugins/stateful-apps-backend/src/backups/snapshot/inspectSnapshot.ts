@@ -2,18 +2,21 @@ import { SnapshotSummary } from '../types';
 import { readState } from './archive';
 import { MsgpackError } from './msgpack';
 import { RecordReader, registrationOf, StateRecord } from './records';
+import { StateCheck } from './StateCheck';
 
 type Origin = Pick<SnapshotSummary, 'version' | 'edition' | 'datacenter'>;
 
 /**
  * Reads a snapshot to its end, verifies it and counts its records.
  *
+ * @param options - `isUpload` also checks the structure of `state.bin`. What Consul has just sent needs no such check.
  * @throws InvalidSnapshotError, or the error of `bytes`.
  */
 export async function inspectSnapshot(
   bytes: AsyncIterable<Uint8Array>,
+  { isUpload = false } = {},
 ): Promise<SnapshotSummary> {
-  const state = readState(bytes);
+  const state = readState(bytes, isUpload ? new StateCheck() : undefined);
   let reader: RecordReader | undefined = new RecordReader();
   const origin: Origin = {};
   for (;;) {

@@ -18,7 +18,7 @@ export type MsgpackValue =
 type Kind = 'scalar' | 'bytes' | 'extension' | 'array' | 'map';
 
 /** By first byte: the kind, the width of the length field, and the length if it is fixed. */
-const FORMATS = Array.from({ length: 256 }, (_, byte) => formatOf(byte));
+export const FORMATS = Array.from({ length: 256 }, (_, byte) => formatOf(byte));
 
 const MAX_DEPTH = 64;
 

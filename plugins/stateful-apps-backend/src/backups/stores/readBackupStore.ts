@@ -1,6 +1,7 @@
 import { Config } from '@backstage/config';
 import { DefaultAwsCredentialsManager } from '@backstage/integration-aws-node';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { isAbsolute } from 'node:path';
 import { LocalBackupStore } from './LocalBackupStore';
 import { S3BackupStore } from './S3BackupStore';
 
@@ -8,7 +9,7 @@ export { LocalBackupStore };
 
 const KEY = 'statefulApps.backups.store';
 
-/** The store of `statefulApps.backups.store`, and a warning if it is only the default directory. */
+/** The store of `statefulApps.backups.store`, and a warning if its directory is probably not persistent. */
 export function readBackupStore(config: Config): {
   store: BackupStore;
   warning?: string;
@@ -27,11 +28,45 @@ export function readBackupStore(config: Config): {
   }
   const directory = optionalText(config, 'directory');
   const store = new LocalBackupStore(directory ?? 'stateful-apps-backups');
-  if (directory) return { store };
+  if (directory) {
+    const warning = checkDirectory(directory, store.location);
+    return warning ? { store, warning } : { store };
+  }
   return {
     store,
     warning: `Backups are stored in the default directory ${store.location}, which is lost if the backend's container is replaced. Set ${KEY}.directory to a persistent volume, or use S3.`,
   };
+}
+
+/** A mistaken directory stays in use, because it can already hold backups. */
+function checkDirectory(
+  directory: string,
+  location: string,
+): string | undefined {
+  const warn = (problem: string, fix: string) =>
+    `${KEY}.directory ${problem}, so backups are stored in the local directory ${location}, which may not be persistent. ${fix}, and move the existing backups there.`;
+  const absolute = 'Use the absolute path of a persistent volume';
+  if (/^[a-z][a-z0-9+.-]+:\//i.test(directory)) {
+    return warn(
+      'is a URL, but is read as a path',
+      /^(s3a?|gs|https?):/i.test(directory)
+        ? `For a bucket, set ${KEY}.type to awsS3 and ${KEY}.bucketName`
+        : absolute,
+    );
+  }
+  if (directory.startsWith('~')) {
+    return warn('starts with ~, which is not expanded', absolute);
+  }
+  if (/\$[{(]?[A-Za-z_]|%\w+%|\{\{/.test(directory)) {
+    return warn(
+      'contains a variable that was not expanded',
+      // eslint-disable-next-line no-template-curly-in-string
+      'Write an environment variable as ${NAME}',
+    );
+  }
+  return isAbsolute(directory)
+    ? undefined
+    : warn('is a relative path', absolute);
 }
 
 function readS3Store(config: Config): S3BackupStore {

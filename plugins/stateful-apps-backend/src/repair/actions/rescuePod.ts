@@ -1,4 +1,8 @@
-import { AppRef, ServerPin } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  NO_SIDECARS,
+  ServerPin,
+} from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionHandler } from './ActionContext';
 import { objectRef, PodObject, readPod } from './pods';
@@ -57,6 +61,7 @@ export function rescuePod(
       name: options.name,
       namespace,
       labels: { [LABEL_RESCUE]: options.repairId },
+      annotations: NO_SIDECARS,
     },
     spec: {
       restartPolicy: 'Never',

@@ -782,6 +782,12 @@ export interface components {
         BackupStatus: {
             state: "ok" | "failed" | "overdue" | "none";
             lastAt?: components["schemas"]["Instant"];
+            missingData?: {
+                reason: "KeysDropped" | "Recreated";
+                since: components["schemas"]["Instant"];
+                message: string;
+                backupId?: string;
+            };
         };
         Rehearsal: {
             id: string;
@@ -824,6 +830,12 @@ export interface components {
             };
             counts?: components["schemas"]["SnapshotCounts"];
             afterLossAt?: components["schemas"]["Instant"];
+            uploadedAt?: components["schemas"]["Instant"];
+            beforeDrop?: {
+                id: string;
+                createdAt: components["schemas"]["Instant"];
+                keys: components["schemas"]["Count"];
+            };
             rehearsal?: components["schemas"]["Rehearsal"];
             isForeign?: boolean;
         };

@@ -1,4 +1,5 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
+import { describeBackupTime } from '../../backups/backupTime';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import {
   AppInputs,
@@ -52,6 +53,7 @@ export function planRestore(
     id,
     app,
     createdAt,
+    uploadedAt: source.uploadedAt,
     consul,
     counts,
     trigger,
@@ -72,7 +74,9 @@ export function planRestore(
   if (plan.refusedBy) return plan;
   return {
     ...plan,
-    why: `The backup was taken at ${createdAt}, at Raft index ${consul.index}.`,
+    why: `The backup was taken at ${describeBackupTime(
+      backup,
+    )}, at Raft index ${consul.index}.`,
     loss: describeLoss(request, backup, views[0]?.probe),
     steps: restoreSteps(subject.context, request),
     untouched: [
@@ -131,9 +135,9 @@ function describeLoss(
   server: ConsulProbe | undefined,
 ): LossStatement {
   const sentences = [
-    `The restore replaces ${describeSelection(request)} with the state of ${
-      backup.createdAt
-    }.`,
+    `The restore replaces ${describeSelection(
+      request,
+    )} with the state of ${describeBackupTime(backup)}.`,
     ...(isPartial(request)
       ? [
           'A selected key that the backup lacks is deleted.',

@@ -89,6 +89,16 @@ function backup(
   t: Translate,
 ): Value {
   if (!status) return { text: t('app.strip.backupDisabled'), tone: 'warn' };
+  const { text, tone } = lastBackup(status, now, t);
+  const reason = status.missingData?.reason;
+  if (!reason) return { text, tone };
+  return {
+    text: t(`backups.status.${reason}`, { status: text }),
+    tone: tone === 'bad' ? tone : 'warn',
+  };
+}
+
+function lastBackup(status: BackupStatus, now: number, t: Translate): Value {
   const last = status.lastAt
     ? t('age.ago', { age: formatAge(now - Date.parse(status.lastAt), t) })
     : t('app.strip.backupNone');

@@ -6,7 +6,7 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { STATUS_TONES, statusText } from './model';
+import { statusText, statusTone } from './model';
 
 const useStyles = makeStyles(
   {
@@ -29,7 +29,7 @@ export function BackupAge({ status }: { status: BackupStatus }) {
   const t = useText();
   const ahead = useContext(ServerClock);
   const text = useNow(now => statusText(status, now + ahead, t));
-  const tone = STATUS_TONES[status.state];
+  const tone = statusTone(status);
   return (
     <span className={classNames(classes.root, tones[tone])}>
       <ToneIcon tone={tone} className={classes.icon} />

@@ -2,6 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import {
   BackupsView,
   BackupView,
+  isAgeUnknown,
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
@@ -63,6 +64,7 @@ export function BackupTable(props: {
   const classes = useStyles();
   const shared = useBackupStyles();
   const t = useText();
+  const tones = useToneStyles();
   const [showsAll, setShowsAll] = useState(false);
   const handlers = {
     compare: props.onCompare,
@@ -82,13 +84,24 @@ export function BackupTable(props: {
           {visibleText(backup.id)}
         </div>
       </div>,
-      <Origin key="origin" backup={backup} />,
+      <Origin
+        key="origin"
+        backup={backup}
+        isBeforeDrop={items.some(it => it.beforeDrop?.id === backup.id)}
+      />,
       <span key="size" className={classes.nowrap}>
         {formatBytes(backup.snapshot.bytes)}
       </span>,
-      <span key="keys" className={classes.nowrap}>
+      <div key="keys" className={classes.nowrap}>
         {backup.counts?.keys?.toLocaleString() ?? t('backups.table.unknown')}
-      </span>,
+        {backup.beforeDrop && (
+          <div className={tones.warn}>
+            {t('backups.table.drop', {
+              keys: backup.beforeDrop.keys.toLocaleString(),
+            })}
+          </div>
+        )}
+      </div>,
       <State key="verified" tone="good" word={t('backups.table.verified')} />,
       <Rehearsed key="rehearsed" rehearsal={backup.rehearsal} />,
       <div key="actions" className={classes.actions}>
@@ -142,7 +155,8 @@ export function BackupTable(props: {
   );
 }
 
-function Origin({ backup }: { backup: BackupView }) {
+function Origin(props: { backup: BackupView; isBeforeDrop: boolean }) {
+  const { backup, isBeforeDrop } = props;
   const classes = useStyles();
   const shared = useBackupStyles();
   const tones = useToneStyles();
@@ -151,10 +165,14 @@ function Origin({ backup }: { backup: BackupView }) {
     backup.isForeign && t('backups.table.foreign'),
     backup.afterLossAt && t('backups.table.afterLoss'),
     backup.trigger === 'quorum-lost' && t('backups.table.withoutLeader'),
+    isAgeUnknown(backup) && t('backups.table.ageUnknown'),
+    isBeforeDrop && t('backups.table.beforeDrop'),
   ];
   return (
     <div className={classes.detail}>
-      {t(`backups.trigger.${backup.trigger}`)}
+      {backup.uploadedAt
+        ? t('backups.table.uploadedAt', { time: formatTime(backup.uploadedAt) })
+        : t(`backups.trigger.${backup.trigger}`)}
       {backup.createdBy && (
         <div className={shared.note}>{visibleText(backup.createdBy)}</div>
       )}

@@ -62,6 +62,27 @@ describe('the backup status', () => {
     );
   });
 
+  it('points from the status to the backup that holds missing keys', async () => {
+    const missingData = {
+      reason: 'KeysDropped',
+      since: lastAt,
+      message: 'The number of keys fell.',
+      backupId: 'old',
+    };
+    backups.view.status.missingData = missingData;
+    backups.view.items[0].beforeDrop = { id: 'old', keys: 301 };
+    show(<EntityStateful />, backups.view.status);
+    await user.click(
+      await screen.findByRole('link', { name: /keys dropped sharply/ }),
+    );
+    await screen.findByText('Down from 301');
+    expect(screen.getByText('old').closest('tr')).toHaveTextContent(
+      'Last backup before a drop',
+    );
+    await user.click(screen.getByText(/^Compare the backup of/));
+    await waitFor(() => expect(backups.requests.join()).toContain('/old/diff'));
+  });
+
   it('is on the card', async () => {
     show(<StatefulCard />, { state: 'failed', lastAt });
     expect(
@@ -105,6 +126,17 @@ describe('BackupsPanel', () => {
       screen.getByRole('table', { name: 'Recent attempts' }),
     ).toHaveTextContent('Scheduled2 KiBSucceeded');
     await expectNoViolations(panel);
+  });
+
+  it('says when the age of an upload is unknown', async () => {
+    Object.assign(backups.view.items[0], { trigger: 'upload' });
+    Object.assign(backups.view.items[1], {
+      trigger: 'upload',
+      uploadedAt: NOW,
+    });
+    show();
+    expect(await rowOf('new')).toHaveTextContent('the data can be older');
+    expect(await rowOf('old')).not.toHaveTextContent('the data can be older');
   });
 
   it('recovers from a failed load, and says that there are no backups', async () => {

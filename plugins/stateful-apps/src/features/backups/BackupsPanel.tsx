@@ -18,6 +18,7 @@ import { useOpenRepair } from '../repair/useOpenRepair';
 import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
 import { CompareDialog } from './CompareDialog';
+import { MissingData } from './MissingData';
 import { BackupActions, useBackupActions } from './useBackupActions';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
@@ -82,6 +83,7 @@ function EnabledBackups(props: {
   const [compared, setCompared] = useState<BackupView>();
   return (
     <>
+      <MissingData app={view.ref} backups={backups} onCompare={setCompared} />
       <Problems backups={backups} />
       <Facts backups={backups} />
       <Toolbar backups={backups} actions={actions} />

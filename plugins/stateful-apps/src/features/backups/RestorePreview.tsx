@@ -3,6 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
+  isAgeUnknown,
   RepairPlan,
   RestoreRequest,
   stringifyAppRef,
@@ -60,11 +61,16 @@ export function RestorePreview(props: {
       </Typography>
       {backup && (
         <p className={shared.note}>
-          {t('backups.restore.source', {
-            time: formatTime(backup.createdAt),
-            trigger: t(`backups.trigger.${backup.trigger}`),
-            app: visibleText(stringifyAppRef(backup.app)),
-          })}
+          {t(
+            isAgeUnknown(backup)
+              ? 'backups.restore.sourceUndated'
+              : 'backups.restore.source',
+            {
+              time: formatTime(backup.createdAt),
+              trigger: t(`backups.trigger.${backup.trigger}`),
+              app: visibleText(stringifyAppRef(backup.app)),
+            },
+          )}
         </p>
       )}
       <AsyncContent answer={answer} of="backups.diff">

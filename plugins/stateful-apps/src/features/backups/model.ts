@@ -16,15 +16,29 @@ const MAX_QUERY_LENGTH = 4_000;
 /** The backend's limit. */
 const MAX_KEYS = 100;
 
-export const STATUS_TONES: Record<BackupStatus['state'], Tone> = {
+const STATUS_TONES: Record<BackupStatus['state'], Tone> = {
   ok: 'quiet',
   none: 'warn',
   overdue: 'warn',
   failed: 'bad',
 };
 
+export function statusTone({ state, missingData }: BackupStatus): Tone {
+  return state === 'ok' && missingData ? 'warn' : STATUS_TONES[state];
+}
+
 /** "Last backup 4 min ago", or the problem. */
 export function statusText(
+  backup: BackupStatus,
+  now: number,
+  t: Translate,
+): string {
+  const status = stateText(backup, now, t);
+  const reason = backup.missingData?.reason;
+  return reason ? t(`backups.status.${reason}`, { status }) : status;
+}
+
+function stateText(
   { state, lastAt }: BackupStatus,
   now: number,
   t: Translate,

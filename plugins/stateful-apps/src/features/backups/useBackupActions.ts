@@ -52,7 +52,7 @@ export function useBackupActions(
       const started = await send(api);
       setAttempt({ operation, ...(started && { startedId: started.id }) });
     } catch (error) {
-      setAttempt({ operation, error: errorMessage(error as Error) });
+      setAttempt({ operation, error: explain(error as Error, t) });
     }
     onChanged();
   }
@@ -71,6 +71,14 @@ export function useBackupActions(
       ),
     rehearse: ({ id }) => run('rehearse', to => to.rehearse(app, id)),
   };
+}
+
+function explain(error: Error & { statusCode?: number }, t: Translate): string {
+  const { cause, statusCode } = error as typeof error & { cause?: Error };
+  // The backend's own 413 names its limit. A proxy answers with an HTML page.
+  return statusCode === 413 && cause?.name !== 'PayloadTooLargeError'
+    ? t('backups.error.uploadTooLarge')
+    : errorMessage(error);
 }
 
 function describeAttempt(

@@ -37,7 +37,13 @@ export function useBackups(
   // The query's own `retry` does nothing during a load, which may predate a
   // change.
   const [reloads, retry] = useReducer((count: number) => count + 1, 0);
-  const mark = [backup?.state, backup?.lastAt, verdict?.reason, reloads].join();
+  const mark = [
+    backup?.state,
+    backup?.lastAt,
+    backup?.missingData?.since,
+    verdict?.reason,
+    reloads,
+  ].join();
   const answer = useAppQuery(ref, isNeeded ? mark : '', list);
   const { value, error, isLoading } = answer;
   const isBusy =

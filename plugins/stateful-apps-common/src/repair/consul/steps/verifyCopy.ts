@@ -1,5 +1,6 @@
 import { execCommand, quote, shellCommand } from '../../../lib/shell';
 import { RepairStep } from '../../../model';
+import { NO_SIDECARS } from '../../noSidecars';
 import { usesAcls } from '../aclPermissions';
 import { RepairFacts } from '../facts/RepairFacts';
 import { consulCli, dataFile, execWithToken, snapshotFile } from './commands';
@@ -51,6 +52,7 @@ export function verifyCopyStep(facts: RepairFacts): RepairStep {
     probe?.kind === 'consul' ? probe : {};
   const isEnterprise = /enterprise|[-+]ent\b/.test(`${best.image} ${build}`);
   const overrides = JSON.stringify({
+    metadata: { annotations: NO_SIDECARS },
     spec: { containers: [{ name: rescuePod, securityContext: RESTRICTED }] },
   });
   const agent = [

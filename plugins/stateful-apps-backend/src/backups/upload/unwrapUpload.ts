@@ -1,0 +1,100 @@
+import { InputError } from '@backstage/errors';
+import { pipeline, Transform } from 'node:stream';
+import { constants, createGunzip, createGzip, gunzipSync } from 'node:zlib';
+import { explain, InvalidSnapshotError } from '../snapshot/archive';
+import { identifyFile, textOf } from './identifyFile';
+
+/** Enough to identify a file, and little enough to unpack in one call. */
+const HEAD_BYTES = 4096;
+
+type Bytes = AsyncIterable<Uint8Array>;
+
+/**
+ * The snapshot in an uploaded file. It undoes one layer that tools add or
+ * remove without loss: a browser's gunzip, a script's second gzip, or Base64.
+ *
+ * @param length - Of the file, if known.
+ * @throws InvalidSnapshotError that says what any other file is, after its first bytes.
+ */
+export async function* unwrapUpload(
+  file: Bytes,
+  length?: number,
+): AsyncGenerator<Uint8Array> {
+  const iterator = file[Symbol.asyncIterator]();
+  try {
+    let start = Buffer.alloc(0);
+    while (start.length < HEAD_BYTES) {
+      const next = await iterator.next();
+      if (next.done) break;
+      start = Buffer.concat([start, next.value]);
+    }
+    const whole = (async function* rejoin() {
+      yield start;
+      yield* { [Symbol.asyncIterator]: () => iterator };
+    })();
+    yield* unwrap(whole, start.subarray(0, HEAD_BYTES), length);
+  } finally {
+    iterator.return?.().catch(() => {});
+  }
+}
+
+/** Adds what to do to the reason why an upload is no snapshot. */
+export function explainRefusal(error: InvalidSnapshotError): InputError {
+  const { message, fix = 'Upload a file from `consul snapshot save`.' } = error;
+  return new InputError(`${message} ${fix}`);
+}
+
+function unwrap(file: Bytes, head: Buffer, length?: number): Bytes {
+  if (isTar(head)) return through(file, createGzip({ level: 1 }));
+  if (textOf(head)?.startsWith('H4sI')) return decodeBase64(file);
+  if (!isGzip(head)) throw identifyFile(head, length);
+
+  const inner = unpackStart(head);
+  if (isGzip(inner)) return through(file, createGunzip());
+  // Too little to judge means a damaged snapshot, which the verification explains.
+  const isCut = inner.length < 512 && textOf(inner) === undefined;
+  if (inner.length === 0 || isCut || isTar(inner)) return file;
+  throw identifyFile(inner);
+}
+
+function isGzip(head: Buffer): boolean {
+  return head[0] === 0x1f && head[1] === 0x8b;
+}
+
+function isTar(head: Buffer): boolean {
+  return head.toString('latin1', 257, 262) === 'ustar';
+}
+
+function unpackStart(head: Buffer): Buffer {
+  try {
+    const finishFlush = constants.Z_SYNC_FLUSH;
+    return gunzipSync(head, { finishFlush }).subarray(0, HEAD_BYTES);
+  } catch {
+    return Buffer.alloc(0);
+  }
+}
+
+async function* through(file: Bytes, zlib: Transform): Bytes {
+  try {
+    yield* pipeline(file, zlib, () => {});
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const { bytesWritten } = zlib as Transform & { bytesWritten: number };
+    throw code?.startsWith('Z_')
+      ? explain(error, { size: bytesWritten, isGzip: true })
+      : error;
+  }
+}
+
+/** Skips line breaks, a byte order mark and the zeros of UTF-16. The gzip checksum detects any other damage. */
+async function* decodeBase64(file: Bytes): Bytes {
+  let rest = '';
+  for await (const chunk of file) {
+    const text = Buffer.from(chunk).toString('latin1');
+    const digits = rest + text.replace(/[^\w+/-]/g, '');
+    const end = digits.length - (digits.length % 4);
+    yield Buffer.from(digits.slice(0, end), 'base64');
+    rest = digits.slice(end);
+  }
+  yield Buffer.from(rest, 'base64');
+}
