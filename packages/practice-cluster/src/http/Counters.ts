@@ -25,10 +25,6 @@ export class Counters {
     return this.requests;
   }
 
-  get totalRequests(): number {
-    return [...this.requests.values()].reduce((sum, count) => sum + count, 0);
-  }
-
   /** Watches and followed logs whose connection is open. */
   get openStreams(): number {
     return this.streams;
@@ -37,10 +33,6 @@ export class Counters {
   /** Followed logs whose connection is open. */
   get openLogs(): number {
     return this.logs;
-  }
-
-  get openConnections(): number {
-    return this.sockets.size;
   }
 
   /** Bytes written to all connections, headers included. */

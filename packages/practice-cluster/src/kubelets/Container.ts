@@ -1,30 +1,11 @@
-import { ScopedClock } from '../clock/ScopedClock';
-import { ProcessContext, Signal } from '../programs/Command';
-import { ContainerFiles } from '../programs/ContainerFiles';
-import { Image } from '../programs/Image';
+import { Signal } from '../programs/Command';
 import { Output } from '../programs/Output';
 import { OutputBuffer } from '../programs/OutputBuffer';
 import { resolvePath } from '../programs/resolvePath';
 import { ExecResult } from '../types';
+import { Surroundings, ContainerSpec } from './ContainerSpec';
 import { LogBuffer } from './LogBuffer';
 import { Processes } from './Processes';
-
-/** What a container shares with its pod. @public */
-export type Surroundings = Pick<
-  ProcessContext,
-  'pod' | 'network' | 'api' | 'random'
-> & { clock: ScopedClock };
-
-/** @public */
-export interface ContainerSpec {
-  id: string;
-  name: string;
-  image: Image;
-  argv: readonly string[];
-  env: ReadonlyMap<string, string>;
-  workingDirectory: string;
-  files: ContainerFiles;
-}
 
 const KILLED = 137;
 

@@ -1,7 +1,7 @@
 import { PodIdentity } from '../programs/Command';
 import { Volume } from '../programs/Volume';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
-import { Surroundings } from './Container';
+import { Surroundings } from './ContainerSpec';
 import { Machine } from './Machine';
 
 /** What a container needs of the pod around it. @public */

@@ -1,6 +1,6 @@
 import { ScopedClock } from '../clock/ScopedClock';
 import { AnySignal, Process, Signal, SpawnOptions } from '../programs/Command';
-import type { ContainerSpec, Surroundings } from './Container';
+import { ContainerSpec, Surroundings } from './ContainerSpec';
 
 const COMMAND_NOT_FOUND = 127;
 const KILLED = 137;

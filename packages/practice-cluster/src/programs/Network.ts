@@ -46,10 +46,6 @@ export class Network {
     }
   }
 
-  isAttached(ip: string): boolean {
-    return this.nodeOf.has(ip);
-  }
-
   /** Pulls a node's cable, or puts it back; on the node itself all is as it was. */
   setCutOff(nodeName: string, isCutOff: boolean): void {
     if (isCutOff) this.cutOff.add(nodeName);

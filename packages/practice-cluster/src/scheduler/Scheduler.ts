@@ -8,7 +8,8 @@ import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { chooseNode } from './chooseNode';
 import { explainPodRefusal } from './explainPodRefusal';
 import { explainRefusals } from './explainRefusals';
-import { filterNode, NodeRefusal, SchedulingFacts } from './filterNode';
+import { filterNode } from './filterNode';
+import { NodeRefusal, SchedulingFacts } from './SchedulingFacts';
 
 const SOURCE = { component: 'default-scheduler' };
 const CYCLE_MS = [8, 25] as const;

@@ -1,6 +1,6 @@
 import { KubeObject } from '../types';
-import type { SchedulingFacts } from './filterNode';
 import { meets } from './meets';
+import { SchedulingFacts } from './SchedulingFacts';
 
 /** What a term of preferred anti-affinity weighs against any number of pods. */
 const PREFERENCE = 1_000_000;

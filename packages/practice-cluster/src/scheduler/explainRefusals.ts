@@ -1,4 +1,4 @@
-import { NodeRefusal } from './filterNode';
+import { NodeRefusal } from './SchedulingFacts';
 
 /** The scheduler's sentence on a pod that fits nowhere. @public */
 export function explainRefusals(refusals: readonly NodeRefusal[]): string {

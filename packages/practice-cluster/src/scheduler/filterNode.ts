@@ -2,27 +2,9 @@ import { matchesSelector } from '../controllers/matchesSelector';
 import { KubeObject } from '../types';
 import { insufficientResources } from './insufficientResources';
 import { meets } from './meets';
+import { SchedulingFacts, NodeRefusal } from './SchedulingFacts';
 import { selects } from './selects';
 import { unevenSpread } from './unevenSpread';
-
-/** What the scheduler knows when it looks at a node. @public */
-export interface SchedulingFacts {
-  pod: KubeObject;
-  /** Pods that have a node and have not ended. */
-  placed: readonly KubeObject[];
-  nodes: readonly KubeObject[];
-  /** Volumes that the pod's claims are bound to. */
-  volumes: readonly KubeObject[];
-  /** Node that one of the pod's claims was promised to. */
-  selectedNode?: string;
-}
-
-/** Why a pod cannot run on a node, in the scheduler's words; undefined when it can. @public */
-export interface NodeRefusal {
-  reasons: readonly string[];
-  /** Whether evicting others could help. */
-  resolvable: boolean;
-}
 
 const UNSCHEDULABLE = {
   key: 'node.kubernetes.io/unschedulable',

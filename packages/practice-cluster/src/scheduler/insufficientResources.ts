@@ -1,6 +1,6 @@
 import { KubeObject } from '../types';
-import type { NodeRefusal } from './filterNode';
 import { amount, podRequests } from './podRequests';
+import { NodeRefusal } from './SchedulingFacts';
 
 /** Whether a node has room for a pod beside those that are on it. @public */
 export function insufficientResources(

@@ -1,6 +1,6 @@
 import { matchesSelector } from '../controllers/matchesSelector';
 import { KubeObject } from '../types';
-import type { NodeRefusal, SchedulingFacts } from './filterNode';
+import { NodeRefusal, SchedulingFacts } from './SchedulingFacts';
 
 const REASON = "node(s) didn't match pod topology spread constraints";
 

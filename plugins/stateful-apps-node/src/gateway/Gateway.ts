@@ -1,4 +1,8 @@
-import { AppRef, ResourceName } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  ConsulOperation,
+  ResourceName,
+} from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from './GatewayError';
 
 /** A cluster as the gateway lists it. @public */
@@ -67,16 +71,7 @@ export interface GatewayWatchOptions extends GatewaySelectors {
  *
  * @public
  */
-export type MemberOperation =
-  | 'consul-status-leader'
-  | 'consul-status-peers'
-  | 'consul-agent-members'
-  | 'consul-agent-self'
-  | 'consul-raft-configuration'
-  | 'consul-autopilot-health'
-  | 'consul-autopilot-configuration'
-  | 'tls-certificate'
-  | 'web-page';
+export type MemberOperation = ConsulOperation | 'tls-certificate' | 'web-page';
 
 /** @public */
 export interface MemberRequest {

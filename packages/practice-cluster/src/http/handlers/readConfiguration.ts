@@ -7,9 +7,6 @@ import { ResourceContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 import { reportFieldProblems } from './reportFieldProblems';
 
-/** The media type of server-side apply. Its JSON is YAML, too. @public */
-export const APPLY_PATCH = 'application/apply-patch+yaml';
-
 /** The configuration that a request applies. Throws 400 and 500 in the API's words. @public */
 export async function readConfiguration(
   context: ResourceContext,

@@ -11,7 +11,7 @@ import { ApiError } from '../../types';
 import { mediaTypeOf } from '../mediaTypeOf';
 import { readBody } from '../readBody';
 import { ResourceContext } from '../RequestContext';
-import { APPLY_PATCH } from './readConfiguration';
+import { APPLY_PATCH } from './readWriteOptions';
 
 const PATCHES = new Map<string, (target: unknown, patch: unknown) => unknown>([
   ['application/json-patch+json', jsonPatch],

@@ -1,7 +1,6 @@
 import { FieldError } from '../../machinery/validation/FieldError';
 import { mediaTypeOf } from '../mediaTypeOf';
 import { RequestContext } from '../RequestContext';
-import { APPLY_PATCH } from './readConfiguration';
 import { invalidOptions } from './invalidOptions';
 import { queryParameters } from './queryParameters';
 
@@ -73,3 +72,6 @@ function clientName(headers: { 'user-agent'?: string }): string {
   const [name] = (headers['user-agent'] ?? '').split('/');
   return name.replace(/[^\x20-\x7e]/g, '').slice(0, MAX_MANAGER_BYTES);
 }
+
+/** The media type of server-side apply. Its JSON is YAML, too. @public */
+export const APPLY_PATCH = 'application/apply-patch+yaml';

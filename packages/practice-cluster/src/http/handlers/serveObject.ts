@@ -5,9 +5,8 @@ import { ResourceContext } from '../RequestContext';
 import { routeErrors } from '../routeErrors';
 import { applyObject } from './applyObject';
 import { changeObject } from './changeObject';
-import { APPLY_PATCH } from './readConfiguration';
 import { readPatch } from './readPatch';
-import { readWriteOptions } from './readWriteOptions';
+import { APPLY_PATCH, readWriteOptions } from './readWriteOptions';
 import { sendObject } from './sendObject';
 
 /** `GET`, `PUT` and `PATCH` of one object or of its `status`. @public */

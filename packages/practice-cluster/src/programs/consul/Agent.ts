@@ -12,11 +12,13 @@ import { Gossip, MemberEvent } from './Gossip';
 import { handleHttp } from './http/handleHttp';
 import { LeaderDuties } from './LeaderDuties';
 import { leaderErrors } from './leaderErrors';
+import { LocalAgent } from './LocalAgent';
 import { Member } from './Member';
 import { memberTags } from './memberTags';
 import { NodeSync } from './NodeSync';
+import { RaftServer } from './raft/LogEntry';
 import { openRaft } from './raft/openRaft';
-import { Raft, RaftServer } from './raft/Raft';
+import { Raft } from './raft/Raft';
 import { Reached } from './raft/RaftDependencies';
 import { RaftNode } from './raft/RaftNode';
 import { RaftPeer } from './raft/RaftPeer';
@@ -41,10 +43,9 @@ const SHUTDOWN_MS = [150, 500] as const;
  *
  * @public
  */
-export class Agent implements ServerPeer {
+export class Agent implements LocalAgent {
   readonly log: AgentLog;
   readonly nodeId: string;
-  /** Base64; that of the data directory, where it has one. */
   readonly gossipKey: string | undefined;
   readonly gossip: Gossip;
   /** Undefined on a client. */
@@ -114,7 +115,6 @@ export class Agent implements ServerPeer {
     clock.after(between(random, ...START_MS), () => this.run());
   }
 
-  /** Who answers for this agent's cluster: itself, or a server that it knows. */
   server(): ServerPeer | undefined {
     if (this.raft) return this;
     for (const { address, tags, status } of this.gossip.members()) {
@@ -125,7 +125,6 @@ export class Agent implements ServerPeer {
     return undefined;
   }
 
-  /** The leader's own server, or why it cannot be asked. */
   leaderServer(): ServerPeer | string {
     const asked = this.server();
     if (!asked) return leaderErrors.noServers;
@@ -153,7 +152,6 @@ export class Agent implements ServerPeer {
     return this.rpc.accept(client, from);
   }
 
-  /** Leaves and ends; `done` when all but the end is over. */
   leave(done: () => void): void {
     if (this.leaving) return;
     this.leaving = true;

@@ -4,7 +4,8 @@ import { AgentLog } from './AgentLog';
 import { CONSUL_VERSION } from './consulVersion';
 import { Gossip } from './Gossip';
 import { Member } from './Member';
-import { Raft, RaftServer } from './raft/Raft';
+import { RaftServer } from './raft/LogEntry';
+import { Raft } from './raft/Raft';
 
 const HEALTH_MS = 2_000;
 const RECONCILE_MS = 10_000;

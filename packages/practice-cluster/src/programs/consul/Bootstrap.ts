@@ -2,7 +2,8 @@ import { ScopedClock } from '../../clock/ScopedClock';
 import { AgentLog } from './AgentLog';
 import { consulPorts } from './consulPorts';
 import { Member } from './Member';
-import { Raft, RaftServer } from './raft/Raft';
+import { RaftServer } from './raft/LogEntry';
+import { Raft } from './raft/Raft';
 
 const LOGGER = 'agent.server';
 const MAX_TRIES = 6;

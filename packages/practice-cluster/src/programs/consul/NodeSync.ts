@@ -1,5 +1,5 @@
 import { ScopedClock } from '../../clock/ScopedClock';
-import type { Agent } from './Agent';
+import { LocalAgent } from './LocalAgent';
 import { leaderErrors } from './leaderErrors';
 import { nameHolder } from './raft/nameHolder';
 import { StateData } from './raft/StateData';
@@ -18,7 +18,7 @@ export class NodeSync {
   private clock: ScopedClock | undefined;
   private wasSynced = false;
 
-  constructor(private readonly agent: Agent) {}
+  constructor(private readonly agent: LocalAgent) {}
 
   /** Begins, or begins anew, in so many milliseconds. */
   start(delayMs: number): void {

@@ -1,11 +1,11 @@
-import type { Agent } from './Agent';
+import { LocalAgent } from './LocalAgent';
 import { AgentConfig } from './AgentConfig';
 import { consulPorts } from './consulPorts';
 import { CONSUL_VERSION } from './consulVersion';
 import { TlsSettings } from './tls/TlsSettings';
 
 /** What an agent prints before its log begins. @public */
-export function startBanner(agent: Agent): void {
+export function startBanner(agent: LocalAgent): void {
   const { config, context, log, nodeId, gossipKey } = agent;
   const segment = config.server ? '<all>' : '';
   const { httpPort, httpsPort, rpcTls, httpsTls, acl } = config;

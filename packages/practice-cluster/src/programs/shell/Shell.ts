@@ -7,6 +7,7 @@ import { parseScript } from './parseScript';
 import { redirectStreams } from './redirectStreams';
 import { runBuiltin } from './runBuiltin';
 import { Pipeline, ScriptCommand, Word } from './ScriptNode';
+import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 import { ShellSyntaxError } from './ShellSyntaxError';
 
@@ -18,17 +19,13 @@ type Done = (code: number) => void;
  *
  * @public
  */
-export class Shell {
+export class Shell implements ShellState {
   readonly variables: Map<string, string>;
   workingDirectory: string;
-  /** Set by `exit`, ends the script. */
   exitCode: number | undefined;
-  /** Set by `set -e`: the first failure ends the script. */
   stopAtFailure = false;
-  /** Set by `set -u`: a variable without a value ends the script. */
   refuseUnset = false;
 
-  /** Set by `set -o pipefail`: a pipe fails with any of its commands. */
   pipesFail = false;
 
   /** Exit code of the last `$(...)`, which is that of an assignment from it. */

@@ -1,14 +1,14 @@
 import { Output } from '../Output';
 import { resolvePath } from '../resolvePath';
 import { Redirect } from './ScriptNode';
-import type { Shell } from './Shell';
+import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 
 const NOWHERE = '/dev/null';
 
 /** A command's streams after its redirections, one after the other. Throws `FileError`. @public */
 export function redirectStreams(
-  shell: Shell,
+  shell: ShellState,
   redirects: readonly Redirect[],
   targets: readonly string[],
   streams: ShellStreams,

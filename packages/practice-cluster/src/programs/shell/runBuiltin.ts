@@ -1,6 +1,6 @@
 import { resolvePath } from '../resolvePath';
 import { evaluateTest } from './evaluateTest';
-import type { Shell } from './Shell';
+import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 
 /**
@@ -9,7 +9,7 @@ import { ShellStreams } from './ShellStreams';
  * @public
  */
 export function runBuiltin(
-  shell: Shell,
+  shell: ShellState,
   [name, ...operands]: string[],
   streams: ShellStreams,
 ): number | undefined {
@@ -52,7 +52,7 @@ export function runBuiltin(
   }
 }
 
-function changeDirectory(shell: Shell, to: string, streams: ShellStreams) {
+function changeDirectory(shell: ShellState, to: string, streams: ShellStreams) {
   const path = resolvePath(shell.workingDirectory, to);
   if (shell.context.files.kind(path) !== 'directory') {
     streams.stderr(`sh: cd: can't cd to ${to}: No such file or directory\n`);

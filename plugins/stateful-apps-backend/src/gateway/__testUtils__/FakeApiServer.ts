@@ -93,10 +93,6 @@ export class FakeApiServer {
     return String(this.#version);
   }
 
-  get openSockets(): number {
-    return this.#sockets.size;
-  }
-
   openWatches(resource?: ResourceName): number {
     return [...this.#watches].filter(
       watch => !resource || watch.resource === resource,

@@ -1,5 +1,5 @@
 import { ProxyRequest, ProxyResponse } from '../../../types';
-import type { Agent } from '../Agent';
+import { LocalAgent } from '../LocalAgent';
 import { leaderErrors } from '../leaderErrors';
 import { ServerPeer } from '../ServerPeer';
 import { Access } from './Access';
@@ -32,7 +32,7 @@ export class Exchange {
   private answered = false;
 
   constructor(
-    readonly agent: Agent,
+    readonly agent: LocalAgent,
     readonly request: ProxyRequest,
     private readonly send: (response: ProxyResponse) => void,
   ) {

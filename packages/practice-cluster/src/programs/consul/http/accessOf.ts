@@ -1,8 +1,8 @@
-import type { Agent } from '../Agent';
+import { LocalAgent } from '../LocalAgent';
 import { Access } from './Access';
 
 /** What a token allows. Where nothing is refused by default there are no limits here. @public */
-export function accessOf(agent: Agent, token: string): Access {
+export function accessOf(agent: LocalAgent, token: string): Access {
   const { enabled, deny } = agent.config.acl;
   if (!enabled) return { kind: 'all' };
   const tokens = agent.server()?.raft?.data.managementTokens;

@@ -1,11 +1,11 @@
-import type { Agent } from '../Agent';
+import { LocalAgent } from '../LocalAgent';
 import { CONSUL_VERSION } from '../consulVersion';
 import { describeServers } from '../raft/describeServers';
 
 type Section = Record<string, string>;
 
 /** The numbers that `consul info` and `agent/self` show. @public */
-export function agentStats(agent: Agent): Record<string, Section> {
+export function agentStats(agent: LocalAgent): Record<string, Section> {
   const members = agent.gossip.members();
   const count = (status: string) =>
     String(members.filter(member => member.status === status).length);
@@ -46,7 +46,7 @@ export function agentStats(agent: Agent): Record<string, Section> {
   };
 }
 
-function raftStats({ raft, nodeId }: Agent): Section {
+function raftStats({ raft, nodeId }: LocalAgent): Section {
   if (!raft) return {};
   const isMember = raft.configuration.some(({ id }) => id === nodeId);
   const others = raft.configuration.filter(

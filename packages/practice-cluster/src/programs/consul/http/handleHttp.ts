@@ -1,5 +1,5 @@
 import { ProxyRequest, ProxyResponse } from '../../../types';
-import type { Agent } from '../Agent';
+import { LocalAgent } from '../LocalAgent';
 import { aclAuthorize } from './aclAuthorize';
 import { aclList, aclTokenSelf } from './aclList';
 import { agentForceLeave } from './agentForceLeave';
@@ -94,7 +94,7 @@ const ROUTES: readonly Route[] = [
 
 /** Answers one request as a real agent would. @public */
 export function handleHttp(
-  agent: Agent,
+  agent: LocalAgent,
   request: ProxyRequest,
   respond: (response: ProxyResponse) => void,
 ): void {

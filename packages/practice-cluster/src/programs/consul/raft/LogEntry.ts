@@ -1,4 +1,3 @@
-import { RaftServer } from './Raft';
 import { StateCommand, StateData } from './StateData';
 
 /** One entry of the log: a change of the state, or who takes part from here on. @public */
@@ -15,4 +14,12 @@ export interface RaftSnapshot {
   configurationIndex: number;
   configuration: readonly RaftServer[];
   data: StateData;
+}
+
+/** @public */
+export interface RaftServer {
+  id: string;
+  /** `ip:8300`. */
+  address: string;
+  voter: boolean;
 }

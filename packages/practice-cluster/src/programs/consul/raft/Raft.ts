@@ -1,13 +1,5 @@
-import { RaftSnapshot } from './LogEntry';
+import { RaftServer, RaftSnapshot } from './LogEntry';
 import { StateCommand, StateData } from './StateData';
-
-/** @public */
-export interface RaftServer {
-  id: string;
-  /** `ip:8300`. */
-  address: string;
-  voter: boolean;
-}
 
 /** @public */
 export type RaftState = 'Follower' | 'Candidate' | 'Leader' | 'Shutdown';

@@ -1,7 +1,7 @@
 import { ScopedClock } from '../../../clock/ScopedClock';
 import { Random } from '../../../types';
 import { AgentLog } from '../AgentLog';
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 import { RaftFiles } from './RaftFiles';
 import { RaftPeer } from './RaftPeer';
 

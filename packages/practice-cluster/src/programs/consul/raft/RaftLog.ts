@@ -1,5 +1,4 @@
-import { LogEntry, RaftSnapshot } from './LogEntry';
-import { RaftServer } from './Raft';
+import { LogEntry, RaftServer, RaftSnapshot } from './LogEntry';
 
 /** What of the log lies on the disk. @public */
 export interface LogStorage {

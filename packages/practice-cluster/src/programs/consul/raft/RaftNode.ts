@@ -4,16 +4,10 @@ import { changeConfiguration } from './changeConfiguration';
 import { contactAge } from './contactAge';
 import { describeServers } from './describeServers';
 import { judgeVote } from './judgeVote';
-import { RaftSnapshot } from './LogEntry';
+import { RaftServer, RaftSnapshot } from './LogEntry';
 import { Poll, pollVoters } from './pollVoters';
 import { quorumOf } from './quorumOf';
-import {
-  ApplyOutcome,
-  ConfigurationChange,
-  Raft,
-  RaftServer,
-  RaftState,
-} from './Raft';
+import { ApplyOutcome, ConfigurationChange, Raft, RaftState } from './Raft';
 import { RaftDependencies } from './RaftDependencies';
 import {
   AppendAnswer,

@@ -1,5 +1,4 @@
-import { LogEntry, RaftSnapshot } from './LogEntry';
-import { RaftServer } from './Raft';
+import { LogEntry, RaftServer, RaftSnapshot } from './LogEntry';
 import { RaftFiles } from './RaftFiles';
 import { RaftLog } from './RaftLog';
 import { AppendRequest } from './RaftPeer';

@@ -1,7 +1,8 @@
 import { AgentLog } from '../AgentLog';
 import { describeServers } from './describeServers';
+import { RaftServer } from './LogEntry';
 import { Poll } from './pollVoters';
-import { ConfigurationChange, RaftServer } from './Raft';
+import { ConfigurationChange } from './Raft';
 import { VoteRequest } from './RaftPeer';
 
 type Fields = Readonly<Record<string, string | number>>;

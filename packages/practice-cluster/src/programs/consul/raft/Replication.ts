@@ -1,7 +1,7 @@
 import { contactAge } from './contactAge';
+import { RaftServer } from './LogEntry';
 import { quorumIndex } from './quorumIndex';
 import { quorumOf } from './quorumOf';
-import { RaftServer } from './Raft';
 import { RaftDependencies } from './RaftDependencies';
 import { RaftLog } from './RaftLog';
 import { AppendAnswer, LeaderClaim } from './RaftPeer';

@@ -1,4 +1,5 @@
-import { ConfigurationChange, RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
+import { ConfigurationChange } from './Raft';
 
 /** A configuration with one change. @public */
 export function changeConfiguration(

@@ -1,4 +1,4 @@
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 
 /** A configuration as raft prints it in its log and statistics. @public */
 export function describeServers(servers: readonly RaftServer[]): string {

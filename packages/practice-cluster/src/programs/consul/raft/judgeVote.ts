@@ -1,4 +1,4 @@
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 import { VoteRequest } from './RaftPeer';
 import { RaftTerm } from './StoredRaft';
 

@@ -1,4 +1,4 @@
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 import { RaftStartError } from './RaftStartError';
 
 /**

@@ -1,4 +1,4 @@
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 import { Reached } from './RaftDependencies';
 import { VoteRequest } from './RaftPeer';
 

@@ -1,5 +1,5 @@
+import { RaftServer } from './LogEntry';
 import { quorumOf } from './quorumOf';
-import { RaftServer } from './Raft';
 
 /** The last index that a quorum of the voters has. @public */
 export function quorumIndex(

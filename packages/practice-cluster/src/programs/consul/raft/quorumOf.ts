@@ -1,4 +1,4 @@
-import { RaftServer } from './Raft';
+import { RaftServer } from './LogEntry';
 
 /** How many voters a configuration needs to decide. @public */
 export function quorumOf(configuration: readonly RaftServer[]): number {

@@ -1,5 +1,4 @@
-import { RaftSnapshot } from './LogEntry';
-import { RaftServer } from './Raft';
+import { RaftServer, RaftSnapshot } from './LogEntry';
 import { RaftLog } from './RaftLog';
 import { StateMachine } from './StateMachine';
 import { StoredRaft } from './StoredRaft';
