@@ -8,7 +8,7 @@ import {
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { ConfigReader } from '@backstage/config';
-import { freePort } from '../../e2e-tests/real-cluster/backend/freePort';
+import { freePort } from '../../scripts/lib/ports.mjs';
 import { handleCalls } from '../processes/handleCalls';
 import { BackendSettings, configFor } from './config';
 

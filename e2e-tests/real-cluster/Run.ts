@@ -3,7 +3,7 @@ import { AppUnderTest } from './AppUnderTest';
 import { Api } from './backend/Api';
 import { Backend, BackendOptions } from './backend/startBackend';
 import { ClusterTool } from './cluster/ClusterTool';
-import { Kubectl } from './cluster/Kubectl';
+import { OpenCluster } from './cluster/openCluster';
 import { Creations } from './create/creations';
 import { Scaffolder } from './create/Scaffolder';
 import { Report, Skip } from './Report';
@@ -23,13 +23,8 @@ export interface BackupStore {
 }
 
 /** What every stage works with. */
-export interface Run {
+export interface Run extends Omit<OpenCluster, 'close'> {
   report: Report;
-  kubectl: Kubectl;
-  /** Only where nodes and storage may be made to fail. */
-  tool?: ClusterTool;
-  /** Why they may not. */
-  noFailures?: string;
   api: Api;
   scaffolder: Scaffolder;
   /** All that is created, by templates that the backend's catalog has. */

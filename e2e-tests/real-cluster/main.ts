@@ -22,9 +22,7 @@ async function main(): Promise<number> {
   // The run itself may change files: its recordings are kept in the checkout.
   const commit =
     options.extent === 'full' ? await readCommit(checkout) : undefined;
-  const cluster = await openCluster(options, checkout, line =>
-    report.say(line),
-  );
+  const cluster = await openCluster(options, line => report.say(line));
   const prefix = `stateful-apps-test-${started.getTime().toString(36)}`;
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {

@@ -5,13 +5,13 @@ import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { testKey } from '../../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
+import { freePort } from '../../../scripts/lib/ports.mjs';
 import { Accounts } from '../cluster/accounts';
 import { Connection } from '../cluster/connection';
 import { Creations } from '../create/creations';
 import { BackupStore, CLUSTER, ConsulAccessFiles } from '../Run';
 import { eventually, Final } from '../settle';
 import { Api } from './Api';
-import { freePort } from './freePort';
 import { writeConfig } from './writeConfig';
 
 /** A running backend. */

@@ -1,25 +1,18 @@
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { resolve } from 'node:path';
 import { shell } from '../shell';
 
-/** The tool that brings up a real cluster on this machine and makes it fail on demand. */
+/** The variable that names the driver program. CONTRIBUTING.md lists its commands. */
+export const DRIVER_VARIABLE = 'CLUSTER_DRIVER';
+
+/** Runs the driver program, which makes a test cluster's nodes and storage fail. */
 export class ClusterTool {
   private constructor(private readonly program: string) {}
 
-  /** The tool beside the checkout, if it is there. */
-  static find(checkout: string): ClusterTool | undefined {
-    const program = join(dirname(checkout), 'shared', 'cluster', 'cluster');
-    return existsSync(program) ? new ClusterTool(program) : undefined;
-  }
-
-  /** The kubectl that the tool builds. */
-  get kubectl(): string {
-    return join(this.home, 'bin', 'kubectl');
-  }
-
-  get isBuilt(): boolean {
-    return existsSync(this.kubectl);
+  /** The driver that the environment names, if any. */
+  static find(env: NodeJS.ProcessEnv): ClusterTool | undefined {
+    const program = env[DRIVER_VARIABLE]?.trim();
+    if (!program) return undefined;
+    return new ClusterTool(program.includes('/') ? resolve(program) : program);
   }
 
   async isUp(): Promise<boolean> {
@@ -27,16 +20,13 @@ export class ClusterTool {
     return status.code === 0;
   }
 
-  /** Whether this kubeconfig is of the tool's own cluster, so that its nodes and storage may be made to fail. */
-  owns(kubeconfig: string): boolean {
-    return kubeconfig === join(this.home, 'run', 'kubeconfig');
+  /** Whether this is the kubeconfig of the driver's cluster. No other cluster is made to fail. */
+  async owns(kubeconfig: string): Promise<boolean> {
+    const { code, stdout } = await shell(this.program, ['kubeconfig']);
+    return code === 0 && resolve(stdout.trim()) === kubeconfig;
   }
 
-  async build(): Promise<void> {
-    await this.run(['build'], 90 * 60_000);
-  }
-
-  /** Starts the cluster unless it is up; answers the path of its kubeconfig. */
+  /** Starts the cluster unless it is up. Returns the path of its kubeconfig. */
   async up(): Promise<string> {
     return (await this.run(['up'], 5 * 60_000)).trim();
   }
@@ -53,23 +43,16 @@ export class ClusterTool {
     await this.run(['storage', state], 60_000);
   }
 
-  /** Runs a command on one of the cluster's machines. */
-  on(machine: string, command: string[]): Promise<string> {
-    return this.run(['sh', machine, ...command], 30_000);
-  }
-
-  private get home(): string {
-    return (
-      process.env.STATEFUL_CLUSTER_HOME ??
-      join(homedir(), '.cache', 'stateful-cluster')
-    );
+  /** Runs a command on one of the cluster's hosts. */
+  on(host: string, command: string[]): Promise<string> {
+    return this.run(['sh', host, ...command], 30_000);
   }
 
   private async run(args: string[], timeoutMs: number): Promise<string> {
     const result = await shell(this.program, args, { timeoutMs, echo: true });
     if (result.code !== 0) {
       throw new Error(
-        `cluster ${args.join(' ')} ended with code ${result.code}.`,
+        `${this.program} ${args.join(' ')} exited with code ${result.code}.`,
       );
     }
     return result.stdout;

@@ -1,66 +1,67 @@
 import { Options } from '../options';
 import { shell } from '../shell';
-import { ClusterTool } from './ClusterTool';
+import { ClusterTool, DRIVER_VARIABLE } from './ClusterTool';
 import { Kubectl } from './Kubectl';
+
+const CONTROL_PLANE_LABEL = 'node-role.kubernetes.io/control-plane';
 
 /** A cluster to test on. */
 export interface OpenCluster {
   kubectl: Kubectl;
-  /** Only where nodes and storage may be made to fail. */
+  /** Set if the tests may make nodes and storage fail. */
   tool?: ClusterTool;
   /** Why they may not. */
   noFailures?: string;
-  /** Leaves it as it was found. */
+  /** The names of the worker nodes, sorted. */
+  workers: string[];
+  /** The host of the API server: its node, or `control` if it is not a node. */
+  controlPlane: string;
+  /** Stops the cluster if this run started it. */
   close(): Promise<void>;
 }
 
-/** The cluster that the options name, else one started here. */
+/** Opens the cluster that the options name, or else the driver's. */
 export async function openCluster(
   options: Options,
-  checkout: string,
   say: (line: string) => void,
 ): Promise<OpenCluster> {
-  const tool = ClusterTool.find(checkout);
-  if (options.kubeconfig) {
-    const owned = tool?.owns(options.kubeconfig) ? tool : undefined;
-    say(`cluster of ${options.kubeconfig}`);
-    return {
-      kubectl: new Kubectl(await findKubectl(tool), options.kubeconfig),
-      tool: owned,
-      noFailures: owned
-        ? undefined
-        : 'the kubeconfig is of a cluster whose nodes and storage are not ours to stop',
-      close: async () => {},
-    };
-  }
-  if (!tool) {
+  const tool = ClusterTool.find(process.env);
+  const program = await findKubectl();
+  const mustStart = !options.kubeconfig && tool && !(await tool.isUp());
+  const kubeconfig = options.kubeconfig ?? (await tool?.up());
+  if (!kubeconfig) {
     throw new Error(
-      'No cluster to test on: set KUBECONFIG to the kubeconfig of one whose administrator you are.',
+      `No cluster to test on. Set KUBECONFIG to an administrator's kubeconfig, or ${DRIVER_VARIABLE} to a driver.`,
     );
   }
-  if (!tool.isBuilt) {
-    say('building the cluster once; this takes 20 to 25 minutes on two cores');
-    await tool.build();
-  }
-  const wasUp = await tool.isUp();
-  say(wasUp ? 'the cluster is up' : 'starting the cluster');
-  const kubeconfig = await tool.up();
+  say(`cluster of ${kubeconfig}`);
+  const kubectl = new Kubectl(program, kubeconfig);
+  const nodes = (await kubectl.get(['nodes'])).map(({ metadata }) => metadata);
+  const control = nodes.filter(it => CONTROL_PLANE_LABEL in (it.labels ?? {}));
+  const isOwned = await tool?.owns(kubeconfig);
   return {
-    kubectl: new Kubectl(tool.kubectl, kubeconfig),
-    tool,
+    kubectl,
+    tool: isOwned ? tool : undefined,
+    noFailures: isOwned
+      ? undefined
+      : `${DRIVER_VARIABLE} names no driver for this cluster, so its nodes and storage cannot be stopped`,
+    workers: nodes
+      .filter(node => !control.includes(node))
+      .map(({ name }) => name)
+      .sort(),
+    controlPlane: control[0]?.name ?? 'control',
     close: async () => {
-      if (!wasUp) await tool.down();
+      if (mustStart) await tool.down();
     },
   };
 }
 
-async function findKubectl(tool: ClusterTool | undefined): Promise<string> {
-  const own = process.env.KUBECTL ?? 'kubectl';
-  const found = await shell(own, ['version', '--client']).catch(
+async function findKubectl(): Promise<string> {
+  const program = process.env.KUBECTL ?? 'kubectl';
+  const found = await shell(program, ['version', '--client']).catch(
     () => undefined,
   );
-  if (found?.code === 0) return own;
-  if (tool?.isBuilt) return tool.kubectl;
+  if (found?.code === 0) return program;
   throw new Error(
     'kubectl is missing: install it, or set KUBECTL to its path.',
   );

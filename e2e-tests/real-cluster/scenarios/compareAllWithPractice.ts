@@ -1,10 +1,21 @@
+import { CONSUL_VERSION } from '../../../packages/practice-cluster/src/programs/consul/consulVersion';
 import {
   compareWithPractice,
   followsPlan,
   Recording,
   SCENARIOS,
 } from '../../../packages/practice-cluster/src/scenarios';
-import { Report } from '../Report';
+import { Report, Skip } from '../Report';
+
+/**
+ * On Consul 1.14.11, the follower of this scenario loses a write that it keeps
+ * on the simulated version.
+ */
+const KNOWN_DIFFERENCE = {
+  scenario: 'old-server-returns',
+  consul: '1.14.11',
+  subject: 'majority on follower-1',
+};
 
 /**
  * The practice cluster must show what the real one has shown. To be called when
@@ -25,7 +36,20 @@ export async function compareAllWithPractice(
       `as on the practice cluster: ${scenario.title}`,
       async () => {
         const differences = await compareWithPractice(scenario, real);
-        if (differences.length) throw new Error(differences.join('\n'));
+        if (differences.length === 0) return;
+        const { consul, subject } = KNOWN_DIFFERENCE;
+        if (
+          scenario.name === KNOWN_DIFFERENCE.scenario &&
+          report.consulVersions.has(consul) &&
+          differences.every(it => it.startsWith(`${subject}:`))
+        ) {
+          throw new Skip(
+            `known to differ on Consul ${consul}; the practice cluster simulates ${CONSUL_VERSION}: ${differences.join(
+              '; ',
+            )}`,
+          );
+        }
+        throw new Error(differences.join('\n'));
       },
     );
   }

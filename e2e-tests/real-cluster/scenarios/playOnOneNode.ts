@@ -8,8 +8,6 @@ import { Run } from '../Run';
 import { playScenario } from './playScenario';
 import { SharedNode } from './SharedNode';
 
-const NODES = ['node-1', 'node-2', 'node-3'];
-
 /** Plays scenarios in which the same happens to a node at the same time, and puts the nodes right after them. */
 export async function playOnOneNode(
   run: Run,
@@ -20,11 +18,11 @@ export async function playOnOneNode(
     steps.some(step => step.do === 'drain-all'),
   );
   // Where all are drained, the first follower is on the one that is the first.
-  const node = new SharedNode(NODES[isForAll ? 0 : 1], scenarios.length);
+  const node = new SharedNode(run.workers[isForAll ? 0 : 1], scenarios.length);
   const restore = async () => {
     const { tool, kubectl } = run;
     if (!tool) return;
-    for (const name of NODES) {
+    for (const name of run.workers) {
       await tool.node(['start'], name);
       await tool.node(['plug'], name);
       await setRaftPort(tool, name, 'open');

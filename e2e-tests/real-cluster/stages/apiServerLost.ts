@@ -1,7 +1,6 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { setTimeout } from 'node:timers/promises';
 import { APPS } from '../AppUnderTest';
-import { ClusterTool } from '../cluster/ClusterTool';
 import { disturb } from '../cluster/disturb';
 import { failuresOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
@@ -14,24 +13,23 @@ export async function apiServerLost(run: Run): Promise<void> {
   await run.report.check(
     'API server lost: data stay, called stale',
     async () => {
-      const tool = failuresOf(run);
+      failuresOf(run);
       // The host restarts it at once, and an outage under 5 s changes no status.
       return calledStale(run, 20 * SECOND, async () => {
         for (let kill = 0; kill < 3; kill++) {
           if (kill > 0) await setTimeout(2.5 * SECOND);
-          await signalApiServer(tool, 'KILL');
+          await signalApiServer(run, 'KILL');
         }
       });
     },
   );
-  const { tool } = run;
-  if (!tool) return;
+  if (!run.tool) return;
   await liveAgain(run, 'API server back');
   await run.report.check('API server hangs: data stay, called stale', () =>
     disturb(
       // A silence of 90 s says nothing yet, and a new watch has 5 s to open.
-      () => calledStale(run, 110 * SECOND, () => signalApiServer(tool, 'STOP')),
-      () => signalApiServer(tool, 'CONT'),
+      () => calledStale(run, 110 * SECOND, () => signalApiServer(run, 'STOP')),
+      () => signalApiServer(run, 'CONT'),
     ),
   );
   await liveAgain(run, 'API server goes on');
@@ -85,10 +83,10 @@ function podsSeen({ identities }: AppView): string {
 
 // The brackets keep the search from finding itself.
 async function signalApiServer(
-  tool: ClusterTool,
+  run: Run,
   signal: 'KILL' | 'STOP' | 'CONT',
 ): Promise<void> {
-  await tool.on('control', [
+  await failuresOf(run).on(run.controlPlane, [
     'sh',
     '-c',
     `for process in /proc/[0-9]*; do

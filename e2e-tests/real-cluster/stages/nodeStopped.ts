@@ -9,7 +9,9 @@ import { CONSUL_EVERY_MS } from './consulWhole';
 import { steady } from './steady';
 
 const SECOND = 1000;
-const NODE = 'node-2';
+
+/** The node that fails. */
+const nodeOf = (run: Run) => run.workers[1];
 
 /** A kubelet stops: its node becomes NotReady, its pods are to be evicted and cannot be; then it comes back. */
 export async function nodeStopped(
@@ -17,20 +19,21 @@ export async function nodeStopped(
   apps: AppUnderTest[],
   how: 'stop' | 'power cut',
 ): Promise<void> {
+  const name = nodeOf(run);
   const situation =
-    how === 'stop' ? `${NODE} stopped` : `${NODE} without power`;
+    how === 'stop' ? `${name} stopped` : `${name} without power`;
   const readyIs = (expected: string) =>
     eventually(60 * SECOND, async () => {
-      const [node] = await run.kubectl.get(['node', NODE]);
+      const [node] = await run.kubectl.get(['node', name]);
       if (condition(node, 'Ready') !== expected) {
-        throw new Error(`${NODE} does not become Ready=${expected}.`);
+        throw new Error(`${name} does not become Ready=${expected}.`);
       }
     });
   await run.report.check(`${situation}, and back`, async () => {
     const tool = failuresOf(run);
     await disturb(
       async () => {
-        await tool.node(how === 'stop' ? ['stop'] : ['stop', '--hard'], NODE);
+        await tool.node(how === 'stop' ? ['stop'] : ['stop', '--hard'], name);
         await readyIs('Unknown');
         await compareAll(run, apps, `${situation}, NotReady`);
         await compareMembers(run, apps, `${situation}, NotReady`);
@@ -38,13 +41,13 @@ export async function nodeStopped(
         await compareAll(run, apps, `${situation}, evicted`);
       },
       async () => {
-        await tool.node(['start'], NODE);
+        await tool.node(['start'], name);
         await readyIs('True');
       },
     );
     await Promise.all(
       apps.map(app =>
-        steady(run, app, `${app.title}, ${NODE} is back`, 120 * SECOND),
+        steady(run, app, `${app.title}, ${name} is back`, 120 * SECOND),
       ),
     );
   });
@@ -74,7 +77,7 @@ async function compareMembers(
           app.statefulSet,
         );
         const others = [...pods].filter(
-          ([, { spec }]) => spec.nodeName !== NODE,
+          ([, { spec }]) => spec.nodeName !== nodeOf(run),
         );
         const servers = others.map(([name]) => name).sort();
         return agree(
@@ -96,8 +99,13 @@ async function terminating(run: Run, apps: AppUnderTest[]): Promise<void> {
       app.statefulSet,
     );
     for (const pod of pods.values()) {
-      if (pod.spec.nodeName === NODE && !pod.metadata.deletionTimestamp) {
-        throw new Error(`${pod.metadata.name} is not evicted from ${NODE}.`);
+      if (
+        pod.spec.nodeName === nodeOf(run) &&
+        !pod.metadata.deletionTimestamp
+      ) {
+        throw new Error(
+          `${pod.metadata.name} is not evicted from ${nodeOf(run)}.`,
+        );
       }
     }
   }
