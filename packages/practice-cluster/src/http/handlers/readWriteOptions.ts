@@ -4,6 +4,9 @@ import { RequestContext } from '../RequestContext';
 import { invalidOptions } from './invalidOptions';
 import { queryParameters } from './queryParameters';
 
+/** The media type of server-side apply. Its JSON is YAML, too. @public */
+export const APPLY_PATCH = 'application/apply-patch+yaml';
+
 const MAX_MANAGER_BYTES = 128;
 const VALIDATIONS = ['', 'Ignore', 'Strict', 'Warn'];
 
@@ -72,6 +75,3 @@ function clientName(headers: { 'user-agent'?: string }): string {
   const [name] = (headers['user-agent'] ?? '').split('/');
   return name.replace(/[^\x20-\x7e]/g, '').slice(0, MAX_MANAGER_BYTES);
 }
-
-/** The media type of server-side apply. Its JSON is YAML, too. @public */
-export const APPLY_PATCH = 'application/apply-patch+yaml';
